@@ -26,7 +26,7 @@ package struct ArchiveHistory {
             try body(event)
         }
         func note(_ events: [String: UInt64]) { seen.merge(events) { max($0, $1) } }
-        for name in try names(since: since) {
+        for name in names(since: since) {
             var highest: [String: UInt64] = [:]
             func take(_ event: HistoryEvent) throws {
                 highest[event.service] = max(highest[event.service] ?? 0, event.version)
@@ -50,11 +50,15 @@ package struct ArchiveHistory {
     }
 
     /// The segments of a time, and the one before them: it has what the first of them tells again.
-    private func names(since: UTime?) throws -> ArraySlice<SegmentName> {
+    private func names(since: UTime?) -> ArraySlice<SegmentName> {
         let names = archive.everySegment
         guard let since else { return names[...] }
-        let first = try names.lastIndex { name in
-            try archive.segments.contains(name) && archive.ends(of: name).first.time <= since
+        let first = names.lastIndex { name in
+            // One that can't be read may have been told, and so stops nobody here.
+            guard archive.segments.contains(name), let ends = try? archive.ends(of: name) else {
+                return false
+            }
+            return ends.first.time <= since
         }
         return names[max((first ?? 0) - 1, 0)...]
     }

@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import ClusterArchive
+import Foundation
 import StoreAnalysis
 import Testing
 
@@ -13,6 +14,13 @@ import Testing
         try ArchiveHistory(archive, services: services, log: LogChoice())
             .forEach(since: since, until: nil) { events.append($0) }
         return events
+    }
+
+    /// What happened in a segment stands beside its states, and is told without them.
+    private func damageNewestTold(in path: String) throws {
+        let files = try FileManager.default.contentsOfDirectory(atPath: path).sorted()
+        let told = try #require(files.last { $0.hasSuffix(".events") })
+        try Data("damaged".utf8).write(to: URL(fileURLWithPath: "\(path)/\(told.dropLast(7)).zst"))
     }
 
     @Test func `A history since a time is the end of the whole one, whatever was told or thinned out`() throws
@@ -36,6 +44,7 @@ import Testing
                 try keeping.apply(to: cluster.path, secret: nil, now: cluster.now)
             }
             let archive = try Archive(path: cluster.path)
+            if isTold { try damageNewestTold(in: cluster.path) }
             let all = try events(archive, since: nil)
             let changes = all.filter { $0.service == "config" }
             #expect(changes.count == 15)
