@@ -138,9 +138,7 @@ let package = Package(
             dependencies: [
                 "CLinux", "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterWatch",
                 "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreAnalysis",
-                "WebPort",
-                argumentParser, nio, nioPosix,
+                "StoreAnalysis", "WebPort", argumentParser, nio, nioPosix,
             ],
             path: "tools/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/counted-malloc"),

@@ -282,8 +282,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
     }
 
-    /// The number of event loops. The first one runs the monitor and its share of the sockets. The second one, while the
-    /// monitor works, reads, encrypts and writes for the other clients: 32 of them commit a third more with it.
+    /// The number of event loops. The first one runs the monitor and its share of the sockets. The second one serves the other
+    /// sockets while the monitor works.
     private static func loops(_ options: MonitorOptions) -> Int {
         let name = "ms_async_op_threads"
         return options.namesSet.contains(name) ? options.int(name) : min(System.coreCount, 2)
