@@ -101,6 +101,8 @@ public final class Monitor {
     public private(set) var manager: ManagerClient!
     public private(set) var paxos: Paxos!
     public private(set) var services: [any PaxosService] = []
+    /// Those of the services and of Paxos.
+    private(set) lazy var prefixesWithCounters = Set(services.map(\.name)).union([Paxos.prefix])
     /// Those of the cluster's level.
     public internal(set) var commands: CommandRegistry
     public internal(set) var sessions: [ConnectionID: Session] = [:] {
@@ -110,14 +112,20 @@ public final class Monitor {
     /// Set by a service that finds in `updateFromPaxos` that the monmap has changed.
     public var mustBootstrap = false
 
-    // The turn under way.
-    private var isInTurn = false
+    // The turn under way, see `Monitor+Turns.swift`.
+    var isInTurn = false
     var turnTimes = LongestTurn()
-    private var redispatches = Deque<Request>()
+    var redispatches = Deque<Request>()
     /// Whose changes the services note.
     var handledRequest: Request?
     /// By phase.
-    private var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
+    var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
+    /// Set while more messages are at hand: their changes are proposed when it is cleared, and share a round.
+    public var isGathering = false {
+        didSet { if !isGathering { proposeGathered() } }
+    }
+    /// Whether a proposal waits for that.
+    var hasGathered = false
     private var tickTimer: TimerID?
     /// Commands that wait for a quorum.
     var waitingForQuorum = Waiters()
@@ -149,16 +157,6 @@ public final class Monitor {
     package var program = MonitorProgram.own
     /// Planted by tests; empty everywhere else.
     package var faults: Set<PlantedFault> = []
-
-    /// The steps after the requests of a turn, in this order.
-    enum TurnPhase: Int, CaseIterable {
-        /// Services encode their pending states; Paxos opens a round.
-        case encode, propose
-        /// A peon goes on with what its leader has sent meanwhile.
-        case follow
-        /// Subscribers are told.
-        case publish
-    }
 
     /// - Parameters:
     ///   - name: `a` for `mon.a`.
@@ -196,50 +194,6 @@ public final class Monitor {
     public var isPeon: Bool { state == .peon }
     public var isInQuorum: Bool { isLeader || isPeon }
     public var quorumNames: [String] { quorum.sorted().compactMap { monmap.name(ofRank: $0) } }
-
-    // MARK: Turns
-
-    /// Runs one input to its end. Every callback of the environment comes through here.
-    public func turn(_ body: () -> Void) {
-        guard !isInTurn else { return body() }
-        isInTurn = true
-        let began = environment.monotonicTime
-        defer {
-            isInTurn = false
-            turnTimes.note(from: began, to: environment.monotonicTime)
-        }
-        body()
-        while runOneOfTurn() {}
-    }
-
-    private func runOneOfTurn() -> Bool {
-        if let request = redispatches.popFirst() {
-            dispatch(request)
-            return true
-        }
-        guard let phase = endOfTurn.firstIndex(where: { !$0.isEmpty }) else { return false }
-        let actions = endOfTurn[phase]
-        endOfTurn[phase] = []
-        for action in actions { action() }
-        return true
-    }
-
-    /// Runs `action` as a turn of its own, once `delay` has passed.
-    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
-        environment.schedule(after: delay) { [self] in turn(action) }
-    }
-
-    /// Runs `action` when the requests of this turn are done. Outside a turn, it makes one.
-    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
-        endOfTurn[phase.rawValue].append(action)
-        if !isInTurn { turn {} }
-    }
-
-    /// Queues a request that has waited for another try, after those that are queued already.
-    func redispatch(_ request: Request) {
-        redispatches.append(request)
-        if !isInTurn { turn {} }
-    }
 
     // MARK: Life
 

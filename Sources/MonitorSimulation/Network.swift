@@ -130,7 +130,7 @@ final class Network {
         simulation.note(.arrived(process.host.index, other.host.index, message.body))
         let connection = connect(other, process)
         if process.isAlive { _ = connect(process, other) }
-        other.monitor.receive(message, on: connection)
+        other.receive(message, on: connection)
     }
 
     private func connect(_ process: SimulatedProcess, _ other: SimulatedProcess) -> ConnectionID {
@@ -236,7 +236,7 @@ final class Network {
     func send(_ message: MessageEnvelope, from client: SimulatedClient, to process: SimulatedProcess) {
         guard let connection = client.connection else { return }
         simulation.schedule(at: arrival(100 + client.number, process.host.index)) {
-            process.run { process.monitor.receive(message, on: connection) }
+            process.run { process.receive(message, on: connection) }
         }
     }
 }

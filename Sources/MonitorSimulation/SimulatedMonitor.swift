@@ -125,6 +125,15 @@ final class SimulatedProcess: Environment {
         simulation.checkState(of: self)
     }
 
+    /// Gives the monitor a message. In every third run, those of a moment are gathered, as a busy daemon does it.
+    func receive(_ message: MessageEnvelope, on connection: ConnectionID) {
+        if simulation.seed.isMultiple(of: 3), !monitor.isGathering {
+            monitor.isGathering = true
+            wake(at: simulation.now + 500_000) { [self] in monitor.isGathering = false }
+        }
+        monitor.receive(message, on: connection)
+    }
+
     func randomBytes(_ count: Int) -> [UInt8] {
         (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
     }

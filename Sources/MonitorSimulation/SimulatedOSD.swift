@@ -89,7 +89,7 @@ final class SimulatedOSD {
                 )
             }
             guard let connection = session?.connection else { return }
-            process.monitor.receive(
+            process.receive(
                 MessageEnvelope(message, tid: 1, source: EntityName(.osd, Int64(number))), on: connection)
         }
     }

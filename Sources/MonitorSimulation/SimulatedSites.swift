@@ -116,7 +116,7 @@ final class SimulatedSites {
                 )
             }
             guard let connection = manager?.connection else { return }
-            leader.monitor.receive(
+            leader.receive(
                 MessageEnvelope(report, tid: 1, source: EntityName(.mgr, 1)), on: connection)
         }
     }

@@ -36,6 +36,25 @@ import Testing
                     bytes: [1, 0, 0, 0, 6, 0, 0, 0] + Array("core/a".utf8) + [1, 1, 0, 0, 0, 0x78]))
     }
 
+    @Test func `changes that are gathered share one round, and none is answered before it`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        let before = monitor.paxos.lastCommitted
+        let session = Session(connection: ConnectionID(9), name: EntityName(.client, 9))
+        session.caps = .allowAll
+        var answers: [String] = []
+        monitor.isGathering = true
+        for key in ["a", "b", "c"] {
+            let command = CommandArguments(prefix: "config-key set", ["key": .string(key)])
+            monitor.execute(command, session: session) { answers.append($0.status) }
+            try environment.completeWrites()
+        }
+        #expect(answers.isEmpty)
+        monitor.isGathering = false
+        try environment.completeWrites()
+        #expect(answers == ["set a", "set b", "set c"])
+        #expect(monitor.paxos.lastCommitted == before + 1)
+    }
+
     @Test(arguments: ["last_committed", "first_committed", "format_version", "full_latest", "7", "full_7"])
     func `A key may have a name that means something elsewhere in the store`(_ name: String) throws {
         let (monitor, environment) = try TestEnvironment.newCluster()

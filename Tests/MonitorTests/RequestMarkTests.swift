@@ -37,6 +37,17 @@ import Testing
         #expect(store.value(of: StoreKey("osdmap", "5")) != nil)
     }
 
+    @Test func `a value without its marks has all other changes, in their order`() {
+        var change = value(RequestMark(monitor: "a", number: 1, answer: CommandReply(status: "done")))
+        change.erase("osdmap", "4")
+        change.compact("osdmap", from: "3", to: "5")
+        var expected = value()
+        expected.erase("osdmap", "4")
+        expected.compact("osdmap", from: "3", to: "5")
+        #expect(RequestMark.removing(from: change).operations == expected.operations)
+        #expect(RequestMark.removing(from: expected) == expected)
+    }
+
     @Test func `an answer that is too long or damaged is none, and the request is done all the same`() throws
     {
         let long = CommandReply(text: String(repeating: "x", count: 70_000))

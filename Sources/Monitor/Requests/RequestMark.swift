@@ -6,8 +6,8 @@ import NIOCore
 /// That a value carries out a request: who took the request from its client, and what the answer is.
 ///
 /// In the value, two operations for a key that never stays: the answer is put at `mon_forward/NAME.TID`, and erased. A
-/// monitor of Ceph applies both and has no more keys than before. A request that is answered with nothing has only
-/// the second.
+/// monitor of Ceph applies both and has no more keys than before; this one applies neither. A request that is answered
+/// with nothing has only the second.
 struct RequestMark {
     /// The name of the monitor that the client talks to.
     let monitor: String
@@ -35,22 +35,37 @@ struct RequestMark {
     /// The marks of one monitor's requests in a value.
     static func all(of monitor: String, in transaction: StoreTransaction) -> [RequestMark] {
         var marks: [RequestMark] = []
-        var answer: CommandReply?
+        var encodedAnswer: ByteBuffer?
         for operation in transaction.operations {
             switch operation {
             case .put(let key, let value) where key.prefix == prefix:
-                // Without an answer that can be read, the request is done all the same.
-                answer = try? self.answer(in: value)
+                encodedAnswer = value
             case .erase(let key) where key.prefix == prefix:
-                defer { answer = nil }
-                guard let dot = key.key.lastIndex(of: "."), key.key[..<dot] == monitor,
-                    let number = UInt64(key.key[key.key.index(after: dot)...])
-                else { continue }
+                defer { encodedAnswer = nil }
+                guard let number = number(in: key.key, of: monitor) else { continue }
+                // Without an answer that can be read, the request is done all the same.
+                let answer = encodedAnswer.flatMap { try? self.answer(in: $0) }
                 marks.append(RequestMark(monitor: monitor, number: number, answer: answer))
             default: break
             }
         }
         return marks
+    }
+
+    /// A value without its marks. They would be most of its keys, and each costs the store as much as one that stays.
+    static func removing(from transaction: StoreTransaction) -> StoreTransaction {
+        guard transaction.operations.contains(where: { $0.prefix == prefix }) else { return transaction }
+        var rest = StoreTransaction()
+        rest.append(transaction.operations.lazy.filter { $0.prefix != prefix })
+        return rest
+    }
+
+    /// The number in `NAME.TID`; nil where the name is another one.
+    private static func number(in key: String, of monitor: String) -> UInt64? {
+        let bytes = key.utf8
+        guard let dot = bytes.lastIndex(of: UInt8(ascii: ".")), bytes[..<dot].elementsEqual(monitor.utf8)
+        else { return nil }
+        return UInt64(key[bytes.index(after: dot)...])
     }
 
     /// Only what succeeded changes something, so that there is no code.

@@ -6,7 +6,17 @@ extension Monitor {
     /// Proposes the changes of all services that are due, when the requests of this turn are done.
     func proposeDueServices() { atEndOfTurn(.encode) { [self] in encodeDueServices() } }
 
+    func proposeGathered() {
+        guard hasGathered else { return }
+        hasGathered = false
+        proposeDueServices()
+    }
+
     private func encodeDueServices() {
+        guard !isGathering else {
+            hasGathered = true
+            return
+        }
         let due = services.filter(\.mayPropose)
         guard isLeader, !due.isEmpty else { return }
         // While a round is under way, more changes may come: they go into the next one together.

@@ -136,7 +136,9 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     /// other messages of its monitor first: in a later election epoch it counts no more, and is sent again.
     /// - Returns: whether the item waits again.
     private func queueForwarded(_ item: Incoming) -> Bool {
-        guard item.epoch == nil, let forward = item.message.body as? MForward else { return false }
+        guard item.epoch == nil, type(of: item.message.body).type == MForward.type,
+            let forward = item.message.body as? MForward
+        else { return false }
         var item = item
         item.epoch = monitor.electionEpoch
         _ = waiting.add(item, lane: .forwarded(item.connection, forward.clientAddresses))
@@ -145,6 +147,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
 
     /// Passes waiting messages to the monitor, with pauses for timers and completed writes.
     private func deliver() {
+        monitor.isGathering = true
+        defer { monitor.isGathering = false }
         let end = NIODeadline.now() + Self.slice
         let messenger = messenger
         // A short message can ask for a large map. Sockets have their turn before hundreds of such answers wait.

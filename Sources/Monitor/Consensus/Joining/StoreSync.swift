@@ -233,9 +233,7 @@ final class StoreSync {
                 if monitor.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("the provider did not send paxos/\(version)")
             }
-            let change = try CephDecoder.decode(StoreTransaction.self, from: value)
-            monitor.noteMarks(in: change)
-            transaction.append(change)
+            transaction.append(try monitor.changes(of: value))
         }
         transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted)
     }

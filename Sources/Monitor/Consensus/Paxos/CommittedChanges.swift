@@ -54,6 +54,10 @@ struct CommittedChanges {
 }
 
 extension Monitor {
-    /// Those of the services and of Paxos.
-    var prefixesWithCounters: Set<String> { Set(services.map(\.name)).union([Paxos.prefix]) }
+    /// What a committed value changes in the store. The requests that it carries out are told so.
+    func changes(of value: ByteBuffer) throws -> StoreTransaction {
+        let change = try CephDecoder.decode(StoreTransaction.self, from: value)
+        noteMarks(in: change)
+        return RequestMark.removing(from: change)
+    }
 }

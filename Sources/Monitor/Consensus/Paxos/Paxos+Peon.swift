@@ -157,8 +157,7 @@ extension Paxos {
             transaction.put(Self.prefix, "last_committed", version: lastCommitted + UInt64(news.count))
             for (version, value) in news {
                 guard value.readableBytes > 0 else { throw MonitorStartError("paxos/\(version) is empty") }
-                let change = try CephDecoder.decode(StoreTransaction.self, from: value)
-                monitor.noteMarks(in: change)
+                let change = try monitor.changes(of: value)
                 try committing.note(change, countersOf: monitor.prefixesWithCounters)
                 transaction.append(change)
             }

@@ -159,8 +159,7 @@ extension Paxos {
         transaction.put(Self.prefix, "last_committed", version: version)
         var committing = CommittedChanges()
         do {
-            let change = try CephDecoder.decode(StoreTransaction.self, from: newValue)
-            monitor.noteMarks(in: change)
+            let change = try monitor.changes(of: newValue)
             try committing.note(change, countersOf: monitor.prefixesWithCounters)
             transaction.append(change)
         } catch {
