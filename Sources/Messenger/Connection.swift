@@ -97,14 +97,13 @@ public final class Connection: Sendable {
     }
 
     private func enqueue(_ message: QueuedMessage) {
-        let configuration = messenger.configuration
         let (isLossy, features, count, bytes) = state.withLockedValue { state in
-            let queue = state.session.queue
             let known = state.isLossy && state.phase == .ready ? state.features : nil
-            return (state.isLossy, known, queue.count, queue.bytes)
+            return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
         }
         let isTooMuch =
-            count >= configuration.maximumQueuedMessages || bytes >= configuration.maximumQueuedBytes
+            count >= messenger.configuration.maximumQueuedMessages
+            || bytes >= messenger.configuration.maximumQueuedBytes
         guard !isLossy || !isTooMuch else {
             messenger.log(
                 0, "\(self) does not take its messages; \(count) of \(bytes) bytes are waiting: closing it")

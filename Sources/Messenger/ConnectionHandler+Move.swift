@@ -25,7 +25,7 @@ extension ConnectionHandler {
     private func move() {
         guard !isGone, let context else { return }
         (mustMove, isMoving) = (false, false)
-        guard let descriptor = duplicate(context) else {
+        guard let descriptor = duplicate() else {
             // It can stay, at the price of waiting for strangers.
             messenger.log(0, "\(connection) stays among strangers: \(String(cString: strerror(errno)))")
             context.channel.setOption(.autoRead, value: true).whenFailure { _ in }
@@ -42,11 +42,11 @@ extension ConnectionHandler {
         messenger.receive(socket)
     }
 
-    private func duplicate(_ context: ChannelHandlerContext) -> CInt? {
-        let made = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(
-            of: NIOBSDSocket.Handle.self
-        ) { fcntl($0, F_DUPFD_CLOEXEC, 3) }
-        return made.flatMap { $0 >= 0 ? $0 : nil }
+    private func duplicate() -> CInt? {
+        // The number of a closed socket may be another one's by now.
+        guard let descriptor, context?.channel.isActive == true else { return nil }
+        let made = fcntl(descriptor, F_DUPFD_CLOEXEC, 3)
+        return made >= 0 ? made : nil
     }
 
     /// The socket has arrived on its new loop.
@@ -77,7 +77,7 @@ struct MovingSocket: Sendable {
 
 extension Messenger {
     func receive(_ socket: MovingSocket) {
-        ClientBootstrap(group: group.next())
+        ClientBootstrap(group: loop(for: socket.connection.peerType))
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let handler = ConnectionHandler(

@@ -22,6 +22,8 @@ final class ConnectionHandler: ChannelInboundHandler {
     let peerAddress: EntityAddress
 
     private(set) var context: ChannelHandlerContext?
+    /// The socket itself. To ask the channel for it takes as long as to send a message.
+    private(set) var descriptor: CInt?
     /// Whether events are being handled. Messages that are sent meanwhile go out afterwards.
     private(set) var isProcessing = false
     var needsFlush = false
@@ -44,6 +46,8 @@ final class ConnectionHandler: ChannelInboundHandler {
     var isArrivalWatched = false
     /// The throttles that the last message still needs room in, and what it has.
     var admission: Admission?
+    /// Those in which this peer's messages count; nil until its first message with a proven name.
+    var throttles: [MessageThrottle]?
     /// The message that waits for that room.
     private(set) var admitted: WireMessage?
     /// What happens on the socket's event loop.
@@ -69,6 +73,9 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
+        descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable { (socket: CInt) in
+            socket
+        }
         if context.channel.isActive { begin() }
     }
 
@@ -113,7 +120,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         if !isGone { fail(.end("the socket is closed")) }
-        self.context = nil
+        (self.context, descriptor) = (nil, nil)
     }
 
     // MARK: events

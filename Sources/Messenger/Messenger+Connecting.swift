@@ -12,7 +12,7 @@ extension Messenger {
     /// The first address of msgr v2 is used, or else that of v1. Attempts go on until
     /// ``Connection/markDown()``.
     public func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
-        let policy = policies[type]
+        let policy = policy(for: type)
         let (connection, isNew) = registry.withLockedValue { registry in
             if !policy.isLossy, let known = registry.byAddresses[addresses] { return (known, false) }
             let isUsable = !registry.isShutDown
@@ -47,7 +47,7 @@ extension Messenger {
         guard let attempt else { return }
         let target = attempt.addresses.preferred
         let isV1 = target.kind == .legacy
-        let loop = group.next()
+        let loop = loop(for: attempt.type)
         let future = loop.makeCompletedFuture { try target.socketAddress() }.flatMap { address in
             ClientBootstrap(group: loop)
                 .connectTimeout(self.configuration.connectTimeout)

@@ -16,6 +16,8 @@ public final class Messenger: Sendable {
     let group: any EventLoopGroup
     /// The event loops for peers that have not proven who they are; nil where those are on the same as all others.
     let strangersGroup: (any EventLoopGroup)?
+    /// The loop of `group` on which the dispatcher does its work; nil where it has none.
+    let dispatchersLoop: (any EventLoop)?
     let registry = NIOLockedValueBox(Registry())
     let own: NIOLockedValueBox<EntityAddressVector>
     private let number: NIOLockedValueBox<Int64>
@@ -63,10 +65,13 @@ public final class Messenger: Sendable {
     ///     socket moves to `group` when it has proven who it is.
     ///   - configuration: this side's identity, and its policies for peers.
     ///   - dispatcher: receives the messages.
+    ///   - dispatchersLoop: the loop of `group` on which `dispatcher` works on them, if there is one.
     public init(
         group: any EventLoopGroup, strangersGroup: (any EventLoopGroup)? = nil,
-        configuration: MessengerConfiguration, dispatcher: any Dispatcher
+        configuration: MessengerConfiguration, dispatcher: any Dispatcher,
+        dispatchersLoop: (any EventLoop)? = nil
     ) {
+        self.dispatchersLoop = dispatchersLoop
         self.group = group
         self.strangersGroup = strangersGroup
         self.configuration = configuration
@@ -107,6 +112,8 @@ public final class Messenger: Sendable {
 
     /// The configured policies, with what ``require(_:)`` asks for.
     var policies: PolicySet { currentPolicies.withLockedValue { $0 } }
+
+    func policy(for type: EntityType) -> ConnectionPolicy { currentPolicies.withLockedValue { $0[type] } }
 
     /// Asks for features of new peers, by type, besides those that the configuration requires. Earlier calls are forgotten.
     /// Open connections stay as they are.

@@ -11,9 +11,7 @@ struct Transport: Sendable {
     init(_ handler: ConnectionHandler, on channel: any Channel) {
         id = handler.id
         self.channel = channel
-        descriptor = try? channel.pipeline.syncOperations.withUnsafeTransportIfAvailable { (socket: CInt) in
-            socket
-        }
+        descriptor = handler.descriptor
         self.handler = NIOLoopBound(handler, eventLoop: channel.eventLoop)
     }
 

@@ -76,7 +76,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         }
         try await loop.submit { [settings] in self.openManagerLink(settings) }.get()
         let messenger = Messenger(
-            group: group, strangersGroup: strangersGroup, configuration: settings, dispatcher: network)
+            group: group, strangersGroup: strangersGroup, configuration: settings, dispatcher: network,
+            dispatchersLoop: loop)
         do {
             try await messenger.bind(addresses.bound, announcing: addresses.announced)
         } catch let error as IOError {
@@ -282,8 +283,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
     }
 
-    /// The number of event loops. The first one runs the monitor and its share of the sockets. The second one serves the other
-    /// sockets while the monitor works.
+    /// The number of event loops. The first one runs the monitor and serves a few sockets. The second one serves the others
+    /// while the monitor works.
     private static func loops(_ options: MonitorOptions) -> Int {
         let name = "ms_async_op_threads"
         return options.namesSet.contains(name) ? options.int(name) : min(System.coreCount, 2)

@@ -25,6 +25,16 @@ struct SessionTests {
         #expect(queue.isEmpty)
     }
 
+    @Test func `a queue that was empty goes by the priorities of its new messages`() {
+        var queue = OutgoingQueue()
+        queue.append(Self.message(1, priority: 255))
+        #expect(queue.popFirst()?.message.tid == 1)
+        #expect(queue.popFirst() == nil && queue.oldest == nil)
+        queue.append(Self.message(2, priority: 64))
+        queue.append(Self.message(3, priority: 127))
+        #expect([queue.popFirst(), queue.popFirst()].map { $0?.message.tid } == [3, 2])
+    }
+
     @Test func `what was sent and not acknowledged is sent again from where the peer is`() {
         var session = Session()
         for tid in 1...5 { session.queue.append(Self.message(UInt64(tid))) }

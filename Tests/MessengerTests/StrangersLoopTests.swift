@@ -51,4 +51,19 @@ import Testing
         await monitor.shutdown()
         try await strangers.shutdownGracefully()
     }
+
+    @Test func `monitors and a few others share the dispatcher's loop, and many do not`() async throws {
+        let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+        let own = group.next()
+        let messenger = Messenger(
+            group: group,
+            configuration: MessengerConfiguration(name: EntityName(.mon, 0), nonce: 0, policies: .client),
+            dispatcher: Recorder(), dispatchersLoop: own)
+        #expect((0..<4).allSatisfy { _ in messenger.loop(for: .client) === own })
+        messenger.counters(of: own).activeConnections.add(Int(Messenger.mostBesideDispatcher))
+        #expect((0..<4).allSatisfy { _ in messenger.loop(for: .client) !== own })
+        #expect((0..<4).allSatisfy { _ in messenger.loop(for: .mon) === own })
+        await messenger.shutdown()
+        try await group.shutdownGracefully()
+    }
 }

@@ -1,3 +1,4 @@
+import CephEncoding
 import NIOCore
 
 /// A message that has come waits until the throttles have room for it; meanwhile its socket is not read.
@@ -9,14 +10,21 @@ extension ConnectionHandler {
     }
 
     func admit(_ size: Int) {
-        let configuration = messenger.configuration
         // Strangers have a budget of their own, and must not use up that of others.
-        guard isProven, let type = wire.peerType, !configuration.unthrottled.contains(type) else { return }
-        var throttles = [configuration.dispatchThrottle]
-        if let throttle = configuration.throttles[type] { throttles.insert(throttle, at: 0) }
-        if isServer { throttles.insert(connection.requests, at: 0) }
+        guard isProven else { return }
+        if throttles == nil { throttles = wire.peerType.map(throttles(of:)) }
+        guard let throttles, !throttles.isEmpty else { return }
         admission = Admission(size: size, throttles: throttles)
         continueAdmission()
+    }
+
+    /// The peer's own, that of its kind, and that of all messages.
+    private func throttles(of type: EntityType) -> [MessageThrottle] {
+        guard !messenger.configuration.unthrottled.contains(type) else { return [] }
+        return [
+            isServer ? connection.requests : nil, messenger.configuration.throttles[type],
+            messenger.configuration.dispatchThrottle,
+        ].compactMap { $0 }
     }
 
     /// Takes room for the next message, or stops reading until there may be some.
@@ -68,6 +76,6 @@ extension ConnectionHandler {
         let isComplete = admission.taken == admission.throttles.count
         let taken = admission.throttles.prefix(isComplete ? admission.taken - 1 : admission.taken)
         return MessageReservation(
-            Array(taken), dispatch: isComplete ? admission.throttles.last : nil, admission.size)
+            taken, dispatch: isComplete ? admission.throttles.last : nil, admission.size)
     }
 }

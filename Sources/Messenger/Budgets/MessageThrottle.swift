@@ -1,5 +1,6 @@
 import NIOConcurrencyHelpers
 import NIOCore
+import Synchronization
 
 /// Limits the messages in memory: those that were read and are not done with.
 ///
@@ -95,26 +96,23 @@ public final class MessageThrottle: Sendable {
 
 /// A message's room in the throttles, which is freed when the last reference to this goes.
 public final class MessageReservation: Sendable {
-    private let throttles: [MessageThrottle]
+    private let throttles: ArraySlice<MessageThrottle>
     /// The throttle that counts messages until they are handed over.
-    private let dispatch: NIOLockedValueBox<MessageThrottle?>
+    private let dispatch: MessageThrottle?
+    private let isHandedOver = Atomic(false)
     /// Of the message; 0 where it counts in no throttle.
     public let bytes: Int
 
-    init(_ throttles: [MessageThrottle], dispatch: MessageThrottle?, _ bytes: Int) {
+    init(_ throttles: ArraySlice<MessageThrottle>, dispatch: MessageThrottle?, _ bytes: Int) {
         self.throttles = throttles
-        self.dispatch = NIOLockedValueBox(dispatch)
+        self.dispatch = dispatch
         self.bytes = bytes
     }
 
     /// The message has been handed over to who deals with it. From now on it counts among the messages of its sender
     /// and of its sender's kind only, so that requests that wait keep nobody else's out.
     public func handedOver() {
-        let dispatch = dispatch.withLockedValue { dispatch in
-            defer { dispatch = nil }
-            return dispatch
-        }
-        dispatch?.give(bytes)
+        if !isHandedOver.exchange(true, ordering: .acquiringAndReleasing) { dispatch?.give(bytes) }
     }
 
     deinit {

@@ -70,8 +70,9 @@ struct OutgoingQueue: Sendable {
         var charge: OutgoingBudget.Charge?
     }
 
-    /// The highest priority first, without empty levels. There are few priorities.
+    /// The highest priority first; there are few. An empty queue may keep one small level, for its next message.
     private var levels: [(priority: UInt16, messages: CircularBuffer<Item>)] = []
+    private static let mostKeptRoom = 16
     private(set) var count = 0
     /// In the messages, as far as their sizes are known.
     private(set) var bytes = 0
@@ -86,6 +87,7 @@ struct OutgoingQueue: Sendable {
     ) {
         let item = Item(message: message, queued: .now(), size: size ?? message.size, charge: charge)
         let priority = message.priority
+        if isEmpty, !levels.isEmpty { levels[0].priority = priority }
         count += 1
         bytes += item.size
         if let index = levels.firstIndex(where: { $0.priority <= priority }) {
@@ -103,7 +105,8 @@ struct OutgoingQueue: Sendable {
         guard !levels.isEmpty, let item = levels[0].messages.popFirst() else { return nil }
         count -= 1
         bytes -= item.size
-        if levels[0].messages.isEmpty { levels.removeFirst() }
+        let isKept = isEmpty && levels[0].messages.capacity <= Self.mostKeptRoom
+        if levels[0].messages.isEmpty, !isKept { levels.removeFirst() }
         return item
     }
 

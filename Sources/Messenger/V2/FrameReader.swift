@@ -70,9 +70,7 @@ struct FrameReader: Sendable {
     private mutating func readBody(
         _ preamble: FramePreamble, _ inline: ByteBuffer, _ input: inout ByteBuffer
     ) throws(WireError) -> Step {
-        guard input.readableBytes >= bodySize(preamble),
-            var body = input.readSlice(length: bodySize(preamble))
-        else { return .incomplete }
+        guard var body = input.readSlice(length: bodySize(preamble)) else { return .incomplete }
         announced = nil
         let step = cipher == nil ? try readPlain(preamble, &body) : try readSealed(preamble, inline, &body)
         guard preamble.isCompressed, case .frame(let frame) = step else { return step }
@@ -101,7 +99,7 @@ struct FrameReader: Sendable {
     /// The number of bytes in a frame after its preamble.
     private func bodySize(_ preamble: FramePreamble) -> Int {
         let first = Int(preamble.lengths[0])
-        let trailing = (1..<4).map { Int(preamble.lengths[$0]) }
+        let trailing = (1..<4).lazy.map { Int(preamble.lengths[$0]) }
         guard cipher != nil else {
             let start = first > 0 ? first + 4 : 0
             return preamble.segmentCount == 1 ? start : start + trailing.reduce(0, +) + 13

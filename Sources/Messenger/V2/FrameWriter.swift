@@ -106,13 +106,16 @@ struct FrameWriter: Sendable {
         }
         guard preamble.segmentCount > 1 else { return }
         start = output.writerIndex
-        for segment in [frame.second, frame.third, frame.fourth] { Self.writePadded(segment, to: &output) }
+        Self.writePadded(frame.second, to: &output)
+        Self.writePadded(frame.third, to: &output)
+        Self.writePadded(frame.fourth, to: &output)
         output.writeInteger(LateStatus.complete)
         output.writeRepeatingByte(0, count: FrameCipher.blockSize - 1)
         try cipher?.seal(from: start, in: &output)
     }
 
     private static func writePadded(_ segment: ByteBuffer, to output: inout ByteBuffer) {
+        guard segment.readableBytes > 0 else { return }
         output.writeImmutableBuffer(segment)
         output.writeRepeatingByte(0, count: FrameReader.padded(segment.readableBytes) - segment.readableBytes)
     }

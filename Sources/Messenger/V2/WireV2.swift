@@ -105,7 +105,10 @@ struct WireV2: WireProtocol {
                 return nil
             default:
                 switch try nextStep() {
-                case .incomplete: return nil
+                case .incomplete:
+                    // The socket reads into these bytes again, and would copy all of them first if they were still held.
+                    if input.readableBytes == 0 { input = ByteBuffer() }
+                    return nil
                 case .aborted: continue
                 case .announced(let preamble):
                     guard preamble.tag == .message else { continue }
@@ -156,12 +159,11 @@ struct WireV2: WireProtocol {
     }
 
     private mutating func nextStep() throws(WireError) -> FrameReader.Step {
+        guard transcript != nil else { return try reader.next(&input) }
         let before = input
         let step = try reader.next(&input)
-        if transcript != nil,
-            let used = before.getSlice(
-                at: before.readerIndex, length: before.readableBytes - input.readableBytes)
-        {
+        let length = before.readableBytes - input.readableBytes
+        if let used = before.getSlice(at: before.readerIndex, length: length) {
             transcript?.received.writeImmutableBuffer(used)
             guard (transcript?.received.readableBytes ?? 0) <= WireConfiguration.maximumHandshakeSize else {
                 throw WireError("a handshake of more than \(WireConfiguration.maximumHandshakeSize) bytes")
