@@ -47,7 +47,9 @@ public final class DaemonEnvironment: Environment {
     private var submitted: [StoreWriter.Job] = []
     /// The number of writes that the writer's thread still has.
     private var handedOver = 0
-    private var pace = WritePace()
+    /// A disk that takes long to sync may still be quick to take what need not be durable.
+    private var syncedPace = WritePace()
+    private var unsyncedPace = WritePace()
     private var timers: [UInt64: Scheduled<Void>] = [:]
     private var nextTimer: UInt64 = 0
     /// Called once when the monitor ends: with a reason after a failure, without one if it was removed.
@@ -77,8 +79,8 @@ public final class DaemonEnvironment: Environment {
         self.dataFolder = dataFolder
         isSynced = synced
         let bound = NIOLoopBound(Weak(self), eventLoop: loop)
-        writer = StoreWriter(store: store) { [loop] jobs, error, time in
-            loop.execute { bound.value.object?.finishedByThread(jobs, error, time) }
+        writer = StoreWriter(store: store) { [loop] done in
+            loop.execute { bound.value.object?.finishedByThread(done) }
         }
     }
 
@@ -100,15 +102,12 @@ public final class DaemonEnvironment: Environment {
         let jobs = submitted
         submitted = []
         guard let writer, !jobs.isEmpty else { return }
+        let pace = jobs.contains(where: \.sync) ? syncedPace : unsyncedPace
         guard handedOver == 0, pace.isFast else {
             handedOver += jobs.count
             return writer.submit(jobs)
         }
-        writer.writeNow(jobs) { jobs, error, time in
-            pace.add(time)
-            noteSlowWrite(time)
-            finished(jobs, error)
-        }
+        writer.writeNow(jobs, finished)
     }
 
     /// Commits wait for the disk, and with them every client that changes something.
@@ -118,11 +117,15 @@ public final class DaemonEnvironment: Environment {
         for line in slowWrites.admit(text, at: .now()) { sink.write(0, .none, line, at: now) }
     }
 
-    private func finishedByThread(_ jobs: [UInt64], _ error: StoreError?, _ time: Duration) {
-        handedOver -= jobs.count
-        pace.add(time)
-        noteSlowWrite(time)
-        finished(jobs, error)
+    private func finishedByThread(_ done: StoreWriter.Done) {
+        handedOver -= done.jobs.count
+        finished(done)
+    }
+
+    private func finished(_ done: StoreWriter.Done) {
+        if done.isSynced { syncedPace.add(done.time) } else { unsyncedPace.add(done.time) }
+        noteSlowWrite(done.time)
+        finished(done.jobs, done.error)
     }
 
     private func finished(_ jobs: [UInt64], _ error: StoreError?) {

@@ -7,9 +7,16 @@ import NIOConcurrencyHelpers
 ///
 /// Compactions have another queue, so that commits do not wait for them.
 final class StoreWriter: Sendable {
-    /// Called on the writing thread with the jobs that are done, the error if they failed, and the time that
-    /// it took.
-    typealias Completion = @Sendable (_ jobs: [UInt64], _ error: StoreError?, _ time: Duration) -> Void
+    /// Called on the writing thread.
+    typealias Completion = @Sendable (Done) -> Void
+
+    /// Jobs that were written together, or have failed.
+    struct Done: Sendable {
+        let jobs: [UInt64]
+        let error: StoreError?
+        var isSynced = false
+        var time = Duration.zero
+    }
 
     struct Job: Sendable {
         let id: UInt64
@@ -46,11 +53,7 @@ final class StoreWriter: Sendable {
     }
 
     /// Writes on the caller's thread before it returns. Only allowed while nothing is queued.
-    func writeNow(
-        _ jobs: [Job], _ completion: (_ jobs: [UInt64], _ error: StoreError?, _ time: Duration) -> Void
-    ) {
-        write(jobs, completion)
-    }
+    func writeNow(_ jobs: [Job], _ completion: (Done) -> Void) { write(jobs, completion) }
 
     /// Compacts some prefixes, or everything, while writes go on.
     func compact(_ prefixes: [String]?, _ done: @escaping @Sendable (StoreError?) -> Void) {
@@ -72,9 +75,7 @@ final class StoreWriter: Sendable {
     }
 
     /// Joins as many jobs as possible into one batch.
-    private func write(
-        _ jobs: [Job], _ completion: (_ jobs: [UInt64], _ error: StoreError?, _ time: Duration) -> Void
-    ) {
+    private func write(_ jobs: [Job], _ completion: (Done) -> Void) {
         var group: [Job] = []
         var batch = WriteBatch()
         func flush() {
@@ -82,7 +83,8 @@ final class StoreWriter: Sendable {
             let sync = group.contains(where: \.sync)
             let began = ContinuousClock.now
             let error = StoreWriter.catching { try store.write(batch, sync: sync) }
-            completion(group.map(\.id), error, ContinuousClock.now - began)
+            let time = ContinuousClock.now - began
+            completion(Done(jobs: group.map(\.id), error: error, isSynced: sync, time: time))
             if error == nil { startCompactions(of: group) }
             group = []
             batch = WriteBatch()
@@ -92,7 +94,7 @@ final class StoreWriter: Sendable {
             let error = StoreWriter.catching { try store.append(job.transaction, to: &batch) }
             if let error {
                 flush()
-                completion([job.id], error, .zero)
+                completion(Done(jobs: [job.id], error: error))
                 continue
             }
             group.append(job)
