@@ -44,8 +44,10 @@ public struct CommandCall {
 
     /// Whether the session's capabilities allow it.
     func isAllowed(module: String, needs: CapPermissions) -> Bool {
-        session.caps.isCapable(
-            session.authName, service: module, command: prefix, arguments: capabilityArguments, needs: needs,
+        // Clauses that allow everything look at no argument.
+        let arguments = session.caps.grants.allSatisfy(\.allowsAll) ? [:] : capabilityArguments
+        return session.caps.isCapable(
+            session.authName, service: module, command: prefix, arguments: arguments, needs: needs,
             peer: session.socketAddress)
     }
 

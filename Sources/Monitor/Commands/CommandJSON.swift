@@ -144,6 +144,11 @@ struct CommandJSON {
         while let byte = peek, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte >= 0x20 {
             index += 1
         }
+        if peek == UInt8(ascii: "\""), bytes[start..<index].allSatisfy({ $0 < 0x80 }) {
+            // Nearly all are ASCII without escapes, which needs no copy and no check.
+            defer { index += 1 }
+            return String(decoding: bytes[start..<index], as: UTF8.self)
+        }
         var plain = Array(bytes[start..<index])
         while let byte = peek, byte != UInt8(ascii: "\"") {
             index += 1

@@ -38,9 +38,11 @@ extension Monitor {
             endFromOtherSite(request.session)
             return endWithoutReply(request)
         }
-        if mustReconnect(request) || dispatchOfMonitor(request) { return }
+        if mustReconnect(request) { return }
+        // Each kind that is tried in vain takes time, and most requests are commands.
+        if let message = request.message.body as? MMonCommand { return receiveCommand(message, request) }
+        if dispatchOfMonitor(request) { return }
         switch request.message.body {
-        case let message as MMonCommand: receiveCommand(message, request)
         case let message as MCommand: receiveTell(message, request)
         case let message as MAuth:
             settle(request) { service(AuthService.self).authenticate(message, request) }
@@ -79,11 +81,11 @@ extension Monitor {
     private func dispatchOfMonitor(_ request: Request) -> Bool {
         switch request.message.body {
         case let message as MMonPaxos: receivePaxos(message, request)
+        case let message as MForward: receiveForward(message, request)
+        case let message as MRoute: receiveRoute(message, request)
         case let message as MMonProbe: handleProbe(message, request)
         case let message as MMonElection: receiveElection(message, request)
         case let message as MMonSync: sync.handle(message, request.session)
-        case let message as MForward: receiveForward(message, request)
-        case let message as MRoute: receiveRoute(message, request)
         case let message as MTimeCheck2:
             if let sender = rank(of: request.session) { timeCheck.handle(message, from: sender) }
         case let message as MMonScrub:

@@ -28,17 +28,28 @@ struct ClusterLogSettings: Equatable, Sendable {
         levels = Self.values(options.string(isNew ? "mon_cluster_log_level" : "mon_cluster_log_file_level"))
     }
 
-    func isWanted(_ entry: LogEntry, _ channel: String) -> Bool {
-        guard let level = Self.value(levels, channel).flatMap(ClogType.init(level:)) else { return true }
-        return entry.priority.isAtLeast(level)
+    /// What becomes of the lines of one channel. Nil stands for nowhere.
+    struct Route {
+        let channel: String
+        fileprivate let level: ClogType?
+        let path: String?
+        let toJournal: Bool
+        let syslogFacility: String?
+        let graylog: Graylog.Server?
+
+        func takes(_ entry: LogEntry) -> Bool { level.map(entry.priority.isAtLeast) ?? true }
     }
 
-    func goesToJournal(_ channel: String) -> Bool { Self.value(journal, channel) == "true" }
-    func goesToSyslog(_ channel: String) -> Bool { Self.value(syslog, channel) == "true" }
-    func facility(_ channel: String) -> String { Self.value(facilities, channel) ?? "daemon" }
+    func route(_ channel: String) -> Route {
+        let toSyslog = Self.value(syslog, channel) == "true"
+        return Route(
+            channel: channel, level: Self.value(levels, channel).flatMap(ClogType.init(level:)),
+            path: path(channel), toJournal: Self.value(journal, channel) == "true",
+            syslogFacility: toSyslog ? Self.value(facilities, channel) ?? "daemon" : nil,
+            graylog: graylog(channel))
+    }
 
-    /// Where a channel's lines go over the network; nil for nowhere.
-    func graylog(_ channel: String) -> Graylog.Server? {
+    private func graylog(_ channel: String) -> Graylog.Server? {
         guard Self.value(graylog, channel) == "true", let host = Self.value(graylogHosts, channel),
             let port = Self.value(graylogPorts, channel).flatMap({ Int($0) })
         else { return nil }

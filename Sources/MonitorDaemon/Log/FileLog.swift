@@ -213,22 +213,18 @@ final class FileLog: DaemonLog {
         let settings = settings.withLockedValue { $0 }
         // A busy cluster has hundreds of lines in a commit: they go to each file together.
         var texts: [String: [UInt8]] = [:]
+        var route = settings.cluster.route(LogChannel.cluster)
         for entry in entries {
             let channel = entry.channel.isEmpty ? LogChannel.cluster : entry.channel
-            guard settings.cluster.isWanted(entry, channel) else { continue }
-            let text = "\(LogText.escaped("\(entry)"))\n"
+            if channel != route.channel { route = settings.cluster.route(channel) }
+            guard route.takes(entry) else { continue }
+            let text = LogText.escaped(entry.description) + "\n"
             // What the system's logs do not take must not be lost.
-            var isLost = settings.cluster.goesToJournal(channel) && !journal.write(entry, channel: channel)
-            if settings.cluster.goesToSyslog(channel),
-                !syslog.write(entry, facility: settings.cluster.facility(channel))
-            {
-                isLost = true
-            }
-            if let server = settings.cluster.graylog(channel) {
-                graylog.write(entry, channel: channel, to: server)
-            }
+            var isLost = route.toJournal && !journal.write(entry, channel: channel)
+            if let facility = route.syslogFacility, !syslog.write(entry, facility: facility) { isLost = true }
+            if let server = route.graylog { graylog.write(entry, channel: channel, to: server) }
             if settings.cluster.toStandardError || isLost { StandardError.write("\(channel) \(text)") }
-            if let path = settings.cluster.path(channel) { texts[path, default: []] += text.cephBytes }
+            if let path = route.path { texts[path, default: []] += text.cephBytes }
         }
         guard !texts.isEmpty else { return }
         files.withLockedValue { files in

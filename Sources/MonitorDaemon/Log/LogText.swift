@@ -12,7 +12,8 @@ enum LogText {
 
     /// Control characters as `\\x0a`: those that end a line, and those that a terminal obeys.
     static func escaped(_ text: String) -> String {
-        guard text.utf8.contains(where: { $0 < 0x20 || $0 == 0x7f || $0 == 0xc2 }) else { return text }
+        var text = text
+        guard text.withUTF8({ $0.contains { $0 < 0x20 || $0 == 0x7f || $0 == 0xc2 } }) else { return text }
         var escaped = ""
         for scalar in text.unicodeScalars {
             guard scalar.properties.generalCategory == .control, scalar != "\t" else {
