@@ -137,10 +137,15 @@ extension Monitor {
 
     /// Takes part in elections no more: the others elect without this monitor.
     public func exitQuorum() {
+        let others = quorum.subtracting([rank]).sorted()
         startElection()
         paxos.whenQuiet { [self] in
             elector.isParticipating = false
             elector.stop()
+            guard state == .electing else { return }
+            // A proposal would win votes that nobody counts, and hold the others up. Any message of Paxos from a later epoch
+            // makes them elect at once, Ceph's monitors too.
+            for peer in others { send(paxos.message(.leaseAck), toRank: peer) }
         }
     }
 
@@ -173,18 +178,12 @@ extension Monitor {
     func calculateRequiredFeatures() {
         var required: CephFeatures = []
         if features.incompat.contains(.monOSDMapEncoding) { required.insert(.osdMapEnc) }
-        if features.incompat.contains(.monErasureCodePlugins3) {
-            required.insert(Self.erasureCodePlugins3)
-        }
         for needed in ReleaseRequirements.all
         where features.incompat.contains(needed.store) || monmap.requiredFeatures.contains(needed.monitors) {
             required.formUnion(needed.connections)
         }
         requiredFeatures = required
     }
-
-    /// A bit of src/include/ceph_features.h that is needed only here.
-    private static let erasureCodePlugins3 = CephFeatures(rawValue: 1 << 46)
 }
 
 extension [Int] {
