@@ -2,7 +2,7 @@ import CephEncoding
 
 /// Tells whether devices could have been chosen by a rule (`CrushWrapper::verify_upmap`). A large cluster has ten thousand
 /// exceptions under a few rules, so what a rule reaches is looked up once.
-struct UpmapRules {
+package struct UpmapRules {
     private struct Domain: Hashable {
         let rule: Int
         let type: Int32
@@ -13,10 +13,10 @@ struct UpmapRules {
     private var buckets: [Domain: [Int32: Int32]] = [:]
     private var devicesBelow: [Int32: Set<Int32>] = [:]
 
-    init(_ crush: CrushMap) { self.crush = crush }
+    package init(_ crush: CrushMap) { self.crush = crush }
 
     /// Whether each device is below the rule's start, and no two are in one failure domain.
-    mutating func allow(_ devices: [Int32], rule number: Int, size: Int) -> Bool {
+    package mutating func allow(_ devices: [Int32], rule number: Int, size: Int) -> Bool {
         guard let rule = crush.rule(number) else { return false }
         var root: Int32 = 0
         var cursor = 0

@@ -107,7 +107,8 @@ extension Monitor {
             status.int("rank", rank)
             status.string("state", state.rawValue)
             status.int("election_epoch", electionEpoch)
-            status.since(.reef) { $0.int("uptime", (environment.monotonicTime - began).components.seconds) }
+            let milliseconds = (environment.monotonicTime - began).nanosecondCount / 1_000_000
+            status.since(.reef) { $0.int("uptime", milliseconds) }
             status.ints("quorum", each: "mon", quorum.sorted())
             if !quorum.isEmpty { status.int("quorum_age", quorumAge) }
             status.object("features") {

@@ -70,7 +70,7 @@ extension AuthService {
             throw CommandError(.invalid, "auth import: no caps supplied")
         }
         for (name, auth) in keyring.keys { try service.add(.add(name, auth)) }
-        return .propose(CommandReply(status: "imported keyring"))
+        return .propose(CommandReply(status: call.beforeReef("imported keyring")))
     }
 
     private static let addEntity: @Sendable (AuthService, CommandCall) throws -> RequestOutcome = {

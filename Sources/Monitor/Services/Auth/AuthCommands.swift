@@ -31,12 +31,12 @@ extension AuthService {
         service, call in
         let all = KeyRing(service.state.keys)
         guard let name = try asked(call) else {
-            return call.keyring(all, status: "exported master keyring")
+            return call.keyring(all, status: call.beforeReef("exported master keyring"))
         }
         guard let auth = all.keys[name] else {
             throw CommandError(.noEntry, "no key for \(EntityAuth())")
         }
-        return call.keyring(KeyRing([name: auth]), status: "export \(auth)")
+        return call.keyring(KeyRing([name: auth]), status: call.beforeReef("export \(auth)"))
     }
 
     private static let get: @Sendable (AuthService, CommandCall) throws -> CommandReply = { service, call in
@@ -44,8 +44,7 @@ extension AuthService {
         guard let auth = service.auth(of: name) else {
             throw CommandError(.noEntry, "failed to find \(name) in keyring")
         }
-        return call.keyring(
-            KeyRing([name: auth]), status: call.level >= .reef ? "" : "exported keyring for \(name)")
+        return call.keyring(KeyRing([name: auth]), status: call.beforeReef("exported keyring for \(name)"))
     }
 
     private static let key: @Sendable (AuthService, CommandCall) throws -> CommandReply = { service, call in
@@ -74,6 +73,9 @@ extension CommandCall {
         answer.status = status
         return answer
     }
+
+    /// A remark that monitors since 18 leave out.
+    func beforeReef(_ status: String) -> String { level < .reef ? status : "" }
 
     /// A single key in the requested format.
     func key(_ key: CryptoKey, plain: String) -> CommandReply {

@@ -193,6 +193,10 @@ public final class LogService: ServiceState, PaxosService {
         let first = subscription.next == 0 ? lastCommitted : max(subscription.next, firstCommitted, 1)
         var news = MLog(fsid: monitor.monmap.fsid)
         news.paxos.version = lastCommitted
+        if subscription.next > 0, subscription.next < firstCommitted {
+            let text = "skipped log messages from \(subscription.next) to \(firstCommitted)"
+            news.entries.append(LogEntry(stamp: environment.now, priority: .warn, message: text))
+        }
         for version in first...max(first, lastCommitted) {
             guard let value = try? value(version),
                 let lines = try? CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)")

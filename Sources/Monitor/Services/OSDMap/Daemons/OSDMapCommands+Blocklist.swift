@@ -49,7 +49,10 @@ extension OSDMapService {
 
     private func changeBlocklist(_ call: CommandCall) throws -> RequestOutcome {
         let text = try call.arguments.required("addr")
-        let isRange = try call.arguments.string("range") == "range"
+        let isRange = call.arguments.has("range")
+        guard try !isRange || call.arguments.string("range") == "range" else {
+            throw CommandError(.invalid, "Did you mean to specify \"osd blocklist range\"?")
+        }
         let address = try isRange ? range(text) : single(text)
         let operation =
             try call.arguments.string("blocklistop") ?? call.arguments.string("blacklistop") ?? ""

@@ -52,8 +52,9 @@ extension OSDMapService {
 
     private func mapGroup(_ call: CommandCall) throws -> CommandReply {
         let raw = try Self.pg(call)
-        guard let pool = map.pools[raw.pool] else {
-            throw CommandError(.noEntry, "pg '\(try call.arguments.required("pgid"))' does not exist")
+        guard let pool = map.pools[raw.pool], call.level < .reef || map.pgExists(raw) else {
+            let name = try call.arguments.required("pgid")
+            throw Self.noGroup(raw, call, beforeReef: "pg '\(name)' does not exist")
         }
         let pg = pool.actualPG(raw)
         let placement = map.placement(of: raw)
@@ -76,7 +77,8 @@ extension OSDMapService {
     private func repeer(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try Self.pg(call)
         guard map.pgExists(pg) else {
-            throw CommandError(.noEntry, "pg '\(try call.arguments.required("pgid"))' does not exist")
+            let name = try call.arguments.required("pgid")
+            throw Self.noGroup(pg, call, beforeReef: "pg '\(name)' does not exist")
         }
         let placement = map.placement(of: pg)
         let primary = placement.actingPrimary

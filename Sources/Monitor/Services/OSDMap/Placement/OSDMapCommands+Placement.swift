@@ -45,10 +45,14 @@ extension OSDMapService {
     func existingGroup(_ call: CommandCall) throws -> (pg: PGID, pool: PGPool) {
         let pg = try Self.pg(call)
         guard map.pgExists(pg), let pool = map.pools[pg.pool] else {
-            let words = call.level >= .reef ? "pgid '\(pg)'" : "pg \(pg)"
-            throw CommandError(.noEntry, "\(words) does not exist")
+            throw Self.noGroup(pg, call, beforeReef: "pg \(pg) does not exist")
         }
         return (pg, pool)
+    }
+
+    /// Since 18 all commands have the same words for it.
+    static func noGroup(_ pg: PGID, _ call: CommandCall, beforeReef words: String) -> CommandError {
+        CommandError(.noEntry, call.level >= .reef ? "pgid '\(pg)' does not exist" : words)
     }
 
     private func checkCount(_ count: Int, _ pool: PGPool) throws {
@@ -177,7 +181,7 @@ extension OSDMapService {
 
     private func forceCreate(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try Self.pg(call)
-        guard map.pgExists(pg) else { throw CommandError(.noEntry, "pg \(pg) should not exist") }
+        guard map.pgExists(pg) else { throw Self.noGroup(pg, call, beforeReef: "pg \(pg) should not exist") }
         guard try call.isSure() else {
             throw CommandError(
                 .operationNotPermitted,

@@ -48,17 +48,24 @@ extension OSDMapService {
 
     private func setPrimary(_ call: CommandCall) throws -> RequestOutcome {
         try checkClientsKnowPrimaries()
-        let pg = try existingGroup(call).pg
+        let (pg, pool) = try existingGroup(call)
         try checkIsReplicated(pg)
         try checkNoPrimaryPending(pg)
         let osd = try Self.requiredOSD(call)
         try checkExists(osd)
         let placement = map.placement(of: pg)
-        guard placement.acting.contains(osd) else {
+        guard let place = placement.acting.firstIndex(of: osd) else {
             throw CommandError(.invalid, "osd.\(osd) is not in acting set for pg \(pg)")
         }
         guard placement.actingPrimary != osd else {
             throw CommandError(.invalid, "osd.\(osd) is already primary for pg \(pg)")
+        }
+        // A rule may take the first copy from other devices than the rest: from the fast ones, say.
+        var (acting, rules) = (placement.acting, UpmapRules(map.crush))
+        acting.swapAt(0, place)
+        guard rules.allow(acting, rule: Int(pool.crushRule), size: Int(pool.size)) else {
+            throw CommandError(
+                .invalid, "can't change primary for pg \(pg) to osd.\(osd) - illegal pg after the change")
         }
         pending.newPGUpmapPrimary[pg] = osd
         return .propose("change primary for pg \(pg) to osd.\(osd)")

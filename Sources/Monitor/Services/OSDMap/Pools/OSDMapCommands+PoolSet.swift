@@ -75,7 +75,12 @@ extension OSDMapService {
 
     private func setFlag(_ change: PoolChange, of pool: inout PGPool) throws {
         guard let flag = PGPool.Flags(name: change.variable) else { return }
-        if try change.bool() { pool.flags.insert(flag) } else { pool.flags.remove(flag) }
+        let isSet = try change.bool()
+        // Its OSDs can't split or merge groups.
+        guard isSet || flag != .noPGChange || !pool.flags.contains(.crimson) else {
+            throw CommandError(.invalid, "cannot clear FLAG_NOPGCHANGE on a crimson pool")
+        }
+        if isSet { pool.flags.insert(flag) } else { pool.flags.remove(flag) }
     }
 
     // MARK: Copies

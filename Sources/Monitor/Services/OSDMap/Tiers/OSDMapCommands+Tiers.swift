@@ -83,6 +83,10 @@ extension OSDMapService {
         _ number: Int64, _ base: PGPool, _ tierNumber: Int64, _ tier: PGPool
     ) throws -> RequestOutcome? {
         let (name, tierName) = (poolName(number), poolName(tierNumber))
+        for (name, pool) in [(tierName, tier), (name, base)] where pool.flags.contains(.crimson) {
+            throw CommandError(
+                .invalid, "pool '\(name)' is a crimson pool, tiering features are not supported")
+        }
         if isUsedByFileSystem(tierNumber) {
             throw CommandError(.busy, "pool '\(tierName)' is in use by CephFS")
         }
