@@ -94,6 +94,14 @@ import Testing
         #expect(try said(monitor, command, ["pgid": "99.0"]) == "-2 pgid '99.0' does not exist")
     }
 
+    @Test func `since 18 a rule that is in use is not called a ruleset`() throws {
+        let monitor = try World(osds: 2, release: .reef).monitor
+        #expect(try monitor.ask("osd pool create", ["pool": "p"]).code == 0)
+        #expect(
+            try said(monitor, "osd crush rule rm", ["name": "replicated_rule"])
+                == "-16 crush rule replicated_rule (0) is in use")
+    }
+
     @Test func `a misspelt range is not blocklisted as one address`() throws {
         let (monitor, _) = try TestEnvironment.newCluster(release: .reef)
         #expect(

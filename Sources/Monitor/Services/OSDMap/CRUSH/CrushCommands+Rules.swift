@@ -110,7 +110,8 @@ extension OSDMapService {
                 throw CrushUnchanged(words: isUnknown, isPending: true)
             }
             guard !map.pools.contains(where: { Int($0.value.crushRule) == number }) else {
-                throw CommandError(.busy, "crush ruleset \(name) \(number) is in use")
+                let rule = call.level >= .reef ? "rule \(name) (\(number))" : "ruleset \(name) \(number)"
+                throw CommandError(.busy, "crush \(rule) is in use")
             }
             try withPlainCrushErrors { try crush.removeRule(number) }
             return ""
