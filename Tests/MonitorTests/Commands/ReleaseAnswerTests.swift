@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (CephRelease.pacific, 2_449_958_747_317_026_820), (.tentacle, 2_451_647_607_914_708_996),
+        (CephRelease.pacific, 2_449_958_747_317_026_820 as UInt64), (.tentacle, 2_451_647_607_914_708_996),
     ])
     func `monitors ask each other for the features that Ceph's do`(_ level: CephRelease, _ bits: UInt64)
         throws
