@@ -12,7 +12,14 @@ extension Monitor {
     /// In whole seconds.
     var quorumAge: Int64 { (environment.monotonicTime - quorumSince).components.seconds }
 
-    func dumpClusterStatus(to formatter: inout CephFormatter) {
+    /// Without the file systems that a session's key does not name, if it names any.
+    private func fsMap(for session: Session) -> FSMap {
+        var visible = fsMap
+        visible.filter(allowed: session.caps.allowedFileSystems)
+        return visible
+    }
+
+    func dumpClusterStatus(for session: Session, to formatter: inout CephFormatter) {
         let stat = service(MgrStatService.self)
         formatter.object("status") { status in
             status.stream("fsid", monmap.fsid)
@@ -24,7 +31,7 @@ extension Monitor {
             status.object("monmap") { monmap.dumpSummary(to: &$0) }
             status.object("osdmap") { osdMap.dumpSummary(to: &$0) }
             status.object("pgmap") { digest.dumpSummary(to: &$0) }
-            status.object("fsmap") { fsMap.dumpSummary(to: &$0) }
+            status.object("fsmap") { fsMap(for: session).dumpSummary(to: &$0) }
             status.object("mgrmap") { mgrMap.dumpSummary(to: &$0) }
             status.dump("servicemap", stat.serviceMap)
             status.object("progress_events") {
@@ -33,13 +40,15 @@ extension Monitor {
         }
     }
 
-    var statusText: String {
+    func statusText(for session: Session) -> String {
         let now = environment.now
         let stat = service(MgrStatService.self)
         let indent = "\n            "
         let health = service(HealthService.self).report.summary(now: now, lead: indent, separator: indent)
-        var text = "  cluster:\n    id:     \(monmap.fsid)\n    health: \(health)\n\n"
-        text += "\n \n  services:\n" + servicesText(now)
+        var text = "  cluster:\n    id:     \(monmap.fsid)\n"
+        if level >= .tentacle, monmap.stretchModeEnabled { text += "    stretch_mode: ENABLED\n" }
+        text += "    health: \(health)\n\n"
+        text += "\n \n  services:\n" + servicesText(now, fsMap(for: session))
         if stat.serviceMap.hasRunningTasks {
             text += "\n \n  task status:\n"
             for (name, service) in stat.serviceMap.services { text += service.taskText(service: name) }
@@ -54,7 +63,7 @@ extension Monitor {
         return text + "\n "
     }
 
-    private func servicesText(_ now: UTime) -> String {
+    private func servicesText(_ now: UTime, _ fsMap: FSMap) -> String {
         let services = service(MgrStatService.self).serviceMap
         // All names are padded to one width.
         let width = max(3, services.services.keys.map(\.cephBytes.count).max() ?? 0)

@@ -7,10 +7,10 @@ extension Monitor {
     static let statusCommands: [Command] = [
         .monitor("status") { monitor, call in
             guard let style = call.style else {
-                return .reply(CommandReply(output: .streamed(monitor.statusText)))
+                return .reply(CommandReply(output: .streamed(monitor.statusText(for: call.session))))
             }
             var formatter = CephFormatter(style, level: call.level)
-            monitor.dumpClusterStatus(to: &formatter)
+            monitor.dumpClusterStatus(for: call.session, to: &formatter)
             return .reply(CommandReply(output: CephFormatter.streamed(formatter.output)))
         },
         .monitor("health") { monitor, call in

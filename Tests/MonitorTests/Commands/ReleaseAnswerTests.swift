@@ -30,6 +30,17 @@ import Testing
         #expect(words == (level == .pacific ? ["export auth", "exported ma", "imported ke"] : ["", "", ""]))
     }
 
+    @Test(arguments: [CephRelease.reef, .tentacle])
+    func `since 20 the status says that a cluster is stretched`(_ level: CephRelease) throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: level)
+        func thirdLine() throws -> Substring {
+            String(buffer: try monitor.ask("status").output).split(separator: "\n")[2]
+        }
+        #expect(try thirdLine().hasPrefix("    health: "))
+        monitor.monmap.stretchModeEnabled = true
+        #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
+    }
+
     @Test func `a monitor tells its uptime in milliseconds`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: .reef)
         try environment.advance(by: monitor.began + .milliseconds(7250) - environment.monotonicTime)

@@ -91,6 +91,8 @@ import Testing
         #expect(
             String(buffer: try answer("fs ls").output) == "name: a, metadata pool: m, data pools: [d ]\n")
         #expect(try answer("fs get", ["fs_name": .string("b")]).code == -2)
+        let status = String(buffer: try answer("status", ["format": "json"]).output)
+        #expect(status.contains(#""id":1,"up":0"#) && !status.contains(#""id":2,"up":0"#))
         let refused = try answer(
             "fs set", ["fs_name": .string("b"), "var": .string("max_mds"), "val": .string("2")])
         #expect(
