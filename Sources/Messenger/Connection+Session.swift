@@ -142,6 +142,7 @@ extension Connection {
             state.features = wire.features
             state.authentication = wire.authentication
             state.mode = wire.mode
+            state.compression = wire.frameCompression
             state.backoff = .zero
             state.lastKeepalive = .now()
             // The flush that follows also sends what was queued before.

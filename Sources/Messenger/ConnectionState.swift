@@ -50,6 +50,7 @@ struct ConnectionState: Sendable {
     /// addresses of the same protocol.
     var isV2: Bool
     var mode = ConnectionMode.unknown
+    var compression: FrameCompression?
     var session = Session()
 
     var transport: Transport? { didSet { if transport?.id != oldValue?.id { inSocket = nil } } }

@@ -78,8 +78,25 @@ extension Connection {
                 $0.string("con_mode", state.mode.name ?? "unknown")
                 $0.int("connect_seq", state.session.connectSeq)
                 $0.int("peer_global_seq", state.session.peerGlobalSeq)
+                if state.isV2 { state.dumpFrames(to: &$0) }
             }
         }
+    }
+}
+
+extension ConnectionState {
+    /// How the frames of msgr v2 are made.
+    fileprivate func dumpFrames(to formatter: inout CephFormatter) {
+        func both(_ name: String, _ method: String) {
+            formatter.object(name) {
+                $0.string("rx", method)
+                $0.string("tx", method)
+            }
+        }
+        // Peers that know only msgr 2.0 are refused.
+        formatter.bool("rev1", true)
+        both("crypto", mode == .secure ? "AES-128-GCM" : "PLAIN")
+        both("compression", compression?.name ?? "UNCOMPRESSED")
     }
 }
 

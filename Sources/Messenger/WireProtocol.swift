@@ -19,6 +19,8 @@ protocol WireProtocol: Sendable {
     /// The peer's proven identity; nil before authentication.
     var authentication: AuthResult? { get }
     var mode: ConnectionMode { get }
+    /// What frames are compressed with, in both directions.
+    var frameCompression: FrameCompression? { get }
     /// The number of received bytes that are not processed yet.
     var heldBytes: Int { get }
 

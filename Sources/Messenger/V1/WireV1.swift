@@ -89,6 +89,8 @@ struct WireV1: WireProtocol {
         output.writeImmutableBuffer(CephEncoder.encode(address, features: []))
     }
 
+    var frameCompression: FrameCompression? { nil }
+
     mutating func receive(_ bytes: ByteBuffer) {
         if input.readableBytes == 0 {
             input = bytes

@@ -19,9 +19,17 @@ enum FrameCompression: UInt32, CaseIterable, Sendable {
 
     /// As options name it.
     init?(name: some StringProtocol) {
-        let names: [String: Self] = ["snappy": .snappy, "zlib": .zlib, "zstd": .zstandard, "lz4": .lz4]
-        guard let method = names[String(name)] else { return nil }
+        guard let method = Self.allCases.first(where: { $0.name == name }) else { return nil }
         self = method
+    }
+
+    var name: String {
+        switch self {
+        case .snappy: "snappy"
+        case .zlib: "zlib"
+        case .zstandard: "zstd"
+        case .lz4: "lz4"
+        }
     }
 
     /// An upper bound for how much an honest segment expands: Snappy's densest element makes 64 bytes of 3, LZ4's longest match takes

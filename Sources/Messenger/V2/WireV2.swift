@@ -85,6 +85,8 @@ struct WireV2: WireProtocol {
         output.writeImmutableBuffer(bytes)
     }
 
+    var frameCompression: FrameCompression? { reader.compression }
+
     mutating func receive(_ bytes: ByteBuffer) {
         if input.readableBytes == 0 {
             input = bytes

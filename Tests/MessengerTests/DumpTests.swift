@@ -1,0 +1,25 @@
+import CephAuth
+import CephTypes
+import Testing
+
+@testable import Messenger
+
+@Suite struct DumpTests {
+    @Test(arguments: [(ConnectionMode.secure, "AES-128-GCM"), (.crc, "PLAIN")])
+    func `the dump of a connection says how it is encrypted`(_ mode: ConnectionMode, _ name: String)
+        async throws
+    {
+        let network = TestNetwork(modes: [mode])
+        let served = Recorder()
+        let monitor = try await network.monitor(0, served)
+        let client = network.client(Recorder())
+        client.connect(to: monitor.ownAddresses, type: .mon).send(ping(1))
+        try await served.wait { $0.ready == 1 }
+        var formatter = CephFormatter(.json)
+        formatter.object("messenger") { monitor.dump(to: &$0, parts: ["all"], withTCP: false) }
+        #expect(formatter.text.contains(#""crypto":{"rx":"\#(name)","tx":"\#(name)"}"#))
+        #expect(formatter.text.contains(#""compression":{"rx":"UNCOMPRESSED","tx":"UNCOMPRESSED"}"#))
+        await client.shutdown()
+        await monitor.shutdown()
+    }
+}
