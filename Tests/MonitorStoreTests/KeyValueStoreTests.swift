@@ -78,6 +78,11 @@ import Testing
         }
     }
 
+    @Test(arguments: [[0x61], [0xC3, 0xA4], [0xFF, 0x80]] as [[UInt8]])
+    func `A key has its own bytes in the database, whether or not they are text`(_ bytes: [UInt8]) {
+        #expect(StoreKey("p", String(cephBytes: bytes)).combined == [0x70, 0] + bytes)
+    }
+
     @Test func `A cursor seeks to the first key that is not before`() throws {
         try withAllBackends { store in
             var transaction = StoreTransaction()
