@@ -235,7 +235,7 @@ let package = Package(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CZlib", "CephEncoding", "CephMessages", "CephTypes", "MonitorDaemon", "Monitor", "Messenger",
-                "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ]),
         .testTarget(
             name: "ClusterWatchTests",

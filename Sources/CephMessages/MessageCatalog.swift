@@ -54,8 +54,7 @@ extension CephMessage {
     /// The front segment for a peer with these features, and its versions.
     public func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
     {
-        // Most messages are shorter, and would grow to their size in six steps.
-        var encoder = CephEncoder(features: features, level: features.readableRelease, capacity: 256)
+        var encoder = CephEncoder(features: features, level: features.readableRelease)
         let version = encodePayload(into: &encoder)
         return (encoder.buffer, version)
     }

@@ -11,9 +11,7 @@ extension Monitor {
     /// The bytes of a record as this cluster's monitors write it.
     /// - Parameter features: what its readers understand.
     func encoded(_ record: some CephEncodable, features: CephFeatures = .all) -> ByteBuffer {
-        var encoder = CephEncoder(features: features, level: level, capacity: 256)
-        encoder.encode(record)
-        return encoder.buffer
+        CephEncoder.encode(record, features: features, level: level)
     }
 
     /// Reads which features the store needs, and refuses those that are unknown.

@@ -37,7 +37,7 @@ extension Paxos {
         else {
             return
         }
-        var encoder = CephEncoder(capacity: Int(clamping: pendingProposal.byteCount))
+        var encoder = CephEncoder()
         encoder.encode(pendingProposal)
         pendingProposal = StoreTransaction()
         committingFinishers.append(pendingFinishers.takeAll())
