@@ -235,7 +235,7 @@ let package = Package(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CZlib", "CephEncoding", "CephMessages", "CephTypes", "MonitorDaemon", "Monitor", "Messenger",
-                "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
+                "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ]),
         .testTarget(
             name: "ClusterWatchTests",

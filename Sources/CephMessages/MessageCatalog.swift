@@ -54,7 +54,8 @@ extension CephMessage {
     /// The front segment for a peer with these features, and its versions.
     public func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
     {
-        var encoder = CephEncoder(features: features, level: features.readableRelease)
+        // Most messages are shorter, and would grow to their size in six steps.
+        var encoder = CephEncoder(features: features, level: features.readableRelease, capacity: 256)
         let version = encodePayload(into: &encoder)
         return (encoder.buffer, version)
     }

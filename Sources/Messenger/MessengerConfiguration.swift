@@ -58,7 +58,7 @@ public struct MessengerConfiguration: Sendable {
     /// to the kernel, whose pauses grow. Lossy sessions wait: their peers may only be slow.
     public var unsentTimeout: TimeAmount? = .seconds(30)
     /// How long an acknowledgement may wait for a message that can carry it.
-    public var acknowledgementDelay: TimeAmount = .milliseconds(5)
+    public var acknowledgementDelay: TimeAmount = .milliseconds(50)
 
     /// Called with log lines and Ceph's level for each (0 for errors, 1 for the state of connections).
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?

@@ -11,7 +11,9 @@ extension Monitor {
     /// The bytes of a record as this cluster's monitors write it.
     /// - Parameter features: what its readers understand.
     func encoded(_ record: some CephEncodable, features: CephFeatures = .all) -> ByteBuffer {
-        CephEncoder.encode(record, features: features, level: level)
+        var encoder = CephEncoder(features: features, level: level, capacity: 256)
+        encoder.encode(record)
+        return encoder.buffer
     }
 
     /// Reads which features the store needs, and refuses those that are unknown.

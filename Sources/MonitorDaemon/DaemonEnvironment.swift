@@ -50,8 +50,7 @@ public final class DaemonEnvironment: Environment {
     /// A disk that takes long to sync may still be quick to take what need not be durable.
     private var syncedPace = WritePace()
     private var unsyncedPace = WritePace()
-    private var timers: [UInt64: Scheduled<Void>] = [:]
-    private var nextTimer: UInt64 = 0
+    private let timers: LoopTimers
     /// Called once when the monitor ends: with a reason after a failure, without one if it was removed.
     public var onShutdown: ((String?) -> Void)?
     /// Called when the monitor has other addresses.
@@ -74,6 +73,7 @@ public final class DaemonEnvironment: Environment {
     ) {
         loop.preconditionInEventLoop()
         self.loop = loop
+        timers = LoopTimers(on: loop)
         database = store
         sink = log
         self.dataFolder = dataFolder
@@ -88,8 +88,7 @@ public final class DaemonEnvironment: Environment {
     /// here, because a write that was just submitted may be on its way there.
     public func close() {
         loop.preconditionInEventLoop()
-        for timer in timers.values { timer.cancel() }
-        timers = [:]
+        timers.cancelAll()
         writer?.submit(submitted)
         submitted = []
         writer?.close()
@@ -139,18 +138,12 @@ public final class DaemonEnvironment: Environment {
     public var monotonicTime: Duration { ContinuousClock.now - started }
 
     public func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
-        nextTimer += 1
-        let id = nextTimer
         let amount = TimeAmount.nanoseconds(
             delay.components.seconds * 1_000_000_000 + delay.components.attoseconds / 1_000_000_000)
-        timers[id] = loop.assumeIsolated().scheduleTask(in: amount) { [weak self] in
-            self?.timers[id] = nil
-            action()
-        }
-        return TimerID(id)
+        return TimerID(timers.schedule(after: amount, action))
     }
 
-    public func cancel(_ timer: TimerID) { timers.removeValue(forKey: timer.rawValue)?.cancel() }
+    public func cancel(_ timer: TimerID) { timers.cancel(timer.rawValue) }
 
     public func randomBytes(_ count: Int) -> [UInt8] {
         var generator = SystemRandomNumberGenerator()

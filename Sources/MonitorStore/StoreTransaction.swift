@@ -78,6 +78,9 @@ public struct StoreTransaction: Equatable, Sendable {
         for operation in operations { count(operation) }
     }
 
+    /// Removes the operations of a prefix. The counts stay those of the whole, as a monitor of Ceph has them.
+    package mutating func leaveOut(prefix: String) { operations.removeAll { $0.prefix == prefix } }
+
     private mutating func count(_ operation: Operation) {
         operations.append(operation)
         keyCount &+= 1

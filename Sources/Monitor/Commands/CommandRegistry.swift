@@ -6,13 +6,13 @@ import CephTypes
 /// `read` commands are answered by any member of the quorum whose lease is valid; `write` commands by the
 /// leader, whose handler changes the service's pending state. Commands of the monitor itself (`status`,
 /// `mon_status`, …) belong to no service and need no quorum unless they say so.
-public struct Command: Sendable {
+public final class Command: Sendable {
     typealias Handler = @Sendable ((any PaxosService)?, CommandCall) throws -> RequestOutcome
 
     /// The words before the first parameter, which clients send as `prefix`.
-    public private(set) var prefix: String
+    public let prefix: String
     /// As ``CommandTable`` has it at the cluster's level.
-    public private(set) var description: CommandDescription
+    public let description: CommandDescription
 
     enum Kind: Sendable { case read, write, monitor }
     let kind: Kind
@@ -27,23 +27,29 @@ public struct Command: Sendable {
     /// Whether the command may change the cluster.
     public var changesSomething: Bool { kind == .write || kind == .monitor && needs.contains(.write) }
 
-    /// - Parameter signature: the words alone for commands of the table. What Ceph does not have has its parameters here.
-    private init(_ signature: String, _ kind: Kind, _ owner: ObjectIdentifier?, _ handler: @escaping Handler)
-    {
-        prefix = CommandSignature.prefix(of: signature)
-        description = CommandDescription(
-            signature: signature, help: "", module: "mon", requiredPermissions: kind == .write ? "rw" : "r")
+    private init(
+        _ description: CommandDescription, _ kind: Kind, _ owner: ObjectIdentifier?,
+        _ handler: @escaping Handler
+    ) {
+        prefix = CommandSignature.prefix(of: description.signature)
+        self.description = description
         self.kind = kind
         self.owner = owner
         self.handler = handler
     }
 
+    /// - Parameter signature: the words alone for commands of the table. What Ceph does not have has its parameters here.
+    private convenience init(
+        _ signature: String, _ kind: Kind, _ owner: ObjectIdentifier?, _ handler: @escaping Handler
+    ) {
+        let description = CommandDescription(
+            signature: signature, help: "", module: "mon", requiredPermissions: kind == .write ? "rw" : "r")
+        self.init(description, kind, owner, handler)
+    }
+
     /// The same handler with another description.
     func described(by description: CommandDescription) -> Command {
-        var command = self
-        command.prefix = CommandSignature.prefix(of: description.signature)
-        command.description = description
-        return command
+        Command(description, kind, owner, handler)
     }
 
     /// A command that reads a service's state.

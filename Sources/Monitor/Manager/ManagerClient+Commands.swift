@@ -77,14 +77,14 @@ extension Monitor {
         }
         let ofManager = managerCommands.filter { $0.signature.hasPrefix(call.prefix) }
         let exact = ofManager.first { CommandSignature.prefix(of: $0.signature) == call.prefix }
-        return (exact ?? ofManager.first).map(Command.init(ofManager:))
+        return (exact ?? ofManager.first).map(Command.ofManager)
     }
 }
 
 extension Command {
     /// A manager's command in the form of the monitor's own, so that it is checked and audited like them.
-    fileprivate init(ofManager description: CommandDescription) {
-        self = Command.monitor("") { monitor, call in
+    fileprivate static func ofManager(_ description: CommandDescription) -> Command {
+        Command.monitor("") { monitor, call in
             guard let message = call.request.message.body as? MMonCommand else {
                 throw CommandError(.invalid, "command not known")
             }

@@ -24,7 +24,7 @@ struct RequestMark {
         if let answer, !answer.status.isEmpty || answer.output.readableBytes > 0,
             answer.status.utf8.count + answer.output.readableBytes <= Self.longestAnswer
         {
-            var encoder = CephEncoder()
+            var encoder = CephEncoder(capacity: 8 + answer.status.utf8.count + answer.output.readableBytes)
             encoder.encode(answer.status)
             encoder.encode(answer.output)
             transaction.put(Self.prefix, key, encoder.buffer)
@@ -53,10 +53,9 @@ struct RequestMark {
     }
 
     /// A value without its marks. They would be most of its keys, and each costs the store as much as one that stays.
-    static func removing(from transaction: StoreTransaction) -> StoreTransaction {
-        guard transaction.operations.contains(where: { $0.prefix == prefix }) else { return transaction }
-        var rest = StoreTransaction()
-        rest.append(transaction.operations.lazy.filter { $0.prefix != prefix })
+    static func removing(from transaction: consuming StoreTransaction) -> StoreTransaction {
+        var rest = transaction
+        rest.leaveOut(prefix: prefix)
         return rest
     }
 

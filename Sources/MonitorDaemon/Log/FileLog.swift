@@ -4,6 +4,7 @@ import Glibc
 import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
+import Synchronization
 
 /// The daemon's log in Ceph's form, to a file, to standard error, or both.
 final class FileLog: DaemonLog {
@@ -33,6 +34,8 @@ final class FileLog: DaemonLog {
         /// What the process was started with, and no option changes.
         let isOnStandardErrorAlone: Bool
         let isWatched: Bool
+
+        fileprivate var highestLevel: Int { levels.values.reduce(0) { max($0, $1.kept) } }
     }
 
     private struct Files {
@@ -54,6 +57,8 @@ final class FileLog: DaemonLog {
     }
 
     private let settings: NIOLockedValueBox<Settings>
+    /// The highest level of any subsystem. Each request asks for several lines that nobody wants.
+    private let highestLevel: Synchronization.Atomic<Int>
     private let files = NIOLockedValueBox(Files())
     private let recent: NIOLockedValueBox<RecentLines>
     private let journal: Journal
@@ -71,6 +76,7 @@ final class FileLog: DaemonLog {
         self.graylog = graylog
         recent = NIOLockedValueBox(RecentLines(limit: settings.recentLimit))
         self.settings = NIOLockedValueBox(settings)
+        highestLevel = .init(settings.highestLevel)
         reopen()
     }
 
@@ -96,6 +102,7 @@ final class FileLog: DaemonLog {
         }
         settings.withLockedValue { settings in
             (settings.levels, settings.recentLimit) = (new.levels, new.recentLimit)
+            highestLevel.store(new.highestLevel, ordering: .relaxed)
             func take<T: Equatable>(_ part: WritableKeyPath<Settings, T>) {
                 if new[keyPath: part] != old[keyPath: part] { settings[keyPath: part] = new[keyPath: part] }
             }
@@ -126,7 +133,8 @@ final class FileLog: DaemonLog {
     }
 
     func isWanted(_ level: Int, _ subsystem: LogSubsystem) -> Bool {
-        settings.withLockedValue { level <= $0.levels[subsystem]?.kept ?? 0 }
+        guard level <= highestLevel.load(ordering: .relaxed) else { return false }
+        return settings.withLockedValue { level <= $0.levels[subsystem]?.kept ?? 0 }
     }
 
     func write(_ level: Int, _ subsystem: LogSubsystem, _ line: String, at time: UTime) {

@@ -37,7 +37,7 @@ extension Paxos {
         else {
             return
         }
-        var encoder = CephEncoder()
+        var encoder = CephEncoder(capacity: Int(clamping: pendingProposal.byteCount))
         encoder.encode(pendingProposal)
         pendingProposal = StoreTransaction()
         committingFinishers.append(pendingFinishers.takeAll())

@@ -18,6 +18,7 @@ public final class LogService: ServiceState, PaxosService {
     private var unsent: [LogEntry] = []
     /// Some of them wait for others, until this timer.
     private var unsentTimer: TimerID?
+    private var isSendingDue = false
     /// The last version whose lines are in the log files.
     private var writtenTo: UInt64?
 
@@ -106,7 +107,12 @@ public final class LogService: ServiceState, PaxosService {
     /// Lines are written down soon enough within Ceph's second.
     public var isAwaited: Bool { false }
 
+    /// Every member reads a version's lines and writes them down at once, and all clients wait meanwhile. With thousands
+    /// of lines, that is the longest wait in a busy cluster.
+    static let mostLinesAtOnce = 128
+
     public func proposalDelay() -> Duration? {
+        if pending.count >= Self.mostLinesAtOnce, !monitor.tunables.proposeIntervalIsSet { return .zero }
         let most = monitor.options.int("mon_max_log_entries_per_event")
         return most > 0 && pending.count >= most ? .zero : gatheringDelay
     }
@@ -134,10 +140,19 @@ public final class LogService: ServiceState, PaxosService {
         unsent.append(contentsOf: entries)
         // A monitor without a quorum cannot keep its lines for ever, so it drops the oldest.
         if unsent.count > 10_000 { unsent.removeFirst(unsent.count - 10_000) }
-        guard canWait else { return monitor.atEndOfTurn(.encode) { [self] in sendOwnLines() } }
+        guard canWait else { return sendAtEndOfTurn() }
         guard unsentTimer == nil else { return }
         unsentTimer = monitor.schedule(after: monitor.tunables.tickInterval) { [self] in
             unsentTimer = nil
+            sendOwnLines()
+        }
+    }
+
+    private func sendAtEndOfTurn() {
+        guard !isSendingDue else { return }
+        isSendingDue = true
+        monitor.atEndOfTurn(.encode) { [self] in
+            isSendingDue = false
             sendOwnLines()
         }
     }

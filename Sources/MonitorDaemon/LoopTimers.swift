@@ -1,0 +1,67 @@
+import HeapModule
+import NIOCore
+
+/// Timers on one event loop, which cost next to nothing to set and to cancel.
+///
+/// Each round of Paxos sets several timers and cancels them a moment later. The loop would search its queue for each. Here a
+/// cancelled timer only loses its action, and the loop has one task: for the earliest.
+final class LoopTimers {
+    private struct Entry: Comparable {
+        let due: NIODeadline
+        let id: UInt64
+
+        static func < (left: Entry, right: Entry) -> Bool { (left.due, left.id) < (right.due, right.id) }
+    }
+
+    /// So many cancelled timers may stay in the queue, beside as many as there are others.
+    private static let mostCancelled = 1024
+
+    private let loop: any EventLoop
+    private var queue = Heap<Entry>()
+    private var actions: [UInt64: () -> Void] = [:]
+    private var lastID: UInt64 = 0
+    private var wakeUp: (due: NIODeadline, task: Scheduled<Void>)?
+
+    init(on loop: any EventLoop) { self.loop = loop }
+
+    /// How many are in the queue, cancelled or not.
+    var count: Int { queue.count }
+
+    /// - Returns: the number by which it can be cancelled.
+    func schedule(after delay: TimeAmount, _ action: @escaping () -> Void) -> UInt64 {
+        lastID += 1
+        actions[lastID] = action
+        queue.insert(Entry(due: loop.now + delay, id: lastID))
+        wakeUpForEarliest()
+        return lastID
+    }
+
+    func cancel(_ id: UInt64) {
+        _ = actions.removeValue(forKey: id)
+        guard queue.count > 2 * actions.count + Self.mostCancelled else { return }
+        queue = Heap(queue.unordered.filter { actions[$0.id] != nil })
+    }
+
+    func cancelAll() {
+        wakeUp?.task.cancel()
+        (wakeUp, queue, actions) = (nil, Heap(), [:])
+    }
+
+    private func wakeUpForEarliest() {
+        while let first = queue.min, actions[first.id] == nil { _ = queue.popMin() }
+        guard let due = queue.min?.due, due < wakeUp?.due ?? .distantFuture else { return }
+        wakeUp?.task.cancel()
+        wakeUp = (due, loop.assumeIsolated().scheduleTask(deadline: due) { [weak self] in self?.runDue() })
+    }
+
+    private func runDue() {
+        // What these actions set is for a later task, so that sockets have their turn between.
+        let (now, newest) = (loop.now, lastID)
+        while let first = queue.min, first.due <= now, first.id <= newest {
+            _ = queue.popMin()
+            actions.removeValue(forKey: first.id)?()
+        }
+        wakeUp = nil
+        wakeUpForEarliest()
+    }
+}
