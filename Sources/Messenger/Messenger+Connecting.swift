@@ -9,10 +9,11 @@ extension Messenger {
     /// The connection with a peer, opened if there is none. A lossless peer has a single one; a lossy policy
     /// makes a new one each time.
     ///
-    /// The first address of msgr v2 is used, or else that of v1. Attempts go on until
-    /// ``Connection/markDown()``.
+    /// The first address of msgr v2 is used, or else that of v1. So is that of v1 for a lossless peer, if this side listens
+    /// with v1 alone. Attempts go on until ``Connection/markDown()``.
     public func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
         let policy = policy(for: type)
+        let addresses = policy.isLossy ? addresses : asKnownHere(addresses)
         let (connection, isNew) = registry.withLockedValue { registry in
             if !policy.isLossy, let known = registry.byAddresses[addresses] { return (known, false) }
             let isUsable = !registry.isShutDown
@@ -32,6 +33,16 @@ extension Messenger {
         }
         if isNew { connect(connection) }
         return connection
+    }
+
+    /// The addresses under which a lossless peer's connection is kept, whoever opens it.
+    ///
+    /// A side that listens with msgr v1 alone is reached by that, and v1 tells it only one address of the peer. If it went to
+    /// that peer by v2, it would have two sessions where the peer has one, and each would end the other.
+    private func asKnownHere(_ peer: EntityAddressVector) -> EntityAddressVector {
+        let own = ownAddresses
+        guard own.msgr2 == nil, own.legacy != nil, let legacy = peer.legacy else { return peer }
+        return EntityAddressVector([legacy])
     }
 
     /// Begins the attempt that the connection's state asks for.
@@ -153,6 +164,7 @@ extension Messenger {
 
     /// Gives up monitors that can't be reached where nobody is any more.
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {
+        let known = Set(known.map(asKnownHere))
         for connection in connections where connection.peerType == .mon {
             let isLost = connection.state.withLockedValue { $0.phase != .ready }
             if isLost, !known.contains(connection.peerAddresses) { close(connection, telling: nil) }

@@ -182,6 +182,25 @@ final class Recorder: Dispatcher {
         }
     }
 
+    @Test(arguments: [false, true])
+    func `a monitor with msgr v1 alone has one connection with a peer that has both`(isOldFirst: Bool)
+        async throws
+    {
+        let network = TestNetwork()
+        let (left, right) = (Recorder(), Recorder())
+        let old = try await network.monitor(0, left, at: EntityAddressVector([TestAddress.v1(0)]))
+        let new = try await network.monitor(1, right)
+        let turns = [(old, new, right), (new, old, left)]
+        for (sender, receiver, heard) in isOldFirst ? turns : turns.reversed() {
+            sender.connect(to: receiver.ownAddresses, type: .mon).send(ping(1))
+            try await heard.wait { $0.tids == [1] }
+        }
+        #expect(old.connections.map(\.peerAddresses) == [TestAddress.only(true, of: new.ownAddresses)])
+        #expect(new.connections.map(\.peerAddresses) == [old.ownAddresses])
+        await old.shutdown()
+        await new.shutdown()
+    }
+
     /// Where it is this side's own attempt that counts, that is made when the peer comes, not after the next pause.
     @Test(arguments: [false, true])
     func `what waits for a monitor that is not there yet is not lost when that connects by itself`(

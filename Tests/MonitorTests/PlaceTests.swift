@@ -50,6 +50,17 @@ import Testing
             MessageEnvelope(probe, source: EntityName(.mon, -1)), on: ConnectionID(number))
     }
 
+    @Test func `a member that comes by msgr v1 is known by that one address`() throws {
+        let (monitor, _) = try Self.start(["a", "b"])
+        let legacy = try #require(EntityAddressVector("v1:10.0.0.2:6789/0"))
+        #expect(monitor.rank(of: legacy) == 1)
+        for other in ["v1:10.0.0.2:3300/0", "v1:10.0.0.3:6789/0", "[v2:10.0.0.9:3300/0,v1:10.0.0.2:6789/0]"] {
+            #expect(monitor.rank(of: try #require(EntityAddressVector(other))) == nil, "\(other)")
+        }
+        monitor.peerAnswered(.waits, at: legacy)
+        #expect(monitor.answer(of: "b") == .waits)
+    }
+
     @Test func `who asks says its name, whatever the monitor is doing`() throws {
         let (monitor, environment) = try Self.start(["a", "noname-b", "noname-c"])
         try Self.hear(monitor, .reply, from: "b", at: 2, number: 7)

@@ -62,12 +62,12 @@ extension Monitor {
         }
     }
 
-    /// The rank of the monitor with these addresses.
+    /// The rank of the monitor with these addresses. A connection of msgr v1 tells only the address of v1.
     func rank(of addresses: EntityAddressVector) -> Int? {
-        for (rank, name) in monmap.ranks.enumerated()
-        where monmap.monitors[name]?.publicAddresses == addresses {
-            return rank
+        let legacy = addresses.addresses.count == 1 ? addresses.legacy : nil
+        return monmap.ranks.firstIndex { name in
+            guard let known = monmap.monitors[name]?.publicAddresses else { return false }
+            return known == addresses || legacy != nil && known.legacy == legacy
         }
-        return nil
     }
 }

@@ -33,12 +33,17 @@ extension Monitor {
     /// Notes what became of an attempt to reach another monitor.
     public func peerAnswered(_ answer: ProbeAnswer, at addresses: EntityAddressVector) {
         guard !isInQuorum, state != .shutdown else { return }
-        probeAnswers[addresses] = answer
+        probeAnswers[inFull(addresses)] = answer
+    }
+
+    /// A member's addresses as the monmap has them; a stranger's as they are.
+    private func inFull(_ addresses: EntityAddressVector) -> EntityAddressVector {
+        rank(of: addresses).flatMap(monmap.info(ofRank:))?.publicAddresses ?? addresses
     }
 
     /// A monitor does not take this one's key, or has not the same itself.
     public func peerRefuses(_ addresses: EntityAddressVector) {
-        if probeAnswers[addresses] != .refused {
+        if probeAnswers[inFull(addresses)] != .refused {
             environment.log(-1, .mon, "the monitor at \(addresses) \(ProbeAnswer.refused.text)")
         }
         peerAnswered(.refused, at: addresses)
