@@ -9,9 +9,12 @@ extension Messenger {
     ///   - parts: `listen_sockets`, `connections`, `anon_conns`, `accepting_conns`, `deleted_conns`, or `all`.
     ///   - withTCP: what the kernel knows of each socket.
     public func dump(to formatter: inout CephFormatter, parts: Set<String>, withTCP: Bool) {
-        let (listeners, known, anonymous, accepting) = registry.withLockedValue {
-            ($0.listeners.count, $0.byAddresses, Array($0.anonymous), Array($0.accepting))
+        let (listeners, lossless, lossy, accepting) = registry.withLockedValue {
+            ($0.listeners.count, Array($0.byAddresses.values), Array($0.anonymous), Array($0.accepting))
         }
+        // For Ceph, a connection that this side has opened is never anonymous.
+        let known = lossless + lossy.filter { $0.target != nil }
+        let anonymous = lossy.filter { $0.target == nil }
         func list(_ name: String, _ body: (inout CephFormatter) -> Void) {
             if parts.contains("all") || parts.contains(name) { formatter.array(name, body) }
         }
@@ -28,9 +31,9 @@ extension Messenger {
         }
         formatter.int("connections_count", known.count)
         list("connections") { list in
-            for (addresses, connection) in known.sorted(by: { $0.value.id < $1.value.id }) {
+            for connection in known.sorted(by: { $0.id < $1.id }) {
                 list.object("connection") {
-                    addresses.dump(to: &$0)
+                    connection.peerAddresses.dump(to: &$0)
                     $0.object("async_connection") { connection.dump(to: &$0, withTCP: withTCP) }
                 }
             }

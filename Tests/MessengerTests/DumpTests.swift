@@ -19,6 +19,10 @@ import Testing
         formatter.object("messenger") { monitor.dump(to: &$0, parts: ["all"], withTCP: false) }
         #expect(formatter.text.contains(#""crypto":{"rx":"\#(name)","tx":"\#(name)"}"#))
         #expect(formatter.text.contains(#""compression":{"rx":"UNCOMPRESSED","tx":"UNCOMPRESSED"}"#))
+        var ofClient = CephFormatter(.json)
+        ofClient.object("messenger") { client.dump(to: &$0, parts: ["all"], withTCP: false) }
+        #expect(ofClient.text.contains(#""connections_count":1"#))
+        #expect(ofClient.text.contains(#""anon_conns":[]"#))
         await client.shutdown()
         await monitor.shutdown()
     }
