@@ -12,13 +12,6 @@ extension Monitor {
     /// In whole seconds.
     var quorumAge: Int64 { (environment.monotonicTime - quorumSince).components.seconds }
 
-    /// Without the file systems that a session's key does not name, if it names any.
-    private func fsMap(for session: Session) -> FSMap {
-        var visible = fsMap
-        visible.filter(allowed: session.caps.allowedFileSystems)
-        return visible
-    }
-
     func dumpClusterStatus(for session: Session, to formatter: inout CephFormatter) {
         let stat = service(MgrStatService.self)
         formatter.object("status") { status in
@@ -31,7 +24,7 @@ extension Monitor {
             status.object("monmap") { monmap.dumpSummary(to: &$0) }
             status.object("osdmap") { osdMap.dumpSummary(to: &$0) }
             status.object("pgmap") { digest.dumpSummary(to: &$0) }
-            status.object("fsmap") { fsMap(for: session).dumpSummary(to: &$0) }
+            status.object("fsmap") { fsMap.visible(to: session).dumpSummary(to: &$0) }
             status.object("mgrmap") { mgrMap.dumpSummary(to: &$0) }
             status.dump("servicemap", stat.serviceMap)
             status.object("progress_events") {
@@ -46,9 +39,9 @@ extension Monitor {
         let indent = "\n            "
         let health = service(HealthService.self).report.summary(now: now, lead: indent, separator: indent)
         var text = "  cluster:\n    id:     \(monmap.fsid)\n"
-        if level >= .tentacle, monmap.stretchModeEnabled { text += "    stretch_mode: ENABLED\n" }
+        if level >= .tentacle, isStretched { text += "    stretch_mode: ENABLED\n" }
         text += "    health: \(health)\n\n"
-        text += "\n \n  services:\n" + servicesText(now, fsMap(for: session))
+        text += "\n \n  services:\n" + servicesText(now, fsMap.visible(to: session))
         if stat.serviceMap.hasRunningTasks {
             text += "\n \n  task status:\n"
             for (name, service) in stat.serviceMap.services { text += service.taskText(service: name) }

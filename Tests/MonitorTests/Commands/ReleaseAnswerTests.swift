@@ -38,6 +38,8 @@ import Testing
         }
         #expect(try thirdLine().hasPrefix("    health: "))
         monitor.monmap.stretchModeEnabled = true
+        #expect(try thirdLine().hasPrefix("    health: "))
+        monitor.service(OSDMapService.self).map.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
     }
 

@@ -14,8 +14,7 @@ extension MDSMapService {
     /// `fsmap.user`, `mdsmap` or `mdsmap.ID`. Other names belong to other services.
     func checkSubscription(_ name: String, of session: Session) {
         guard let subscription = session.subscriptions[name], isOurs(name) else { return }
-        var visible = map
-        visible.filter(allowed: session.caps.allowedFileSystems)
+        let visible = map.visible(to: session)
         guard subscription.next <= UInt64(visible.epoch) else { return }
         switch name {
         case "fsmap":
@@ -82,5 +81,14 @@ extension FSMap {
         FSMapUser(
             epoch: epoch, legacyClientFSCID: legacyClientFSCID,
             filesystems: filesystems.mapValues(\.mdsMap.fsName))
+    }
+}
+
+extension FSMap {
+    /// Without the file systems that a session's key does not name, if it names any.
+    func visible(to session: Session) -> FSMap {
+        var visible = self
+        visible.filter(allowed: session.caps.allowedFileSystems)
+        return visible
     }
 }

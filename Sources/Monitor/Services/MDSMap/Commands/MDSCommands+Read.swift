@@ -30,11 +30,7 @@ extension MDSMapService {
     ]
 
     /// The map as the caller may see it.
-    func visibleMap(_ call: CommandCall) -> FSMap {
-        var visible = map
-        visible.filter(allowed: call.session.caps.allowedFileSystems)
-        return visible
-    }
+    func visibleMap(_ call: CommandCall) -> FSMap { map.visible(to: call.session) }
 
     // MARK: Metadata
 
@@ -91,8 +87,8 @@ extension MDSMapService {
         var epoch = lastCommitted
         var gone: UTime?
         while epoch > 0, let value = try value(epoch) {
-            var map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(epoch)")
-            map.filter(allowed: call.session.caps.allowedFileSystems)
+            let map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(epoch)")
+                .visible(to: call.session)
             if let info = map.allInfo.values.first(where: { $0.name == name }) {
                 let age = gone.map { "\(max(0, Int(environment.now.since($0).inSeconds)))s" } ?? "0s"
                 return call.reply(plain: age) { formatter in

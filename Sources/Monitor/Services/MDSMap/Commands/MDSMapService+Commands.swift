@@ -71,11 +71,7 @@ extension MDSMapService {
     }
 
     /// The pending map as the caller may see it.
-    func visiblePending(_ call: CommandCall) -> FSMap {
-        var visible = pending
-        visible.filter(allowed: call.session.caps.allowedFileSystems)
-        return visible
-    }
+    func visiblePending(_ call: CommandCall) -> FSMap { pending.visible(to: call.session) }
 
     func checkCapability(_ call: CommandCall, toChange filesystem: String, _ denial: String) throws {
         let (caps, name) = (call.session.caps, call.session.authName)

@@ -23,9 +23,12 @@ struct StretchSites: Equatable {
 }
 
 extension Monitor {
+    /// Both maps must say so: they change one after the other.
+    var isStretched: Bool { monmap.stretchModeEnabled && osdMap.stretchModeEnabled }
+
     /// The type of the buckets that are the sites; nil where the cluster is not stretched.
     private var siteType: String? {
-        guard monmap.stretchModeEnabled, osdMap.stretchModeEnabled else { return nil }
+        guard isStretched else { return nil }
         return osdMap.crush.typeNames[osdMap.stretchModeBucket]
     }
 
