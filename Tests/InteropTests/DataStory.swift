@@ -21,7 +21,7 @@ struct DataStory {
         if cluster.isTentacle {
             try cluster.createShards(
                 "quick", k: 2, m: 1, flags: ["allow_ec_overwrites", "allow_ec_optimizations"])
-            try clients.write(to: "quick")
+            try clients.write(to: "quick", .withinEnds)
         }
         try clients.waitForWrites()
         try cluster.waitForClean()

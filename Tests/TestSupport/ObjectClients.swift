@@ -12,9 +12,16 @@ public final class ObjectClients {
         case all
         /// Those that an erasure coded pool without overwrites allows.
         case whole
+        /// No overwrite reaches beyond its object's end. For pools with `allow_ec_optimizations`: where an OSD of 20.2.4 dies
+        /// during such a write, a read may get the new bytes with the old length, under Ceph's monitors too.
+        case withinEnds
 
         var names: [String] {
-            self == .all ? ["full", "append", "overwrite", "remove"] : ["full", "remove"]
+            switch self {
+            case .all: ["full", "append", "overwrite", "remove"]
+            case .whole: ["full", "remove"]
+            case .withinEnds: ["full", "append", "inside", "remove"]
+            }
         }
     }
 

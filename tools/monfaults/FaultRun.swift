@@ -58,7 +58,7 @@ struct FaultRun {
             tell("pool \(pool)")
             try pool.create(on: cluster)
             try cluster.clients.write(
-                to: pool.name, pool.allowsParts ? .all : .whole, writers: 2, snapshots: pool.hasSnapshots,
+                to: pool.name, pool.changes, writers: 2, snapshots: pool.hasSnapshots,
                 seed: seed)
         }
         try cluster.clients.waitForWrites(3)
@@ -90,7 +90,7 @@ struct RandomPool: CustomStringConvertible {
 
     let name: String
     let hasSnapshots: Bool
-    private(set) var allowsParts = true
+    private(set) var changes = ObjectClients.Changes.all
     private let kind: Kind
     private let size: Int
     private let minSize: Int
@@ -105,9 +105,11 @@ struct RandomPool: CustomStringConvertible {
         size = kind == .copies ? Int.random(in: 2...3, using: &random) : 3
         minSize = kind == .copies ? Int.random(in: 1...(size - 1), using: &random) : 2
         guard kind == .shards else { return }
-        allowsParts = Int.random(in: 0..<4, using: &random) > 0
+        let allowsParts = Int.random(in: 0..<4, using: &random) > 0
+        let isOptimized = cluster.isTentacle && Bool.random(using: &random)
         if allowsParts { flags.append("allow_ec_overwrites") }
-        if cluster.isTentacle, Bool.random(using: &random) { flags.append("allow_ec_optimizations") }
+        if isOptimized { flags.append("allow_ec_optimizations") }
+        changes = !allowsParts ? .whole : isOptimized ? .withinEnds : .all
     }
 
     var description: String {

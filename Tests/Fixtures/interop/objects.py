@@ -170,6 +170,8 @@ class Writer(threading.Thread):
             new, act = old + piece, lambda: ioctx.write(name, piece, len(old))
         else:
             at = self.random.randrange(len(old))
+            if "overwrite" not in self.changes:
+                piece = piece[:len(old) - at]
             new, act = old[:at] + piece + old[at + len(piece):], lambda: ioctx.write(name, piece, at)
         target.begin(new)
         self.doing = f"{self.pool}/{name} ({kind})"
