@@ -9,8 +9,8 @@ extension Messenger {
     /// The connection with a peer, opened if there is none. A lossless peer has a single one; a lossy policy
     /// makes a new one each time.
     ///
-    /// The first address of msgr v2 is used, or else that of v1. So is that of v1 for a lossless peer, if this side listens
-    /// with v1 alone. Attempts go on until ``Connection/markDown()``.
+    /// The first address of msgr v2 is used, or else that of v1. A side that listens with v1 alone uses v1 for lossless
+    /// peers. Attempts go on until ``Connection/markDown()``.
     public func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
         let policy = policy(for: type)
         let addresses = policy.isLossy ? addresses : asKnownHere(addresses)

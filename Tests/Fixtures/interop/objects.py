@@ -170,7 +170,7 @@ class Writer(threading.Thread):
             new, act = old + piece, lambda: ioctx.write(name, piece, len(old))
         else:
             at = self.random.randrange(len(old))
-            if "overwrite" not in self.changes:
+            if "inside" in self.changes:  # the object keeps its length
                 piece = piece[:len(old) - at]
             new, act = old[:at] + piece + old[at + len(piece):], lambda: ioctx.write(name, piece, at)
         target.begin(new)
