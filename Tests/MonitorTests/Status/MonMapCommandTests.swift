@@ -41,6 +41,26 @@ import Testing
                 == "-17 mon.b already exists at address v2:127.0.0.2:3300/0")
     }
 
+    @Test func `a port is not given out again under the other protocol`() throws {
+        #expect(
+            try ask("mon add", ["name": .string("b"), "addr": .string("v1:127.0.0.1:3300")])
+                == "-17 mon.a listens at 127.0.0.1:3300: mon.b needs another port")
+        let twice = "[v2:127.0.0.1:6700,v1:127.0.0.1:6700]"
+        #expect(
+            try ask("mon set-addrs", ["name": .string("a"), "addrs": .string(twice)])
+                == "-22 127.0.0.1:6700 is given twice: each protocol needs a port of its own")
+        let service = monitor.service(MonMapService.self)
+        for (name, text) in [("b", "v1:127.0.0.2:6789"), ("c", "v1:127.0.0.2:3300")] {
+            service.pending.add(MonInfo(name: name, publicAddresses: try #require(EntityAddressVector(text))))
+        }
+        #expect(
+            try ask("mon set-addrs", ["name": .string("a"), "addrs": .string("v2:127.0.0.2:3300")])
+                == "-17 mon.c listens at 127.0.0.2:3300: mon.a needs another port")
+        #expect(
+            try ask("mon enable-msgr2") == "-17 mon.c listens at 127.0.0.2:3300: mon.b needs another port")
+        #expect(monitor.monmap.epoch == 1 && service.pending.monitors["b"]?.publicAddresses.msgr2 == nil)
+    }
+
     @Test func `names and addresses that are taken are refused`() throws {
         #expect(
             try ask("mon add", ["name": .string("a"), "addr": .string("127.0.0.2")])

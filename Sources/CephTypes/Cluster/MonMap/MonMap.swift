@@ -60,6 +60,11 @@ public struct MonMap: Hashable, Sendable {
         monitors.first { $0.value.publicAddresses.addresses.contains(address) }?.key
     }
 
+    /// The monitor that has this host and port, with whichever protocol.
+    package func name(listeningAt socket: SocketAddress) -> String? {
+        monitors.first { $0.value.publicAddresses.addresses.contains { $0.socket == socket } }?.key
+    }
+
     /// The name of a monitor of which only the address is known.
     public static func placeholder(_ index: Int) -> String {
         let letter = Unicode.Scalar(UInt8(97 + index % 26))

@@ -93,6 +93,7 @@ extension MonMapService {
             throw CommandError(
                 .exists, "mon.\(other) already exists at address \(addresses.addresses.last ?? address)")
         }
+        try requireFreePorts(addresses.addresses, for: name)
         pending.add(MonInfo(name: name, publicAddresses: addresses, crushLocation: location))
         pending.update(name) { $0.added = environment.now }
         guard monitor.level >= .tentacle, let info = pending.monitors[name] else {
@@ -102,6 +103,20 @@ extension MonMapService {
             "addrs \(addresses) priority \(info.priority) weight \(info.weight) crush_location"
             + " \(location.inBraces) added \(info.added)"
         return .propose(CommandReply(status: "adding mon.\(name)(\(facts))", text: ""))
+    }
+
+    /// A port serves one protocol of one monitor. Whoever is given it second can never start, and still counts for the majority.
+    private func requireFreePorts(_ addresses: [EntityAddress], for name: String) throws {
+        var seen: Set<CephEncoding.SocketAddress> = []
+        for address in addresses {
+            guard seen.insert(address.socket).inserted else {
+                throw CommandError(
+                    .invalid, "\(address.socket) is given twice: each protocol needs a port of its own")
+            }
+            guard let other = pending.name(listeningAt: address.socket), other != name else { continue }
+            throw CommandError(
+                .exists, "mon.\(other) listens at \(address.socket): mon.\(name) needs another port")
+        }
     }
 
     /// 0.0.0.0 and :: are places to listen at. Whoever looked for the monitor there would find himself.
@@ -209,6 +224,7 @@ extension MonMapService {
                 throw CommandError(.exists, "mon.\(other) already exists at address \(address)")
             }
         }
+        try requireFreePorts(addresses, for: name)
         pending.setAddresses(EntityAddressVector(addresses), of: name)
         return .propose(CommandReply())
     }
@@ -217,16 +233,17 @@ extension MonMapService {
         guard monitor.monmap.requiredFeatures.contains(.nautilus) else {
             throw CommandError(.accessDenied, "all monitors must be running nautilus to enable v2")
         }
-        var isChanged = false
+        var changed: [(name: String, addresses: EntityAddressVector)] = []
         for (name, info) in pending.monitors {
             guard info.publicAddresses.addresses.count == 1, let old = info.publicAddresses.legacy,
                 old.socket.port == MonitorPort.legacy
             else { continue }
             let new = old.with(kind: .msgr2, port: MonitorPort.msgr2)
-            pending.setAddresses(EntityAddressVector([new, old]), of: name)
-            isChanged = true
+            try requireFreePorts([new], for: name)
+            changed.append((name, EntityAddressVector([new, old])))
         }
-        guard !isChanged else { return .propose(CommandReply()) }
+        for (name, addresses) in changed { pending.setAddresses(addresses, of: name) }
+        guard changed.isEmpty else { return .propose(CommandReply()) }
         return Self.unchanged(monitor.level >= .reef ? "all monitors have already enabled msrg2" : "")
     }
 }
