@@ -266,11 +266,18 @@ let package = Package(
 
 // A compiler process gets 25 files unless told otherwise, and reads the whole module for them: large modules take twice the
 // time. SwiftPM allows no such flag in a package that others name by its version, which lies among their checkouts then.
+//
+// Checks of exclusive access take a tenth of a commit's instructions, most of them for each look into a `ByteBuffer`. Modules that
+// move bytes have them in debug builds only. The state machine, whose objects call each other, always has them.
 if !Context.packageDirectory.contains("/checkouts/") {
+    let movingBytes = ["CephEncoding", "CephTypes", "CephMessages", "CephAuth", "MonitorStore", "Messenger"]
     for target in package.targets where target.type != .system {
         target.swiftSettings = [
             .unsafeFlags(["-driver-batch-size-limit", "1000"], .when(configuration: .debug))
         ]
+        guard movingBytes.contains(target.name) else { continue }
+        target.swiftSettings?.append(
+            .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)))
     }
 }
 

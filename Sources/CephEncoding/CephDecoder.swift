@@ -88,17 +88,18 @@ public struct CephDecoder {
     @inlinable
     public mutating func integer<T: FixedWidthInteger>(_ type: T.Type = T.self) throws -> T {
         let size = MemoryLayout<T>.size
-        guard remaining >= size, let value = bytes.getInteger(at: position, endianness: .little, as: T.self)
-        else { throw tooShort(size, "a \(size)-byte integer") }
+        guard remaining >= size else { throw tooShort(forIntegerOf: size) }
+        // `end` is never beyond the written bytes.
+        let value = bytes.withVeryUnsafeBytes { $0.loadUnaligned(fromByteOffset: position, as: T.self) }
         position &+= size
-        return value
+        return T(littleEndian: value)
     }
 
     /// A view of the next `count` bytes that shares their storage.
     @inlinable
     public mutating func slice(_ count: Int) throws -> ByteBuffer {
         guard count >= 0, count <= remaining, let slice = bytes.getSlice(at: position, length: count) else {
-            throw tooShort(count, "\(count) bytes")
+            throw tooShort(forBytes: count)
         }
         position &+= count
         return slice
@@ -127,7 +128,7 @@ public struct CephDecoder {
     @inlinable
     public mutating func withBytes<R>(_ count: Int, _ body: (UnsafeRawBufferPointer) throws -> R) throws -> R
     {
-        guard count >= 0, count <= remaining else { throw tooShort(count, "\(count) bytes") }
+        guard count >= 0, count <= remaining else { throw tooShort(forBytes: count) }
         // The view begins at the reader index, which is where this decoder began.
         let from = position &- bytes.readerIndex
         let result = try bytes.withUnsafeReadableBytes { all in
@@ -156,12 +157,8 @@ public struct CephDecoder {
     /// fit into what is left is refused before anything is allocated for it.
     @inlinable
     public mutating func count(minimumSize: Int = 1) throws -> Int {
-        let at = offset
         let count = Int(try integer(UInt32.self))
-        guard count <= remaining / max(minimumSize, 1) else {
-            throw CephDecodingError(
-                offset: at, reason: "a count of \(count) elements, but only \(remaining) bytes are left")
-        }
+        guard count <= (minimumSize > 1 ? remaining / minimumSize : remaining) else { throw tooMany(count) }
         return count
     }
 
@@ -178,6 +175,20 @@ public struct CephDecoder {
             }
         }
     }
+
+    // Errors are worded apart, so that what reads a field is small enough to be inlined.
+
+    @usableFromInline
+    func tooMany(_ count: Int) -> CephDecodingError {
+        CephDecodingError(
+            offset: offset - 4, reason: "a count of \(count) elements, but only \(remaining) bytes are left")
+    }
+
+    @usableFromInline
+    func tooShort(forIntegerOf size: Int) -> CephDecodingError { tooShort(size, "a \(size)-byte integer") }
+
+    @usableFromInline
+    func tooShort(forBytes count: Int) -> CephDecodingError { tooShort(count, "\(count) bytes") }
 
     @usableFromInline
     func tooShort(_ wanted: Int, _ what: String) -> CephDecodingError {

@@ -47,7 +47,7 @@ public struct CephEncoder {
     /// A little-endian integer of the type's size.
     @inlinable
     public mutating func integer<T: FixedWidthInteger>(_ value: T) {
-        buffer.writeInteger(value, endianness: .little)
+        buffer.append(count: MemoryLayout<T>.size) { $0.storeBytes(of: value.littleEndian, as: T.self) }
     }
 
     /// A 32-bit element count or byte length.
@@ -65,7 +65,7 @@ public struct CephEncoder {
     /// A buffer's readable bytes as they are, without a length.
     @inlinable
     public mutating func raw(_ bytes: ByteBuffer) {
-        buffer.writeImmutableBuffer(bytes)
+        buffer.append(bytes)
     }
 
     /// A count and the integers, copied as one block where the machine's order is the wire's.

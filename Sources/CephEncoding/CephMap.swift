@@ -21,7 +21,9 @@ extension Int64: CephOrdered {}
 /// std::string compares bytes; Swift's `<` compares by Unicode, which differs.
 extension String: CephOrdered {
     public static func precedes(_ left: String, _ right: String) -> Bool {
-        left.utf8.lexicographicallyPrecedes(right.utf8)
+        // A string's view of its bytes asks for each of them where they lie.
+        var (left, right) = (left, right)
+        return left.withUTF8 { left in right.withUTF8 { left.lexicographicallyPrecedes($0) } }
     }
 }
 
@@ -68,19 +70,25 @@ public struct CephMap<Key: CephOrdered, Value> {
 
     /// The index of the first key that is not before `key`.
     @inlinable public func lowerBound(_ key: Key) -> Int {
-        if let last = storage.last, Key.precedes(last.key, key) { return storage.count }
+        if !isEmpty, Key.precedes(self.key(at: count - 1), key) { return count }
         var low = 0
-        var high = storage.count
+        var high = count
         while low < high {
             let middle = (low + high) / 2
-            if Key.precedes(storage[middle].key, key) { low = middle + 1 } else { high = middle }
+            if Key.precedes(self.key(at: middle), key) { low = middle + 1 } else { high = middle }
         }
         return low
     }
 
+    /// `storage[index].key` would copy the value too, which may be large.
+    /// - Parameter index: below ``count``.
+    @inlinable func key(at index: Int) -> Key {
+        storage.withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped[index].key }
+    }
+
     @inlinable func index(of key: Key) -> (index: Int, found: Bool) {
         let index = lowerBound(key)
-        return (index, index < storage.count && !Key.precedes(key, storage[index].key))
+        return (index, index < storage.count && !Key.precedes(key, self.key(at: index)))
     }
 
     @inlinable public func contains(_ key: Key) -> Bool { index(of: key).found }

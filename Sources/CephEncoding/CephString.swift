@@ -11,11 +11,8 @@ extension String {
     /// - Parameter bytes: any bytes; UTF-8 stays as it is, the rest is carried as private-use scalars.
     public init(cephBytes bytes: UnsafeRawBufferPointer) {
         // Most strings are ASCII, and need no look at their scalars.
-        if bytes.reduce(0, |) < 0x80 {
-            self.init(unsafeUninitializedCapacity: bytes.count) { text in
-                UnsafeMutableRawBufferPointer(text).copyMemory(from: bytes)
-                return bytes.count
-            }
+        if bytes.isASCII {
+            self = bytes.isEmpty ? "" : String(decoding: bytes, as: UTF8.self)
             return
         }
         // The private range starts with this byte; nearly every string is valid and free of it.
@@ -83,9 +80,8 @@ extension String {
     }
 
     /// Whether these bytes, of a string, are those that it has on disk: none stands for another one.
-    private static func isPlain(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
-        // Nearly all are ASCII, which is found out for many bytes at once.
-        utf8.reduce(0, |) < 0x80 || !utf8.contains(0xF4)
+    static func isPlain(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
+        UnsafeRawBufferPointer(utf8).isASCII || !utf8.contains(0xF4)
     }
 
     /// The bytes that this string has on disk and on the wire.
@@ -110,6 +106,22 @@ extension String {
     }
 }
 
+extension UnsafeRawBufferPointer {
+    /// Looks at eight bytes at a time.
+    fileprivate var isASCII: Bool {
+        var (bits, index) = (UInt64(0), 0)
+        while index &+ 8 <= count {
+            bits |= loadUnaligned(fromByteOffset: index, as: UInt64.self)
+            index &+= 8
+        }
+        while index < count {
+            bits |= UInt64(self[index])
+            index &+= 1
+        }
+        return bits & 0x8080_8080_8080_8080 == 0
+    }
+}
+
 /// Length u32, bytes.
 extension String: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
@@ -122,7 +134,8 @@ extension String: CephCodable {
         let written: Void? = text.withUTF8 { utf8 in
             guard String.isPlain(utf8) else { return nil }
             encoder.count(utf8.count)
-            encoder.buffer.writeBytes(utf8)
+            if !utf8.isEmpty { encoder.buffer.append(UnsafeRawBufferPointer(utf8)) }
+            return ()
         }
         guard written == nil else { return }
         let bytes = cephBytes

@@ -48,16 +48,20 @@ extension EntityAddressVector: CephOrdered {
     }
 }
 
-extension EntityAddressVector: CustomStringConvertible {
+extension EntityAddressVector: PlainText {
     /// As Ceph prints it: `[v2:127.0.0.1:6700/0,v1:127.0.0.1:6701/0]`, one address without brackets, `-` for
     /// none.
-    public var description: String {
-        if addresses.isEmpty { return "-" }
-        if addresses.count == 1, let only = addresses.first { return only.description }
-        return "[" + addresses.map(\.description).joined(separator: ",") + "]"
+    public func write(to text: inout [UInt8]) {
+        guard let first = addresses.first else { return text.append(UInt8(ascii: "-")) }
+        guard addresses.count > 1 else { return first.write(to: &text) }
+        for (index, address) in addresses.enumerated() {
+            text.append(UInt8(ascii: index == 0 ? "[" : ","))
+            address.write(to: &text)
+        }
+        text.append(UInt8(ascii: "]"))
     }
 
-    /// Reads the whole text: what ``description`` writes, and the other forms that Ceph takes (``AddressReader``).
+    /// Reads the whole text: what ``write(to:)`` writes, and the other forms that Ceph takes (``AddressReader``).
     public init?(_ text: some StringProtocol, defaultKind: EntityAddress.Kind = .any) {
         var reader = AddressReader(text)
         guard let vector = reader.vector(orElse: defaultKind), reader.isAtEnd else { return nil }

@@ -70,7 +70,13 @@ extension EntityName: CephOrdered {
     }
 }
 
-extension EntityName: CustomStringConvertible {
+extension EntityName: PlainText {
     /// `osd.3`; `osd.?` where the number is negative.
-    public var description: String { number < 0 ? "\(type.name).?" : "\(type.name).\(number)" }
+    public func write(to text: inout [UInt8]) { write(as: type.name, to: &text) }
+
+    package func write(as kind: String, to text: inout [UInt8]) {
+        text.append(text: kind)
+        text.append(UInt8(ascii: "."))
+        if number < 0 { text.append(UInt8(ascii: "?")) } else { text.append(decimal: UInt64(number)) }
+    }
 }

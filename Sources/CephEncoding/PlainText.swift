@@ -7,6 +7,7 @@ public protocol PlainText: CustomStringConvertible {
 extension PlainText {
     public var description: String {
         var text: [UInt8] = []
+        text.reserveCapacity(64)
         write(to: &text)
         return String(decoding: text, as: UTF8.self)
     }
@@ -31,7 +32,7 @@ extension [UInt8] {
     public mutating func append(text: String) {
         var text = text
         let isPlain = text.withUTF8 { utf8 in
-            guard !utf8.contains(0xF4) else { return false }
+            guard String.isPlain(utf8) else { return false }
             append(contentsOf: utf8)
             return true
         }

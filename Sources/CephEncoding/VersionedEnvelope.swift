@@ -17,6 +17,7 @@ extension CephDecoder {
     ///   - body: reads the body.
     /// - Throws: ``CephDecodingError`` for a record that needs a newer reader, or is cut off; and what `body`
     ///   throws.
+    @inlinable
     public mutating func versioned<R>(
         upTo known: UInt8, compatSince: UInt8 = 0, lengthSince: UInt8 = 0, named name: String? = nil,
         _ body: (UInt8, inout CephDecoder) throws -> R
@@ -43,14 +44,16 @@ extension CephDecoder {
     }
 
     /// The fields before an envelope's body. `length` is nil if the version has none.
-    private struct EnvelopeHead {
-        var version: UInt8
+    @usableFromInline
+    struct EnvelopeHead {
+        @usableFromInline var version: UInt8
         var compatible: UInt8 = 0
-        var length: Int?
+        @usableFromInline var length: Int?
     }
 
-    private mutating func envelopeHead<R>(
-        _ known: UInt8, _ compatSince: UInt8, _ lengthSince: UInt8, _ type: R.Type, _ name: String?
+    @usableFromInline
+    mutating func envelopeHead(
+        _ known: UInt8, _ compatSince: UInt8, _ lengthSince: UInt8, _ type: Any.Type, _ name: String?
     ) throws -> EnvelopeHead {
         let at = offset
         var head = EnvelopeHead(version: try integer())
@@ -68,12 +71,11 @@ extension CephDecoder {
     }
 
     /// Runs `body` on the next `length` bytes alone, and skips those that it leaves.
+    @inlinable
     public mutating func limited<R>(
         to length: Int, _ body: (inout CephDecoder) throws -> R
     ) throws -> R {
-        guard length <= remaining, length >= 0 else {
-            throw failure("an envelope of \(length) bytes, but only \(remaining) are left")
-        }
+        guard length <= remaining, length >= 0 else { throw tooShort(forEnvelopeOf: length) }
         let outerEnd = end
         end = position + length
         let innerEnd = end
@@ -81,6 +83,11 @@ extension CephDecoder {
         position = innerEnd
         end = outerEnd
         return result
+    }
+
+    @usableFromInline
+    func tooShort(forEnvelopeOf length: Int) -> CephDecodingError {
+        failure("an envelope of \(length) bytes, but only \(remaining) are left")
     }
 }
 
@@ -93,8 +100,7 @@ extension CephEncoder {
     public mutating func versioned(
         _ version: UInt8, compatible: UInt8, _ body: (inout CephEncoder) -> Void
     ) {
-        integer(version)
-        integer(compatible)
+        integer(UInt16(version) | UInt16(compatible) << 8)
         lengthPrefixed(body)
     }
 
@@ -103,6 +109,7 @@ extension CephEncoder {
         let place = buffer.writerIndex
         integer(UInt32(0))
         body(&self)
-        buffer.setInteger(UInt32(buffer.writerIndex - place - 4), at: place, endianness: .little)
+        let length = UInt32(buffer.writerIndex - place - 4).littleEndian
+        buffer.withVeryUnsafeMutableBytes { $0.storeBytes(of: length, toByteOffset: place, as: UInt32.self) }
     }
 }

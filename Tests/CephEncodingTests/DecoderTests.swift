@@ -14,6 +14,29 @@ import Testing
         #expect(decoder.remaining == 0)
     }
 
+    @Test func `A slice is read where it lies, and written to without a change of what it is part of`() throws
+    {
+        let whole = ByteBuffer(bytes: 0..<16)
+        var slice = try #require(whole.getSlice(at: 4, length: 5))
+        slice.moveReaderIndex(forwardBy: 2)
+        var decoder = CephDecoder(slice)
+        #expect(try decoder.integer(UInt16.self) == 0x0706)
+        #expect(throws: CephDecodingError.self) { try decoder.integer(UInt16.self) }
+
+        var encoder = CephEncoder()
+        encoder.buffer = slice
+        encoder.versioned(2, compatible: 1) { $0.encode("x") }
+        #expect(encoder.buffer.byteArray == [6, 7, 8, 2, 1, 5, 0, 0, 0, 1, 0, 0, 0, 0x78])
+        #expect(whole.byteArray == Array(0..<16))
+    }
+
+    @Test(arguments: 0..<19)
+    func `A byte that is not UTF-8 comes back from any place in a string`(place: Int) throws {
+        var bytes = [UInt8](repeating: 0x61, count: 19)
+        bytes[place] = 0xff
+        #expect(CephEncoder.encode(String(cephBytes: bytes)).byteArray == [19, 0, 0, 0] + bytes)
+    }
+
     @Test func `An error names the field, the byte and what was expected`() throws {
         struct Pool: CephDecodable {
             init(from decoder: inout CephDecoder) throws {
