@@ -15,7 +15,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     /// The socket's connection. For an accepted socket this may change to an existing connection of the same
     /// peer.
     private(set) var connection: Connection
-    private(set) var wire: any WireProtocol
+    var wire: any WireProtocol
     let isServer: Bool
     /// The number of the connection's attempt that led to this socket.
     private let attempt: Int
@@ -33,9 +33,13 @@ final class ConnectionHandler: ChannelInboundHandler {
     var isMoving = false
     /// Whether the peer has proven who it is, and the socket is still on the strangers' event loop.
     var mustMove = false
-    private(set) var lastActivity = NIODeadline.now()
+    var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false
+    /// Whether acknowledgements count. They come with a session, and that has its kind for good.
+    private lazy var isLossless = !connection.isLossy
+    /// The number of writes that the channel has not finished.
+    var unfinishedWrites = 0
     /// Whether the peer has proven who it is, or was connected to.
     var isProven: Bool
     /// The number of bytes that the peer has sent before its proof.
@@ -176,6 +180,7 @@ final class ConnectionHandler: ChannelInboundHandler {
             admitted = message
             admit(message.size)
         case .acknowledged(let seq):
+            guard isLossless else { break }
             counters.acknowledgements.measure { connection.acknowledge(seq, over: id) }
         case .keepalive: connection.state.withLockedValue { $0.lastKeepalive = .now() }
         case .keepaliveAcknowledged(let time):
@@ -273,7 +278,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func scheduleAcknowledgement() {
-        guard !isAcknowledgementDue, !isGone, connection.owesAcknowledgement else { return }
+        guard !isAcknowledgementDue, !isGone, isLossless, connection.owesAcknowledgement else { return }
         isAcknowledgementDue = true
         let delay = messenger.configuration.acknowledgementDelay
         _ = context?.eventLoop.assumeIsolated().scheduleTask(in: delay) { [weak self] in
@@ -329,13 +334,6 @@ final class ConnectionHandler: ChannelInboundHandler {
         counters.sentMessages.add(batch.messages.count)
         guard !batch.messages.isEmpty, batch.owesAcknowledgement, wire.messagesAcknowledge else { return }
         connection.acknowledgementSent(batch.inSeq, over: id)
-    }
-
-    private func writeOutput() {
-        guard !isMoving, let context, let bytes = wire.takeOutput() else { return }
-        lastActivity = .now()
-        counters.sentBytes.add(bytes.readableBytes)
-        context.writeAndFlush(wrapOutboundOut(bytes), promise: nil)
     }
 
     // MARK: the end

@@ -54,6 +54,13 @@ extension WireProtocol {
         defer { output = ByteBuffer() }
         return output
     }
+
+    /// Takes back the room of bytes that were sent, unless it is more than thousands of connections should keep.
+    mutating func reuse(output sent: inout ByteBuffer) {
+        guard sent.capacity <= 1024 else { return }
+        sent.clear()
+        output = sent
+    }
 }
 
 /// An event on a socket.

@@ -110,6 +110,20 @@ final class Recorder: Dispatcher {
         await monitor.shutdown()
     }
 
+    @Test(arguments: [false, true])
+    func `a small message does not overtake the rest of one that filled the socket`(isV1: Bool) async throws {
+        let network = TestNetwork()
+        let got = Recorder()
+        let monitor = try await network.monitor(0, Recorder(echoes: true), at: TestAddress.anyPorts)
+        let client = network.client(got)
+        let connection = client.connect(to: TestAddress.only(isV1, of: monitor.ownAddresses), type: .mon)
+        for tid: UInt64 in 1...40 { connection.send(ping(tid, size: tid == 2 || tid == 21 ? 6 << 20 : 1)) }
+        try await got.wait { $0.tids.count == 40 }
+        #expect(got.state.withLockedValue { $0.tids } == Array(1...40))
+        await client.shutdown()
+        await monitor.shutdown()
+    }
+
     /// A socket that is cut at random moments while both sides send.
     @Test(arguments: [false, true])
     func `monitors lose and double nothing when their sockets break`(isV1: Bool) async throws {

@@ -186,13 +186,15 @@ extension MonClient {
     // MARK: messages
 
     func received(_ message: MessageEnvelope, on connection: Connection) {
-        switch message.body {
-        case let reply as MAuthReply: authenticate(reply, connection)
-        case let map as MMonMap: take(map, connection)
-        case let ack as MMonCommandAck:
+        if let ack = message.body.as(MMonCommandAck.self) {
             let pending = state.withLockedValue { $0.pending.removeValue(forKey: message.tid) }
             pending?.completion(
                 .success(MonClientReply(code: ack.result, status: ack.resultString, output: ack.data)))
+            return
+        }
+        switch message.body {
+        case let reply as MAuthReply: authenticate(reply, connection)
+        case let map as MMonMap: take(map, connection)
         case let reply as MCommandReply:
             let answer = MonClientReply(code: reply.result, status: reply.resultString, output: reply.data)
             finishTold(connection, .success(answer))

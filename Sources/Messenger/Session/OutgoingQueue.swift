@@ -26,7 +26,7 @@ enum QueuedMessage: Sendable {
     /// The message in its final form, so that its size is known while it waits. OSD maps stay as they are: their bytes
     /// are there already, and may be the same for many peers.
     func made(for features: CephFeatures) -> QueuedMessage {
-        guard case .single(let envelope) = self, !(envelope.body is MOSDMap) else { return self }
+        guard case .single(let envelope) = self, envelope.body.as(MOSDMap.self) == nil else { return self }
         return .made(encoded(features, seq: 0, source: envelope.source))
     }
 
@@ -52,7 +52,7 @@ enum QueuedMessage: Sendable {
 
 extension MessageEnvelope {
     fileprivate var heldBytes: Int {
-        guard let maps = body as? MOSDMap else { return body.data.readableBytes }
+        guard let maps = body.as(MOSDMap.self) else { return body.data.readableBytes }
         return [maps.maps, maps.incrementalMaps].reduce(0) { sum, maps in
             maps.elements.reduce(sum) { $0 + $1.value.readableBytes }
         }

@@ -1,3 +1,4 @@
+import CephEncoding
 import NIOCore
 
 /// One direction of secure mode: AES-128-GCM. The nonce is a fixed u32 and a u64 that counts the operations;
@@ -62,7 +63,7 @@ struct FrameCipher: Sendable {
             context.seal(UnsafeMutableRawBufferPointer(rebasing: bytes.suffix(size)), nonce, tag: &tag)
         }
         guard isSealed else { throw WireError("a frame could not be encrypted") }
-        withUnsafeBytes(of: tag) { _ = output.writeBytes($0) }
+        withUnsafeBytes(of: tag) { output.append($0) }
     }
 
     /// Decrypts `sealed`, which ends with its tag.

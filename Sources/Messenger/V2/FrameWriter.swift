@@ -94,14 +94,17 @@ struct FrameWriter: Sendable {
         output.reserveCapacity(minimumWritableBytes: segments + Self.mostAround)
         var start = output.writerIndex
         preamble.write(into: &output)
-        var first = frame.first
-        let inline = min(first.readableBytes, FramePreamble.inlineSize)
-        if let start = first.readSlice(length: inline) { output.writeImmutableBuffer(start) }
-        output.writeRepeatingByte(0, count: FramePreamble.inlineSize - inline)
+        let inline = min(frame.first.readableBytes, FramePreamble.inlineSize)
+        frame.first.withUnsafeReadableBytes {
+            output.append(
+                UnsafeRawBufferPointer(rebasing: $0[..<inline]), zeros: FramePreamble.inlineSize - inline)
+        }
         try cipher?.seal(from: start, in: &output)
-        if first.readableBytes > 0 {
+        if frame.first.readableBytes > inline {
+            var rest = frame.first
+            rest.moveReaderIndex(forwardBy: inline)
             start = output.writerIndex
-            Self.writePadded(first, to: &output)
+            Self.writePadded(rest, to: &output)
             try cipher?.seal(from: start, in: &output)
         }
         guard preamble.segmentCount > 1 else { return }
@@ -109,14 +112,11 @@ struct FrameWriter: Sendable {
         Self.writePadded(frame.second, to: &output)
         Self.writePadded(frame.third, to: &output)
         Self.writePadded(frame.fourth, to: &output)
-        output.writeInteger(LateStatus.complete)
-        output.writeRepeatingByte(0, count: FrameCipher.blockSize - 1)
+        withUnsafeBytes(of: LateStatus.complete) { output.append($0, zeros: FrameCipher.blockSize - 1) }
         try cipher?.seal(from: start, in: &output)
     }
 
     private static func writePadded(_ segment: ByteBuffer, to output: inout ByteBuffer) {
-        guard segment.readableBytes > 0 else { return }
-        output.writeImmutableBuffer(segment)
-        output.writeRepeatingByte(0, count: FrameReader.padded(segment.readableBytes) - segment.readableBytes)
+        output.append(segment, zeros: FrameReader.padded(segment.readableBytes) - segment.readableBytes)
     }
 }

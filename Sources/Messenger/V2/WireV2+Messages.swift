@@ -11,9 +11,24 @@ enum MessageHeader2 {
     private static let complete: UInt8 = 1
 
     static func write(_ header: MessageHeader, acknowledging ack: UInt64, to buffer: inout ByteBuffer) {
-        buffer.writeMultipleIntegers(
-            header.seq, header.tid, header.type.rawValue, header.priority, header.version, UInt32(0),
-            header.dataOffset, ack, complete, header.compatible, UInt16(0), endianness: .little)
+        buffer.append(count: size) { bytes in
+            func put<T: FixedWidthInteger & BitwiseCopyable>(_ value: T, at offset: Int) {
+                bytes.storeBytes(of: value.littleEndian, toByteOffset: offset, as: T.self)
+            }
+            put(header.seq, at: 0)
+            put(header.tid, at: 8)
+            put(header.type.rawValue, at: 16)
+            put(header.priority, at: 18)
+            put(header.version, at: 20)
+            // data_pre_padding_len
+            put(UInt32(0), at: 22)
+            put(header.dataOffset, at: 26)
+            put(ack, at: 28)
+            put(complete, at: 36)
+            put(header.compatible, at: 37)
+            // reserved
+            put(UInt16(0), at: 39)
+        }
     }
 
     static func read(
@@ -60,7 +75,7 @@ extension WireV2 {
     }
 
     mutating func write(_ message: WireMessage, acknowledging: UInt64) throws(WireError) {
-        var header = ByteBuffer()
+        header.clear()
         MessageHeader2.write(message.header, acknowledging: acknowledging, to: &header)
         let frame = Frame(
             tag: .message, first: header, second: message.front, third: message.middle, fourth: message.data)

@@ -42,6 +42,8 @@ struct WireV2: WireProtocol {
     let configuration: WireConfiguration
     var output = ByteBuffer()
     var input = ByteBuffer()
+    /// Room for the header of the message that is being written.
+    var header = ByteBuffer()
     var state = State.banner
     var reader: FrameReader
     var writer = FrameWriter()

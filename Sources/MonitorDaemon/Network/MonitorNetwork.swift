@@ -136,8 +136,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     /// other messages of its monitor first: in a later election epoch it counts no more, and is sent again.
     /// - Returns: whether the item waits again.
     private func queueForwarded(_ item: Incoming) -> Bool {
-        guard item.epoch == nil, type(of: item.message.body).type == MForward.type,
-            let forward = item.message.body as? MForward
+        guard item.epoch == nil, let forward = item.message.body.as(MForward.self)
         else { return false }
         var item = item
         item.epoch = monitor.electionEpoch
