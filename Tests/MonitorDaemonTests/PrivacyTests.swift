@@ -32,6 +32,20 @@ import WebPort
         }
     }
 
+    @Test func `a line of the cluster log has its bytes as they came, but for control characters`() {
+        func written(_ message: [UInt8]) -> [UInt8] {
+            var text: [UInt8] = [1, 2, 3]
+            let entry = LogEntry(
+                name: AuthEntityName(.mon, "a"), rank: EntityName(.mon, -1), sequence: 7, priority: .info,
+                message: String(cephBytes: message), channel: "audit")
+            LogText.write(entry, over: &text)
+            return text
+        }
+        let start = Array("0.000000 mon.a (mon.?) 7 : audit [INF] ".utf8)
+        #expect(written([0x78, 0xff, 0xc2, 0xa9]) == start + [0x78, 0xff, 0xc2, 0xa9, 0x0a])
+        #expect(written(Array("x\ny\u{9b}".utf8)) == start + Array("x\\x0ay\\x9b\n".utf8))
+    }
+
     @Test func `a line of the log is one line, of bounded length`() throws {
         #expect(LogText.line("mon.a is fine") == "mon.a is fine")
         #expect(

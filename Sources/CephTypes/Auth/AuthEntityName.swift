@@ -59,9 +59,22 @@ extension AuthEntityName: CustomStringConvertible {
         guard type.rawValue != 0 else { return "" }
         return "\(type.cephName).\(id)"
     }
+
+    /// Appends the bytes of ``description``.
+    package func write(to text: inout [UInt8]) {
+        guard type.rawValue != 0 else { return }
+        text.append(text: type.cephName)
+        text.append(UInt8(ascii: "."))
+        text.append(text: id)
+    }
 }
 
 extension EntityType {
     /// `ceph_entity_type_name` (src/common/ceph_strings.cc), which calls what it does not know `unknown`.
-    var cephName: String { self == .any || EntityType(name: name) == nil ? "unknown" : name }
+    var cephName: String {
+        switch self {
+        case .mon, .mds, .osd, .client, .mgr, .auth: name
+        default: "unknown"
+        }
+    }
 }

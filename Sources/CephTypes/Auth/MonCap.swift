@@ -76,8 +76,11 @@ extension MonCap: CephRecord {
 
     public init(from decoder: inout CephDecoder) throws {
         text = try decoder.versioned(upTo: 4, named: "MonCap") { _, body in try body.decode("text") }
-        grants = (try? MonCap.parse(text)) ?? []
+        grants = text == Self.everything.text ? Self.everything.grants : (try? MonCap.parse(text)) ?? []
     }
+
+    /// Each forwarded request brings its sender's capabilities, and those of operators and managers are these.
+    private static let everything = (text: "allow *", grants: (try? MonCap.parse("allow *")) ?? [])
 
     public func encode(into encoder: inout CephEncoder) {
         encoder.versioned(4, compatible: 4) { $0.encode(text) }

@@ -117,7 +117,27 @@ extension LogEntry: CephRecord {
 extension LogEntry: CustomStringConvertible {
     /// A line of the cluster log, without the end of line.
     public var description: String {
-        "\(stamp) \(name) (\(rankDescription)) \(sequence) : \(channel) \(priority) \(message)"
+        var text: [UInt8] = []
+        write(to: &text)
+        return String(cephBytes: text)
+    }
+
+    /// Appends the bytes of ``description``: every member writes a line for each command.
+    package func write(to text: inout [UInt8]) {
+        let space = UInt8(ascii: " ")
+        stamp.write(to: &text)
+        text.append(space)
+        name.write(to: &text)
+        text.append(text: " (")
+        rank.write(as: rank.type.cephName, to: &text)
+        text.append(text: ") ")
+        text.append(decimal: sequence)
+        text.append(text: " : ")
+        text.append(text: channel)
+        text.append(space)
+        text.append(text: priority.description)
+        text.append(space)
+        text.append(text: message)
     }
 
     private var rankDescription: String { rank.logDescription }

@@ -55,7 +55,12 @@ extension LogSummary {
             for entry in version.entries { count(entry) }
             for (channel, first) in pruned { channelBounds[channel, default: Pair(0, 0)].first = first }
         } else {
-            for entry in version.entries { add(entry) }
+            // Of a busy channel's lines most would be pruned at once.
+            let channel = version.entries.first?.channel
+            let isOneChannel = version.entries.allSatisfy { $0.channel == channel }
+            let kept = version.entries.suffix(isOneChannel && max > 0 ? max : .max)
+            sequence &+= UInt64(version.entries.count - kept.count)
+            for entry in kept { add(entry) }
         }
         prune(to: max)
     }

@@ -222,17 +222,20 @@ final class FileLog: DaemonLog {
         // A busy cluster has hundreds of lines in a commit: they go to each file together.
         var texts: [String: [UInt8]] = [:]
         var route = settings.cluster.route(LogChannel.cluster)
+        var text: [UInt8] = []
         for entry in entries {
             let channel = entry.channel.isEmpty ? LogChannel.cluster : entry.channel
             if channel != route.channel { route = settings.cluster.route(channel) }
             guard route.takes(entry) else { continue }
-            let text = LogText.escaped(entry.description) + "\n"
+            LogText.write(entry, over: &text)
             // What the system's logs do not take must not be lost.
             var isLost = route.toJournal && !journal.write(entry, channel: channel)
             if let facility = route.syslogFacility, !syslog.write(entry, facility: facility) { isLost = true }
             if let server = route.graylog { graylog.write(entry, channel: channel, to: server) }
-            if settings.cluster.toStandardError || isLost { StandardError.write("\(channel) \(text)") }
-            if let path = route.path { texts[path, default: []] += text.cephBytes }
+            if settings.cluster.toStandardError || isLost {
+                StandardError.write("\(channel) \(String(cephBytes: text))")
+            }
+            if let path = route.path { texts[path, default: []] += text }
         }
         guard !texts.isEmpty else { return }
         files.withLockedValue { files in

@@ -6,6 +6,18 @@ import Testing
 struct LogTests {
     static let stores = [StoredValues.fixture("log")] + StoredValues.outside
 
+    @Test(arguments: [1, 2], [0, 3, 50])
+    func `a version leaves the summary that its lines leave one by one`(channels: UInt64, kept: Int) {
+        var (atOnce, oneByOne) = (LogSummary(), LogSummary(version: 2))
+        for numbers: Range<UInt64> in [0..<2, 2..<20] {
+            let lines = numbers.map { LogEntry(sequence: $0, channel: "\($0 % channels)") }
+            atOnce.apply(LogVersion(lines), keeping: kept)
+            for line in lines { oneByOne.add(line) }
+            oneByOne.prune(to: kept)
+        }
+        #expect(atOnce == oneByOne)
+    }
+
     @Test("Every value of prefix logm decodes and re-encodes to the same bytes", arguments: stores.indices)
     func reencodes(_ index: Int) throws {
         for (key, bytes) in Self.stores[index].values("logm") {

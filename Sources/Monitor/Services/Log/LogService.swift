@@ -63,7 +63,7 @@ public final class LogService: ServiceState, PaxosService {
 
     public func createPending() throws {
         pending = []
-        pendingKeys = []
+        pendingKeys = Set(minimumCapacity: min(pendingKeys.count, 2 * Self.mostLinesAtOnce))
     }
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
@@ -122,15 +122,20 @@ public final class LogService: ServiceState, PaxosService {
     /// Adds a line to the next version. False if it is there already.
     @discardableResult
     func add(_ entry: LogEntry) -> Bool {
-        guard !summary.contains(entry.key), !pendingKeys.contains(entry.key) else { return false }
-        addAnyway(entry)
+        guard !summary.contains(entry.key), pendingKeys.insert(entry.key).inserted else { return false }
+        insertByTime(entry)
         return true
     }
 
     /// Adds a line that somebody typed. The same text twice at one moment makes two lines.
     func addAnyway(_ entry: LogEntry) {
         pendingKeys.insert(entry.key)
-        let place = pending.lastIndex { $0.stamp <= entry.stamp }.map { $0 + 1 } ?? pending.startIndex
+        insertByTime(entry)
+    }
+
+    private func insertByTime(_ entry: LogEntry) {
+        var place = pending.count
+        while place > 0, pending[place - 1].stamp > entry.stamp { place -= 1 }
         pending.insert(entry, at: place)
     }
 

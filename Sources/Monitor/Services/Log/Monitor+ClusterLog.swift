@@ -29,15 +29,18 @@ extension Monitor {
         guard !command.mayHoldSecrets, let given = request.givenCommand else { return }
         let changes = !command.needs.isDisjoint(with: [.write, .execute])
         clusterLog(
-            changes ? .info : .debug, channel: LogChannel.audit, "\(request.giver) cmd=\(given): \(what)")
+            changes ? .info : .debug, channel: LogChannel.audit,
+            request.auditLine("cmd=\(given.beginning): \(what)"))
     }
 
     /// A line for the audit channel: what the command changes is committed. Of a command that is kept out of the log
     /// there is still who gave it (`C_Command`).
     func auditFinished(_ request: Request) {
-        guard let command = request.command?.command, let given = request.givenCommand else { return }
-        let what = command.mayHoldSecrets ? "" : "cmd='\(given)': finished"
-        clusterLog(.info, channel: LogChannel.audit, "\(request.giver) \(what)")
+        guard let isSecret = request.command?.command.mayHoldSecrets, let given = request.givenCommand else {
+            return
+        }
+        let what = isSecret ? "" : "cmd='\(given.beginning)': finished"
+        clusterLog(.info, channel: LogChannel.audit, request.auditLine(what))
     }
 
     /// A line for the audit channel: what becomes of a command for this monitor's process (`Monitor::do_admin_command`).
@@ -61,12 +64,23 @@ extension Monitor {
 public enum ToldCommandFate: Sendable { case dispatch, finished, aborted }
 
 extension Request {
-    fileprivate var giver: String {
-        "from='\(session.name) \(session.addresses)' entity='\(session.authName)'"
+    /// `from='client.4123 10.0.0.1:0/17' entity='client.admin' ` and `rest`.
+    fileprivate func auditLine(_ rest: String) -> String {
+        var text: [UInt8] = []
+        text.reserveCapacity(128 + rest.utf8.count)
+        text.append(text: "from='")
+        session.name.write(to: &text)
+        text.append(UInt8(ascii: " "))
+        session.addresses.write(to: &text)
+        text.append(text: "' entity='")
+        session.authName.write(to: &text)
+        text.append(text: "' ")
+        text.append(text: rest)
+        return String(cephBytes: text)
     }
 
     /// The command as its message has it; nil for one of this process.
-    fileprivate var givenCommand: String? { isLocal ? nil : (message.body as? MMonCommand)?.beginning }
+    fileprivate var givenCommand: MMonCommand? { isLocal ? nil : message.body.as(MMonCommand.self) }
 }
 
 extension String {
