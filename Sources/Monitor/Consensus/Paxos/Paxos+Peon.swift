@@ -90,6 +90,7 @@ extension Paxos {
                 "version \(version) comes under \(message.pn) after \(acceptedPN)")
         else { return }
         state = .updating
+        newValue = value
         if !monitor.hasFault(.keepLeaseWhenAccepting) { (leaseExpires, peonLeaseEnd) = (.zero, .zero) }
         leaseFloor = token()
         resetLeaseTimeout()
@@ -139,6 +140,11 @@ extension Paxos {
         }
     }
 
+    /// Whether this peon has the value in its store already, because it is that of the round under way.
+    private func hasAccepted(_ value: ByteBuffer, as version: UInt64) -> Bool {
+        monitor.isPeon && state == .updating && version == lastCommitted + 1 && value == newValue
+    }
+
     /// Stores committed values from a message (`store_state`).
     /// - Parameter done: gets whether any of them was new.
     func store(_ message: MMonPaxos, _ done: @escaping (Bool) -> Void) {
@@ -151,7 +157,7 @@ extension Paxos {
         var transaction = StoreTransaction()
         var committing = CommittedChanges()
         do {
-            for (version, value) in news {
+            for (version, value) in news where !hasAccepted(value, as: version) {
                 transaction.put(Self.prefix, version, value)
             }
             transaction.put(Self.prefix, "last_committed", version: lastCommitted + UInt64(news.count))
@@ -166,6 +172,7 @@ extension Paxos {
             return monitor.fail("what the quorum has committed can't be read here: \(error)")
         }
         let newLast = lastCommitted + UInt64(news.count)
+        if monitor.isPeon { newValue = ByteBuffer() }
         counters.stores += 1
         counters.stored.add(transaction)
         let started = environment.monotonicTime
