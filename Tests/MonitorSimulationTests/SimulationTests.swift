@@ -91,6 +91,19 @@ import Testing
         }
     }
 
+    @Test func `peons acknowledge a lease in each beat, and not after each commit`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 3)
+        plan.thinkTime = 20_000_000
+        let simulation = try Simulation(plan)
+        simulation.isTracing = true
+        #expect(simulation.runPlan() == nil)
+        let lines = simulation.traceLines(in: 1...2)
+        let commits = lines.count { $0.contains("paxos(commit") }
+        let acknowledgements = lines.count { $0.contains("paxos(lease_ack") }
+        // Two peons, and four beats in a second.
+        #expect(commits > 40 && (6...12).contains(acknowledgements), "\(commits), \(acknowledgements)")
+    }
+
     @Test func `nobody waits for long at any monitor while the leader commits without a pause`() throws {
         for seed: UInt64 in 1...2 {
             let wait = try Simulation.longestWait(seed: seed, monitors: 3, clients: 12)

@@ -39,6 +39,7 @@ extension Paxos {
 
     /// Whether the state committed here is known to be the newest.
     public var isLeaseValid: Bool {
+        let monitor = monitor
         if monitor.quorum.count == 1 || monitor.hasFault(.readWithoutLease) { return true }
         let now = environment.monotonicTime
         if monitor.isLeader { return now < leaderLeaseEnd }
@@ -47,7 +48,8 @@ extension Paxos {
 
     private var leaderLeaseEnd: Duration {
         var earliest = Duration.seconds(Int64.max / 2)
-        for peer in monitor.quorum where peer != monitor.rank {
+        let own = monitor.rank
+        for peer in monitor.quorum where peer != own {
             guard let end = acknowledged[peer] else { return .zero }
             earliest = min(earliest, end)
         }
@@ -122,6 +124,18 @@ extension Paxos {
             leaseRenewTimer = nil
             if monitor.isLeader { extendLease() }
         }
+    }
+
+    /// Lets the peons answer reads again after a commit.
+    ///
+    /// To accept a value was to acknowledge a lease, so it is enough to return the tokens that came with that. A new lease, which
+    /// all have to acknowledge once more, is due after a beat.
+    func resumeLeases() {
+        let peers = monitor.quorum.sorted().filter { $0 != monitor.rank }
+        guard let lease, ackedLease == monitor.quorum, peers.allSatisfy({ tokens[$0] != nil }),
+            environment.monotonicTime < leaseRoundEnd - leaseSpan + lease / 4
+        else { return extendLease() }
+        for peer in peers { sendLease(to: peer) }
     }
 
     private func sendLease(to peer: Int) {

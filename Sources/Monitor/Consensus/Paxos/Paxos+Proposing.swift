@@ -197,7 +197,7 @@ extension Paxos {
         // Requests that changed the monmap are answered before the quorum is given up for it.
         if mustBootstrap { return monitor.bootstrap() }
         guard state == .refresh else { return }
-        if monitor.quorum.count > 1 { extendLease() }
+        if monitor.quorum.count > 1 { resumeLeases() }
         finishRound()
     }
 
