@@ -101,6 +101,8 @@ public final class Monitor {
     public private(set) var manager: ManagerClient!
     public private(set) var paxos: Paxos!
     public private(set) var services: [any PaxosService] = []
+    /// Their types, in the same order.
+    private var serviceKinds: [ObjectIdentifier] = []
     /// Those of the services and of Paxos.
     private(set) lazy var prefixesWithCounters = Set(services.map(\.name)).union([Paxos.prefix])
     /// Those of the cluster's level.
@@ -187,6 +189,7 @@ public final class Monitor {
         manager = ManagerClient(monitor: self)
         let more = moreServices(self)
         services = makeServices() + more
+        serviceKinds = services.map { ObjectIdentifier(type(of: $0)) }
         for service in more { commands.add(type(of: service).commands) }
     }
 
@@ -345,9 +348,13 @@ public final class Monitor {
 
     /// The service of a kind; each kind exists once.
     public func service<S: PaxosService>(_ type: S.Type = S.self) -> S {
-        for service in services where Swift.type(of: service) == type {
-            if let found = service as? S { return found }
+        guard let found: ServiceState = service(ofKind: ObjectIdentifier(type)) else {
+            preconditionFailure("makeServices() makes one \(type)")
         }
-        preconditionFailure("makeServices() makes one \(type)")
+        return unsafeDowncast(found, to: type)
+    }
+
+    func service(ofKind kind: ObjectIdentifier) -> (any PaxosService)? {
+        serviceKinds.firstIndex(of: kind).map { services[$0] }
     }
 }

@@ -39,7 +39,7 @@ struct CommandJSON {
     }
 
     private mutating func object() throws(Malformed) -> [String: CommandValue] {
-        var values: [String: CommandValue] = [:]
+        var values = [String: CommandValue](minimumCapacity: 6)
         try take("{")
         if next == UInt8(ascii: "}") {
             index += 1
@@ -141,10 +141,12 @@ struct CommandJSON {
     private mutating func text() throws(Malformed) -> String {
         try take("\"")
         let start = index
-        while let byte = peek, byte != UInt8(ascii: "\""), byte != UInt8(ascii: "\\"), byte >= 0x20 {
-            index += 1
+        index = bytes.withUnsafeBufferPointer { bytes in
+            bytes[start...].firstIndex {
+                Int8(bitPattern: $0) < 0x20 || $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\")
+            } ?? bytes.count
         }
-        if peek == UInt8(ascii: "\""), bytes[start..<index].allSatisfy({ $0 < 0x80 }) {
+        if peek == UInt8(ascii: "\"") {
             // Nearly all are ASCII without escapes, which needs no copy and no check.
             defer { index += 1 }
             return String(decoding: bytes[start..<index], as: UTF8.self)

@@ -125,9 +125,7 @@ extension Monitor {
     func carryOut(_ request: Request) {
         guard let (command, arguments) = request.command else { return }
         let call = CommandCall(monitor: self, arguments: arguments, request: request)
-        let service = command.owner.flatMap { owner in
-            services.first { ObjectIdentifier(type(of: $0)) == owner }
-        }
+        let service = command.owner.flatMap(service(ofKind:))
         if mustWaitForQuorum(command, request) { return settle(request) { .retry(.whenInQuorum) } }
         guard let service else { return settle(request) { try command.handler(nil, call) } }
         // A change is the leader's to judge. A peon whose leader commits without a pause may have no lease for long. What was

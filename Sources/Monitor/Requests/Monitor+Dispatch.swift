@@ -39,8 +39,12 @@ extension Monitor {
             return endWithoutReply(request)
         }
         if mustReconnect(request) { return }
-        // Each kind that is tried in vain takes time, and most requests are commands.
-        if let message = request.message.body as? MMonCommand { return receiveCommand(message, request) }
+        // Each kind that is tried in vain takes time, and most requests are commands, or come of them.
+        let body = request.message.body
+        if let message = body.as(MMonCommand.self) { return receiveCommand(message, request) }
+        if let message = body.as(MForward.self) { return receiveForward(message, request) }
+        if let message = body.as(MRoute.self) { return receiveRoute(message, request) }
+        if let message = body.as(MMonPaxos.self) { return receivePaxos(message, request) }
         if dispatchOfMonitor(request) { return }
         switch request.message.body {
         case let message as MCommand: receiveTell(message, request)
@@ -77,12 +81,9 @@ extension Monitor {
         request.session.proxy != nil && request.epoch != electionEpoch
     }
 
-    /// Handles messages between monitors, which `isAdmitted` accepts from nobody else. False for other messages.
+    /// Handles the rarer messages between monitors, which `isAdmitted` accepts from nobody else. False for other messages.
     private func dispatchOfMonitor(_ request: Request) -> Bool {
         switch request.message.body {
-        case let message as MMonPaxos: receivePaxos(message, request)
-        case let message as MForward: receiveForward(message, request)
-        case let message as MRoute: receiveRoute(message, request)
         case let message as MMonProbe: handleProbe(message, request)
         case let message as MMonElection: receiveElection(message, request)
         case let message as MMonSync: sync.handle(message, request.session)
@@ -163,12 +164,9 @@ extension Monitor {
 
     /// Answers a command.
     public func reply(to request: Request, _ answer: CommandReply) {
-        guard let command = request.message.body as? MMonCommand else { return }
-        var ack = MMonCommandAck()
-        ack.command = command.command
-        ack.result = answer.code
-        ack.resultString = answer.status
-        ack.data = answer.output
+        guard let command = request.message.body.as(MMonCommand.self) else { return }
+        var ack = MMonCommandAck(
+            result: answer.code, resultString: answer.status, command: command.command, data: answer.output)
         ack.paxos.version = paxos.lastCommitted
         reply(to: request, ack)
     }

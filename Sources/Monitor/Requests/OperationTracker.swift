@@ -87,8 +87,8 @@ public final class OperationTracker {
     }
 
     private func forgetWhatIsTooMuch() {
-        recent.removeFirst(max(recent.count - max(limits.recent, 0), 0))
-        slow.removeFirst(max(slow.count - max(limits.slow, 0), 0))
+        while recent.count > max(limits.recent, 0) { recent.removeFirst() }
+        while slow.count > max(limits.slow, 0) { slow.removeFirst() }
     }
 
     /// The monitor is ending: requests that end with it are nobody's business, and its environment may be gone.

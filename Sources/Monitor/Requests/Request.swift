@@ -30,7 +30,7 @@ public final class Request {
     /// Bytes of the message, where they were told.
     var size = 0
     /// Who counts it.
-    weak var tracker: OperationTracker?
+    var tracker: OperationTracker?
 
     init(
         _ message: MessageEnvelope, session: Session, received: Duration, epoch: UInt32 = 0,

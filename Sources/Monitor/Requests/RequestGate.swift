@@ -93,7 +93,9 @@ extension Monitor {
 
     private func retry(_ request: Request, _ time: Retry, _ service: (any PaxosService)?) {
         let again: Waiters.Action = { [self] reason in if reason != .cancelled { redispatch(request) } }
-        func named(_ name: String) -> (any PaxosService)? { services.first { $0.name == name } }
+        func named(_ name: String) -> (any PaxosService)? {
+            service?.name == name ? service : services.first { $0.name == name }
+        }
         environment.log(10, .mon, "\(request.message.logged) of \(request.session.name) waits: \(time)")
         switch time {
         case .whenInQuorum: waitingForQuorum.add(again)
