@@ -102,7 +102,8 @@ public final class DaemonEnvironment: Environment {
         submitted = []
         guard let writer, !jobs.isEmpty else { return }
         let pace = jobs.contains(where: \.sync) ? syncedPace : unsyncedPace
-        guard handedOver == 0, pace.isFast else {
+        let size = jobs.reduce(0) { $0 &+ $1.transaction.byteCount }
+        guard handedOver == 0, pace.isFast(forBytes: size) else {
             handedOver += jobs.count
             return writer.submit(jobs)
         }
@@ -171,7 +172,12 @@ public final class DaemonEnvironment: Environment {
         pendingWrites[nextWrite] = completion
         submitted.append(StoreWriter.Job(id: nextWrite, transaction: transaction, sync: sync && isSynced))
         guard submitted.count == 1 else { return }
-        loop.assumeIsolated().execute { [weak self] in self?.writeSubmitted() }
+        loop.assumeIsolated().execute { [weak self] in
+            guard let self else { return }
+            if sync { return writeSubmitted() }
+            // A peon is told of a commit together with the answers for its clients. These go out first.
+            loop.assumeIsolated().execute { self.writeSubmitted() }
+        }
     }
 
     public func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {

@@ -122,4 +122,17 @@ import Testing
         while let range = queue.next() { waiting.append([range.from, range.to]) }
         #expect(waiting == [[[7], [8]], [[0], [5]]])
     }
+
+    @Test func `after compactions there is a rest that grows with them, up to a minute`() {
+        var queue = CompactionQueue()
+        let start = ContinuousClock.now
+        #expect(queue.rest(at: start) == .zero)
+        queue.noteCompaction(from: start - .milliseconds(20), to: start)
+        #expect(queue.rest(at: start) == .seconds(2))
+        queue.noteCompaction(from: start, to: start + .milliseconds(10))
+        #expect(queue.rest(at: start + .seconds(1)) == .seconds(2))
+        #expect(queue.rest(at: start + .seconds(4)) == .zero)
+        queue.noteCompaction(from: start, to: start + .seconds(30))
+        #expect(queue.rest(at: start + .seconds(30)) == .seconds(60))
+    }
 }

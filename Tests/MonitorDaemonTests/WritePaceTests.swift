@@ -16,6 +16,13 @@ import Testing
         #expect(!pace(Array(repeating: .microseconds(600), count: 200)).isFast)
     }
 
+    @Test func `the loop waits longer for a small write than for a large one`() {
+        let middling = pace(Array(repeating: .milliseconds(1), count: 200))
+        #expect(middling.isFast(forBytes: 1000) && !middling.isFast(forBytes: 10_000))
+        #expect(!pace(Array(repeating: .milliseconds(2), count: 200)).isFast(forBytes: 1))
+        #expect(!WritePace().isFast(forBytes: 1))
+    }
+
     @Test func `one slow write is enough to leave the loop, and fast ones lead back`() {
         let fast = Array(repeating: Duration.microseconds(100), count: 40)
         #expect(!pace(fast + [.milliseconds(5)]).isFast)

@@ -2,6 +2,9 @@ import DequeModule
 
 /// Ranges of keys that wait for compaction. Touching ranges are joined (`LevelDBStore::compact_range_async`),
 /// so that a log that is trimmed step by step is compacted once.
+///
+/// Maps are trimmed by their number of versions, which under load is every second. Each compaction rewrites megabytes, and commits
+/// wait behind its syncs. So after one there is a rest, in which ranges gather.
 struct CompactionQueue {
     typealias Range = (from: [UInt8], to: [UInt8])
 
@@ -14,7 +17,19 @@ struct CompactionQueue {
         case known
     }
 
+    /// A rest is so many times as long as the compaction before it.
+    private static let restFactor = 100
+    private static let longestRest = Duration.seconds(60)
+
     private var ranges: Deque<Range> = []
+    private var restEnd: ContinuousClock.Instant?
+
+    /// How long a range that comes now has to wait.
+    func rest(at now: ContinuousClock.Instant) -> Duration { Swift.max((restEnd ?? now) - now, .zero) }
+
+    mutating func noteCompaction(from began: ContinuousClock.Instant, to end: ContinuousClock.Instant) {
+        restEnd = end + Swift.min(rest(at: end) + (end - began) * Self.restFactor, Self.longestRest)
+    }
 
     mutating func add(from: [UInt8], to: [UInt8]) -> Outcome {
         if ranges.contains(where: { $0.from == from && $0.to == to }) { return .known }

@@ -71,7 +71,8 @@ final class StoreWriter: Sendable {
     /// Returns when all queued writes are done.
     func close() {
         writer.sync {}
-        compactor.sync {}
+        // Ranges that still wait are left to the database.
+        compactor.sync { ranges.withLockedValue { $0 = CompactionQueue() } }
     }
 
     /// Joins as many jobs as possible into one batch.
@@ -114,12 +115,17 @@ final class StoreWriter: Sendable {
         case .merged: return store.counters.mergedCompactions.add()
         case .added: store.counters.queuedCompactions.add()
         }
-        compactor.async { [self] in
-            store.counters.queuedCompactions.subtract()
-            guard let range = ranges.withLockedValue({ $0.next() }) else { return }
-            // A compaction changes no value. If it fails because the disk does, the next write reports that.
-            _ = StoreWriter.catching { try store.compact(from: range.from, to: range.to) }
-        }
+        let rest = ranges.withLockedValue { $0.rest(at: .now) }
+        compactor.asyncAfter(deadline: .now() + rest / .seconds(1)) { [weak self] in self?.compactNext() }
+    }
+
+    private func compactNext() {
+        store.counters.queuedCompactions.subtract()
+        guard let range = ranges.withLockedValue({ $0.next() }) else { return }
+        let began = ContinuousClock.now
+        // A compaction changes no value. If it fails because the disk does, the next write reports that.
+        _ = StoreWriter.catching { try store.compact(from: range.from, to: range.to) }
+        ranges.withLockedValue { $0.noteCompaction(from: began, to: .now) }
     }
 
     private static func catching(_ body: () throws -> Void) -> StoreError? {

@@ -5,6 +5,9 @@
 struct WritePace {
     /// Below this, the loop may wait for a write itself.
     static let fast = Duration.microseconds(500)
+    /// The same for a write so small that it is of a few requests: then there is little else that the loop could do meanwhile.
+    private static let fastForLittle = Duration.microseconds(1500)
+    private static let little: UInt64 = 4096
     /// The weight of the newest write in the average.
     private static let weight = 0.125
 
@@ -12,6 +15,10 @@ struct WritePace {
     private var average = 1.0
 
     var isFast: Bool { average < Self.fast / .seconds(1) }
+
+    func isFast(forBytes size: UInt64) -> Bool {
+        isFast || size < Self.little && average < Self.fastForLittle / .seconds(1)
+    }
 
     mutating func add(_ time: Duration) {
         // Limits the average, so that after some twenty fast writes even the slowest disk counts as fast.
