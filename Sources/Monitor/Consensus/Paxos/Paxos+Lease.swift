@@ -129,10 +129,12 @@ extension Paxos {
     /// Lets the peons answer reads again after a commit.
     ///
     /// To accept a value was to acknowledge a lease, so it is enough to return the tokens that came with that. A new lease, which
-    /// all have to acknowledge once more, is due after a beat.
+    /// all have to acknowledge once more, is due after a beat, and at once where its length has changed: peons time the leader
+    /// by the new one already.
     func resumeLeases() {
         let peers = monitor.quorum.sorted().filter { $0 != monitor.rank }
-        guard let lease, ackedLease == monitor.quorum, peers.allSatisfy({ tokens[$0] != nil }),
+        guard let lease, lease == monitor.shortLeaseLength, ackedLease == monitor.quorum,
+            peers.allSatisfy({ tokens[$0] != nil }),
             environment.monotonicTime < leaseRoundEnd - leaseSpan + lease / 4
         else { return extendLease() }
         for peer in peers { sendLease(to: peer) }
