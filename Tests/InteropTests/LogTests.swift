@@ -31,6 +31,8 @@ struct LogTests {
         // While mon.c still joins, nobody is surprised that the leader is gone.
         try cluster.waitForQuorum()
         cluster.kill("a")
+        // The next line may be there already: on a busy host the two can have had a quorum before mon.a came.
+        try cluster.waitForQuorum(of: ["b", "c"])
         try wait(for: "mon.b is new leader, mons b,c in quorum", in: "b", of: cluster)
         // The one that notices first says so. On a busy host that may be who has waited for a word in vain.
         let reasons = ["rank 0 is dead,", "no word from rank 0 for a lease,"].map {
