@@ -51,7 +51,7 @@ extension CephMessage {
     /// The kind of this message: its type's, or what an ``UnknownMessage`` came as.
     public var messageType: MessageType { self.as(UnknownMessage.self)?.unknownType ?? Self.type }
 
-    /// What `as?` gives, in a tenth of its time: for the places that every request passes.
+    /// What `as?` gives, without a dynamic cast: for the places that every request passes.
     @inlinable
     package func `as`<Kind: CephMessage>(_ kind: Kind.Type) -> Kind? {
         guard Self.self == kind else { return nil }
