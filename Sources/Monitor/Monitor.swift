@@ -34,8 +34,13 @@ public final class Monitor {
     /// When this monitor was last in a quorum; nil while it is in one, and before the first.
     private(set) var leftQuorum: Duration?
     public internal(set) var monmap: MonMap {
-        didSet { mapChanged(from: oldValue) }
+        didSet {
+            addressesByRank = monmap.addressesByRank
+            mapChanged(from: oldValue)
+        }
     }
+    /// Those of the monmap. Each message to or from another monitor asks.
+    private(set) var addressesByRank: [EntityAddressVector]
     /// The rank in the monmap; -1 if this monitor is not in it.
     public internal(set) var rank: Int
     public internal(set) var tunables: MonitorTunables
@@ -171,6 +176,7 @@ public final class Monitor {
     ) {
         self.name = name
         self.monmap = monmap
+        addressesByRank = monmap.addressesByRank
         self.environment = environment
         began = environment.monotonicTime
         self.options = options
@@ -356,5 +362,11 @@ public final class Monitor {
 
     func service(ofKind kind: ObjectIdentifier) -> (any PaxosService)? {
         serviceKinds.firstIndex(of: kind).map { services[$0] }
+    }
+}
+
+extension MonMap {
+    fileprivate var addressesByRank: [EntityAddressVector] {
+        ranks.map { monitors[$0]?.publicAddresses ?? EntityAddressVector() }
     }
 }

@@ -64,6 +64,22 @@ import Testing
         #expect(RequestMark.all(of: "a", in: damaged).map(\.number) == [1, 2])
     }
 
+    @Test func `a leader leaves an answer to the value only if it stands there and the peon reads it`() {
+        func isLeft(_ number: UInt64, _ answer: CommandReply?) -> Bool {
+            let session = Session(connection: ConnectionID(9), name: EntityName(.client, 9))
+            let request = Request(MessageEnvelope(MMonCommand()), session: session, received: .zero)
+            _ = value(RequestMark(monitor: "a", number: number, answer: answer, request: request))
+            return request.isAnsweredByValue
+        }
+        let (ours, done) = (RequestMark.isReadByPeon | 7, CommandReply(status: "done"))
+        #expect(isLeft(ours, done))
+        // The numbers of Ceph's monitors, and the largest that earlier versions begin with.
+        #expect(!isLeft(7, done) && !isLeft(UInt64(UInt32.max) << 24, done))
+        #expect(!isLeft(ours, nil) && !isLeft(ours, CommandReply()))
+        #expect(!isLeft(ours, CommandReply(code: -22, status: "done in part")))
+        #expect(!isLeft(ours, CommandReply(text: String(repeating: "x", count: 70_000))))
+    }
+
     @Test func `a forward that comes twice is seen, and old ones are forgotten`() {
         var seen = ForwardsSeen()
         let first = [(1, "a"), (1, "b"), (1, "a")].map { seen.insert($0.0, from: $0.1) }

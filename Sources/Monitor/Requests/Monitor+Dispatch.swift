@@ -126,12 +126,10 @@ extension Monitor {
     func rank(of session: Session) -> Int? {
         guard session.name.type == .mon else { return nil }
         let number = Int(session.name.number)
-        let isRank = monmap.ranks.indices.contains(number)
+        let isRank = addressesByRank.indices.contains(number)
         guard !session.addresses.addresses.isEmpty else { return isRank ? number : nil }
         // What it calls itself is right but while ranks change.
-        if isRank, monmap.monitors[monmap.ranks[number]]?.publicAddresses == session.addresses {
-            return number
-        }
+        if isRank, addressesByRank[number] == session.addresses { return number }
         return rank(of: session.addresses)
     }
 
@@ -163,11 +161,12 @@ extension Monitor {
     }
 
     /// Answers a command.
-    public func reply(to request: Request, _ answer: CommandReply) {
-        guard let command = request.message.body.as(MMonCommand.self) else { return }
+    /// - Parameter version: that of Paxos which the answer is of, where this monitor has not stored it yet.
+    public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
+        guard !request.isAnswered, let command = request.message.body.as(MMonCommand.self) else { return }
         var ack = MMonCommandAck(
             result: answer.code, resultString: answer.status, command: command.command, data: answer.output)
-        ack.paxos.version = paxos.lastCommitted
+        ack.paxos.version = version ?? paxos.lastCommitted
         reply(to: request, ack)
     }
 

@@ -57,7 +57,7 @@ extension Monitor {
         if lastRequestNumber == 0 {
             // Numbers of an earlier process of this monitor must not be taken for this one's.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            lastRequestNumber = random << 24
+            lastRequestNumber = random << 24 | (program.isCephs ? 0 : RequestMark.isReadByPeon)
         }
         lastRequestNumber &+= 1
         operations.number(request, lastRequestNumber)
@@ -150,7 +150,7 @@ extension Monitor {
     func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
         if let proxy = request.session.proxy {
             return request.session.proxyName.map {
-                RequestMark(monitor: $0, number: proxy.tid, answer: answer)
+                RequestMark(monitor: $0, number: proxy.tid, answer: answer, request: request)
             }
         }
         guard !request.isLocal else { return nil }
@@ -162,7 +162,17 @@ extension Monitor {
         guard operations.hasNumbered else { return }
         for mark in RequestMark.all(of: name, in: transaction) {
             operations.request(number: mark.number)?.carriedOut = mark
+            answerRouted(by: mark)
         }
+    }
+
+    /// The leader has applied the value, and nobody answers from the state before it. So the client need not wait until this
+    /// monitor has applied it too.
+    private func answerRouted(by mark: RequestMark) {
+        guard isPeon, mark.number & RequestMark.isReadByPeon != 0, let answer = mark.answer,
+            routed[mark.number]?.epoch == electionEpoch, let one = routed.removeValue(forKey: mark.number)
+        else { return }
+        reply(to: one.request, answer, version: paxos.lastCommitted + 1)
     }
 
     /// Answers a request whose change was committed although its leader could not say so any more.

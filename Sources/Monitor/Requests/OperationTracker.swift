@@ -22,7 +22,8 @@ public final class OperationTracker {
     private struct Entry { unowned let request: Request }
 
     private let environment: any Environment
-    private var inFlight: [ObjectIdentifier: Entry] = [:]
+    /// Each knows its place here.
+    private var inFlight: [Entry] = []
     /// Of these, the ones that values may name.
     private var numbered: [UInt64: Entry] = [:]
     private var isStopped = false
@@ -58,8 +59,8 @@ public final class OperationTracker {
     }
 
     func begin(_ request: Request) {
-        inFlight[ObjectIdentifier(request)] = Entry(request: request)
-        request.tracker = self
+        (request.tracker, request.placeInTracker) = (self, inFlight.count)
+        inFlight.append(Entry(request: request))
     }
 
     /// Gives a request the number by which ``request(number:)`` finds it.
@@ -77,7 +78,11 @@ public final class OperationTracker {
 
     /// The request is about to be deallocated.
     func end(_ request: Request) {
-        inFlight[ObjectIdentifier(request)] = nil
+        let last = inFlight.removeLast()
+        if request.placeInTracker < inFlight.count {
+            last.request.placeInTracker = request.placeInTracker
+            inFlight[request.placeInTracker] = last
+        }
         if let number = request.number { numbered[number] = nil }
         guard !isStopped else { return }
         let operation = describe(request, isDone: true)
@@ -117,7 +122,7 @@ public final class OperationTracker {
     /// was too long (`OpTracker::visit_ops_in_flight`).
     func slow(longerThan limit: Duration) -> (count: Int, oldest: Duration) {
         let now = environment.monotonicTime
-        let ages = inFlight.values.map { now - $0.request.received }
+        let ages = inFlight.map { now - $0.request.received }
         guard let oldest = ages.max(), oldest > limit else { return (0, .zero) }
         return (ages.count { $0 > limit }, oldest)
     }
@@ -126,7 +131,7 @@ public final class OperationTracker {
 
     /// `ops`: the oldest first.
     public func dumpInFlight(to formatter: inout CephFormatter) {
-        let operations = inFlight.values.map { describe($0.request) }.sorted { $0.received < $1.received }
+        let operations = inFlight.map { describe($0.request) }.sorted { $0.received < $1.received }
         formatter.array("ops") { list in for one in operations { dump(one, to: &list) } }
         formatter.int("num_ops", operations.count)
     }

@@ -16,6 +16,8 @@ public final class Request {
     var number: UInt64?
     /// It went to a leader.
     var isForwarded = false
+    /// On the leader: the value that carries it out has its answer, and the peon that forwarded it reads that.
+    var isAnsweredByValue = false
     /// What a committed value says of it.
     var carriedOut: RequestMark?
     /// Receives the answer if a caller in this process asks (the admin socket), not a connection.
@@ -31,6 +33,7 @@ public final class Request {
     var size = 0
     /// Who counts it.
     var tracker: OperationTracker?
+    var placeInTracker = 0
 
     init(
         _ message: MessageEnvelope, session: Session, received: Duration, epoch: UInt32 = 0,

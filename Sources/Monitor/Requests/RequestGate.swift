@@ -47,6 +47,7 @@ extension Monitor {
             case .propose(let answer, let now):
                 propose(request, service, answer, now: now) { [self] in
                     auditFinished(request)
+                    if request.isAnsweredByValue { _ = request.takeAnswer() }
                     reply(to: request, answer)
                 }
             }

@@ -8,26 +8,34 @@ import NIOCore
 /// In the value, two operations for a key that never stays: the answer is put at `mon_forward/NAME.TID`, and erased. A
 /// monitor of Ceph applies both and has no more keys than before; this one applies neither. A request that is answered
 /// with nothing has only the second.
+///
+/// A peon that finds an answer in a committed value gives it to its client. So the leader need not send it once more, if the
+/// request's number says that the peon does that (``isReadByPeon``).
 struct RequestMark {
     /// The name of the monitor that the client talks to.
     let monitor: String
     /// The request's number there.
     let number: UInt64
     var answer: CommandReply?
+    /// On the leader, until the value is made.
+    var request: Request?
 
+    /// The bit in the numbers of a monitor that answers from marks. Those of Ceph and of earlier versions never reach it.
+    static let isReadByPeon: UInt64 = 1 << 62
     private static let prefix = "mon_forward"
     /// A longer answer is not worth carrying through a round for the rare case that its leader dies.
     private static let longestAnswer = 65536
 
     func append(to transaction: inout StoreTransaction) {
         let key = "\(monitor).\(number)"
-        if let answer, !answer.status.isEmpty || answer.output.readableBytes > 0,
+        if let answer, answer.code == 0, !answer.status.isEmpty || answer.output.readableBytes > 0,
             answer.status.utf8.count + answer.output.readableBytes <= Self.longestAnswer
         {
             var encoder = CephEncoder(capacity: 8 + answer.status.utf8.count + answer.output.readableBytes)
             encoder.encode(answer.status)
             encoder.encode(answer.output)
             transaction.put(Self.prefix, key, encoder.buffer)
+            if number & Self.isReadByPeon != 0 { request?.isAnsweredByValue = true }
         }
         transaction.erase(Self.prefix, key)
     }

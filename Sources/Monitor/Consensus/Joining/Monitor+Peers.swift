@@ -46,13 +46,14 @@ extension Monitor {
 
     /// A message to another member of the monmap.
     func send(_ body: any CephMessage, toRank rank: Int, tid: UInt64 = 0) {
-        guard let info = monmap.info(ofRank: rank) else { return }
+        guard addressesByRank.indices.contains(rank) else { return }
         if rank == self.rank {
             return receiveOwn(body)
         }
+        let addresses = addressesByRank[rank]
         // Of a new cluster's member the address may not be known yet.
-        guard !info.publicAddresses.front.socket.isBlank else { return }
-        send(body, to: info.publicAddresses, tid: tid)
+        guard !addresses.front.socket.isBlank else { return }
+        send(body, to: addresses, tid: tid)
     }
 
     func send(_ body: any CephMessage, to addresses: EntityAddressVector, tid: UInt64 = 0) {

@@ -18,7 +18,7 @@ extension Monitor {
         logSequence &+= 1
         let entry = LogEntry(
             name: AuthEntityName(.mon, name), rank: EntityName(.mon, Int64(rank)),
-            addresses: monmap.monitors[name]?.publicAddresses ?? EntityAddressVector(),
+            addresses: monmap.ranks.firstIndex(of: name).map { addressesByRank[$0] } ?? EntityAddressVector(),
             stamp: environment.now,
             sequence: logSequence, priority: priority, message: text, channel: channel)
         service(LogService.self).append([entry], canWait: canWait)
