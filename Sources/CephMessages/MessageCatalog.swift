@@ -8,12 +8,21 @@ public enum MessageCatalog {
         NVMeofMessages.all,
     ].flatMap(\.self)
 
-    private static let byType: [MessageType: any CephMessage.Type] = all.reduce(into: [:]) {
-        $0[$1.type] = $1
-    }
+    /// By their numbers, which are small.
+    private static let byType: [(any CephMessage.Type)?] = {
+        var kinds: [(any CephMessage.Type)?] = []
+        for kind in all {
+            let number = Int(kind.type.rawValue)
+            kinds += repeatElement(nil, count: max(0, number + 1 - kinds.count))
+            kinds[number] = kind
+        }
+        return kinds
+    }()
 
     /// The kind with that number, or nil.
-    public static func message(of type: MessageType) -> (any CephMessage.Type)? { byType[type] }
+    public static func message(of type: MessageType) -> (any CephMessage.Type)? {
+        Int(type.rawValue) < byType.count ? byType[Int(type.rawValue)] : nil
+    }
 
     /// Reads one message. Bytes after the fields of its version come from a newer writer, and are skipped.
     /// - Parameters:
@@ -42,7 +51,7 @@ public enum MessageCatalog {
         }
         var decoder = CephDecoder(front, features: features)
         var message = try decoder.field("\(kind)") { try kind.init(from: &$0, version: version) }
-        message.data = data
+        if data.readableBytes > 0 { message.data = data }
         return message
     }
 }

@@ -76,7 +76,7 @@ public final class Connection: Sendable {
     // MARK: use
 
     /// Sends a message, after those with the same or a higher priority. On a closed connection it is dropped.
-    public func send(_ envelope: MessageEnvelope) { enqueue(.single(envelope)) }
+    public func send(_ envelope: MessageEnvelope) { enqueue(envelope) }
 
     /// Asks the peer for a sign of life.
     public func sendKeepalive() { act { $0.askForLife() } }
@@ -96,7 +96,7 @@ public final class Connection: Sendable {
         }
     }
 
-    private func enqueue(_ message: QueuedMessage) {
+    private func enqueue(_ envelope: MessageEnvelope) {
         let (isLossy, features, count, bytes) = state.withLockedValue { state in
             let known = state.isLossy && state.phase == .ready ? state.features : nil
             return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
@@ -109,12 +109,12 @@ public final class Connection: Sendable {
                 0, "\(self) does not take its messages; \(count) of \(bytes) bytes are waiting: closing it")
             return messenger.close(self, telling: .lossy)
         }
-        let made = features.map(message.made(for:)) ?? message
-        let size = made.size
-        let charge = isLossy ? messenger.outgoing.charge(size) : nil
+        let message = QueuedMessage(envelope, madeFor: features)
+        let size = message.size
+        let item = OutgoingQueue.Item(message, size: size, isLossy ? messenger.outgoing.charge(size) : nil)
         act { state in
             guard state.phase != .closed else { return .none }
-            state.session.queue.append(made, size: size, charge)
+            state.session.queue.append(item, priority: envelope.priority)
             return state.work()
         }
         if messenger.outgoing.isExceeded { messenger.closeSlowest() }

@@ -54,10 +54,7 @@ extension ConnectionHandler {
         guard let context else { return }
         // The connection may have been closed meanwhile.
         guard connection.follow(Transport(self, on: context.channel)) else { return abandon() }
-        if wire.isReady {
-            isCountedActive = true
-            counters.activeConnections.add()
-        }
+        if wire.isReady { noteOpenSession() }
         watch(after: messenger.configuration.readyTimeout)
         needsFlush = true
         process()

@@ -6,6 +6,9 @@ import NIOCore
 /// A socket nearly always takes them at once, and the way through the channel costs a third as much as the kernel's work. So the
 /// channel gets only what has to wait, and what fails: it reports the error.
 extension ConnectionHandler {
+    /// Bytes of room that stay for the next output. There are thousands of clients, and few lossless peers.
+    private var keptRoom: Int { isLossless ? 256 << 10 : 1024 }
+
     func writeOutput() {
         guard !isMoving, let context, var bytes = wire.takeOutput() else { return }
         lastActivity = .now()
@@ -15,7 +18,7 @@ extension ConnectionHandler {
             let sent = bytes.withUnsafeReadableBytes {
                 send(descriptor, $0.baseAddress, $0.count, Int32(MSG_DONTWAIT | MSG_NOSIGNAL))
             }
-            if sent == bytes.readableBytes { return wire.reuse(output: &bytes) }
+            if sent == bytes.readableBytes { return wire.reuse(output: &bytes, upTo: keptRoom) }
             bytes.moveReaderIndex(forwardBy: max(sent, 0))
         }
         unfinishedWrites += 1

@@ -36,8 +36,12 @@ final class ConnectionHandler: ChannelInboundHandler {
     var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false
-    /// Whether acknowledgements count. They come with a session, and that has its kind for good.
-    private lazy var isLossless = !connection.isLossy
+    /// What the open session has agreed on, for good. Each message asks, and to ask ``wire`` would copy it.
+    private(set) var isLossless = false
+    private var features = CephFeatures()
+    private var messagesAcknowledge = false
+    /// By which timers find this handler, for as long as it has its socket.
+    let link = HandlerLink()
     /// The number of writes that the channel has not finished.
     var unfinishedWrites = 0
     /// Whether the peer has proven who it is, or was connected to.
@@ -77,6 +81,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
+        link.handler = self
         descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable { (socket: CInt) in
             socket
         }
@@ -124,7 +129,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     func handlerRemoved(context: ChannelHandlerContext) {
         if !isGone { fail(.end("the socket is closed")) }
-        (self.context, descriptor) = (nil, nil)
+        (self.context, descriptor, link.handler) = (nil, nil, nil)
     }
 
     // MARK: events
@@ -218,10 +223,9 @@ final class ConnectionHandler: ChannelInboundHandler {
         // A session of msgr v2 that is resumed on another socket keeps its features.
         if wire.features.isEmpty { wire.features = connection.features }
         guard connection.becameReady(wire, acknowledged: acknowledged, over: id) else { return abandon() }
-        isCountedActive = true
-        counters.activeConnections.add()
+        noteOpenSession()
         messenger.log(1, "\(connection) is open, \(wire is WireV2 ? "v2" : "v1") \(wire.mode.name ?? "")")
-        if !connection.isLossy, let timeout = messenger.configuration.unsentTimeout {
+        if isLossless, let timeout = messenger.configuration.unsentTimeout {
             context?.channel.setUnsentTimeout(timeout)
         }
         messenger.dispatcher.messengerReady(connection)
@@ -229,6 +233,13 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     // MARK: sessions
+
+    func noteOpenSession() {
+        (isLossless, features) = (!connection.isLossy, wire.features)
+        messagesAcknowledge = wire.messagesAcknowledge
+        isCountedActive = true
+        counters.activeConnections.add()
+    }
 
     private func openSession() throws(WireError) {
         guard let opening = connection.makeOpening(peerAddress, messenger, over: id) else { return abandon() }
@@ -263,7 +274,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         let envelope: MessageEnvelope
         do {
             envelope = try MessageEnvelope(
-                message.original(features: wire.features), tid: message.header.tid,
+                message.original(features: features), tid: message.header.tid,
                 priority: message.header.priority, source: connection.name(saying: message.header.source))
         } catch {
             messenger.log(0, "\(connection) sent a message of type \(message.header.type.rawValue): \(error)")
@@ -281,10 +292,10 @@ final class ConnectionHandler: ChannelInboundHandler {
         guard !isAcknowledgementDue, !isGone, isLossless, connection.owesAcknowledgement else { return }
         isAcknowledgementDue = true
         let delay = messenger.configuration.acknowledgementDelay
-        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: delay) { [weak self] in
-            self?.isAcknowledgementDue = false
-            self?.flush()
-            self?.sendAcknowledgement()
+        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: delay) { [link] in
+            link.handler?.isAcknowledgementDue = false
+            link.handler?.flush()
+            link.handler?.sendAcknowledgement()
         }
     }
 
@@ -324,15 +335,14 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     private func write(_ batch: OutgoingBatch) throws(WireError) {
         if batch.hasKeepalive { try wire.writeKeepalive(at: messenger.now()) }
-        let now = NIODeadline.now()
+        let (now, name) = (NIODeadline.now(), messenger.name)
         for sent in batch.messages {
             counters.queueing.add(Duration(now - sent.item.queued))
-            let message = sent.item.message.encoded(
-                batch.features, seq: sent.seq, source: messenger.name)
+            let message = sent.item.message.encoded(batch.features, seq: sent.seq, source: name)
             try wire.write(message, acknowledging: batch.inSeq)
         }
         counters.sentMessages.add(batch.messages.count)
-        guard !batch.messages.isEmpty, batch.owesAcknowledgement, wire.messagesAcknowledge else { return }
+        guard !batch.messages.isEmpty, batch.owesAcknowledgement, messagesAcknowledge else { return }
         connection.acknowledgementSent(batch.inSeq, over: id)
     }
 

@@ -55,9 +55,9 @@ extension WireProtocol {
         return output
     }
 
-    /// Takes back the room of bytes that were sent, unless it is more than thousands of connections should keep.
-    mutating func reuse(output sent: inout ByteBuffer) {
-        guard sent.capacity <= 1024 else { return }
+    /// Takes back the room of bytes that were sent, unless it is more than `most`.
+    mutating func reuse(output sent: inout ByteBuffer, upTo most: Int) {
+        guard sent.capacity <= most else { return }
         sent.clear()
         output = sent
     }

@@ -7,8 +7,8 @@ import Testing
 @testable import Messenger
 
 struct SessionTests {
-    static func message(_ tid: UInt64, priority: UInt16 = 127) -> QueuedMessage {
-        .single(MessageEnvelope(MMonGetMap(), tid: tid, priority: priority))
+    static func message(_ tid: UInt64, priority: UInt16 = 127) -> MessageEnvelope {
+        MessageEnvelope(MMonGetMap(), tid: tid, priority: priority)
     }
 
     @Test func `messages go by priority, those of one priority in order`() {
@@ -196,4 +196,10 @@ struct SessionTests {
 
 extension QueuedMessage {
     fileprivate var tid: UInt64 { encoded([], seq: 0, source: EntityName(.mon, 0)).header.tid }
+}
+
+extension OutgoingQueue {
+    fileprivate mutating func append(_ envelope: MessageEnvelope) {
+        append(Item(.single(envelope), size: 0, nil), priority: envelope.priority)
+    }
 }

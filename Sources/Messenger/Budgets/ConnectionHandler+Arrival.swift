@@ -58,16 +58,19 @@ extension ConnectionHandler {
     private func watchArrival() {
         guard !isArrivalWatched else { return }
         isArrivalWatched = true
-        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: Self.patience) { [weak self] in
-            guard let self, !self.isGone else { return }
-            self.isArrivalWatched = false
-            guard let arrival = self.arrival, self.wire.heldBytes > 0 else { return }
-            let allowed = Self.patience + .seconds(Int64(self.wire.heldBytes / Self.slowestRate))
-            guard arrival.isHeldBack || .now() - arrival.began < allowed else {
-                return self.fail(
-                    WireError("only \(self.wire.heldBytes) of a message's \(arrival.size) bytes came"))
-            }
-            self.watchArrival()
+        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: Self.patience) { [link] in
+            link.handler?.checkArrival()
         }
+    }
+
+    private func checkArrival() {
+        guard !isGone else { return }
+        isArrivalWatched = false
+        guard let arrival, wire.heldBytes > 0 else { return }
+        let allowed = Self.patience + .seconds(Int64(wire.heldBytes / Self.slowestRate))
+        guard arrival.isHeldBack || .now() - arrival.began < allowed else {
+            return fail(WireError("only \(wire.heldBytes) of a message's \(arrival.size) bytes came"))
+        }
+        watchArrival()
     }
 }

@@ -8,13 +8,6 @@ enum QueuedMessage: Sendable {
     /// As it goes out, but for its number, and its source where it has none.
     case made(WireMessage)
 
-    var priority: UInt16 {
-        switch self {
-        case .single(let envelope): envelope.priority
-        case .made(let message): message.header.priority
-        }
-    }
-
     /// Its size in memory, as far as that is known.
     var size: Int {
         switch self {
@@ -23,25 +16,21 @@ enum QueuedMessage: Sendable {
         }
     }
 
-    /// The message in its final form, so that its size is known while it waits. OSD maps stay as they are: their bytes
-    /// are there already, and may be the same for many peers.
-    func made(for features: CephFeatures) -> QueuedMessage {
-        guard case .single(let envelope) = self, envelope.body.as(MOSDMap.self) == nil else { return self }
-        return .made(encoded(features, seq: 0, source: envelope.source))
+    /// - Parameter features: the peer's, to give the message its final form, so that its size is known while it waits. OSD maps
+    ///   stay as they are: their bytes are there already, and may be the same for many peers.
+    init(_ envelope: MessageEnvelope, madeFor features: CephFeatures?) {
+        guard let features, type(of: envelope.body) != MOSDMap.self else {
+            self = .single(envelope)
+            return
+        }
+        self = .made(envelope.encoded(features, seq: 0, source: envelope.source))
     }
 
     /// Its bytes for a peer with these features.
     /// - Parameter source: who sends it, where the envelope does not say so.
     func encoded(_ features: CephFeatures, seq: UInt64, source: EntityName) -> WireMessage {
         switch self {
-        case .single(let envelope):
-            let (front, middle, data, version) = envelope.encodedPayload(features: features)
-            let isNamed = envelope.source.type.rawValue != 0
-            let header = MessageHeader(
-                seq: seq, tid: envelope.tid, type: envelope.body.messageType, priority: envelope.priority,
-                version: version.version, compatible: version.compatible,
-                source: isNamed ? envelope.source : source)
-            return WireMessage(header: header, front: front, middle: middle, data: data)
+        case .single(let envelope): return envelope.encoded(features, seq: seq, source: source)
         case .made(var message):
             message.header.seq = seq
             if message.header.source.type.rawValue == 0 { message.header.source = source }
@@ -51,6 +40,14 @@ enum QueuedMessage: Sendable {
 }
 
 extension MessageEnvelope {
+    fileprivate func encoded(_ features: CephFeatures, seq: UInt64, source own: EntityName) -> WireMessage {
+        let (front, middle, data, version) = encodedPayload(features: features)
+        let header = MessageHeader(
+            seq: seq, tid: tid, type: body.messageType, priority: priority, version: version.version,
+            compatible: version.compatible, source: source.type.rawValue != 0 ? source : own)
+        return WireMessage(header: header, front: front, middle: middle, data: data)
+    }
+
     fileprivate var heldBytes: Int {
         guard let maps = body.as(MOSDMap.self) else { return body.data.readableBytes }
         return [maps.maps, maps.incrementalMaps].reduce(0) { sum, maps in
@@ -61,13 +58,20 @@ extension MessageEnvelope {
 
 /// Messages by priority, the highest first; those of one priority in their order.
 struct OutgoingQueue: Sendable {
-    struct Item: Sendable {
-        var message: QueuedMessage
+    /// A class, because it is handed on several times, and each copy of a value would count all its references.
+    final class Item: Sendable {
+        let message: QueuedMessage
         /// When the message was queued.
-        var queued: NIODeadline
-        var size: Int
+        let queued = NIODeadline.now()
+        let size: Int
         /// Counts it among all that wait.
-        var charge: OutgoingBudget.Charge?
+        let charge: OutgoingBudget.Charge?
+
+        init(_ message: consuming QueuedMessage, size: Int, _ charge: OutgoingBudget.Charge?) {
+            self.message = message
+            self.size = size
+            self.charge = charge
+        }
     }
 
     /// The highest priority first; there are few. An empty queue may keep one small level, for its next message.
@@ -81,12 +85,7 @@ struct OutgoingQueue: Sendable {
     /// When the next message was queued.
     var oldest: NIODeadline? { levels.first?.messages.first?.queued }
 
-    /// - Parameter size: the message's, where it is known already.
-    mutating func append(
-        _ message: QueuedMessage, size: Int? = nil, _ charge: OutgoingBudget.Charge? = nil
-    ) {
-        let item = Item(message: message, queued: .now(), size: size ?? message.size, charge: charge)
-        let priority = message.priority
+    mutating func append(_ item: Item, priority: UInt16) {
         if isEmpty, !levels.isEmpty { levels[0].priority = priority }
         count += 1
         bytes += item.size

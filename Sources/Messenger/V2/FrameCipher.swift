@@ -68,10 +68,15 @@ struct FrameCipher: Sendable {
 
     /// Decrypts `sealed`, which ends with its tag.
     mutating func open(_ sealed: ByteBuffer) throws(WireError) -> ByteBuffer {
+        var plain = ByteBufferAllocator().buffer(capacity: max(0, sealed.readableBytes - Self.tagSize))
+        try open(sealed, appendingTo: &plain)
+        return plain
+    }
+
+    mutating func open(_ sealed: ByteBuffer, appendingTo plain: inout ByteBuffer) throws(WireError) {
         let nonce = try nextNonce()
         let size = sealed.readableBytes - Self.tagSize
         guard size >= 0 else { throw WireError("an encrypted part without its tag") }
-        var plain = ByteBufferAllocator().buffer(capacity: size)
         let isGenuine = sealed.withUnsafeReadableBytes { sealed in
             var isGenuine = false
             plain.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { room in
@@ -81,6 +86,5 @@ struct FrameCipher: Sendable {
             return isGenuine
         }
         guard isGenuine else { throw WireError("an encrypted frame was changed on its way") }
-        return plain
     }
 }

@@ -8,7 +8,7 @@ struct FramePreamble: Hashable, Sendable {
     /// The number of bytes of the first segment that are encrypted together with the preamble.
     static let inlineSize = 48
     /// The alignment of a segment's memory. It is part of the format, but not used here.
-    private static let alignments: [UInt16] = [8, 8, 8, 4096]
+    private static var alignments: SIMD4<UInt16> { SIMD4(8, 8, 8, 4096) }
 
     var tag: FrameTag
     /// 1 to 4. The last segment is empty only if it is the only one.
@@ -49,11 +49,13 @@ struct FramePreamble: Hashable, Sendable {
 
     /// Reads and checks the 32 bytes at the reader index, which moves past them.
     init(from buffer: inout ByteBuffer) throws(WireError) {
-        guard let bytes = buffer.readSlice(length: Self.size) else { throw WireError("a truncated preamble") }
-        func word<T: FixedWidthInteger>(_ at: Int, as type: T.Type = T.self) -> T {
-            bytes.getInteger(at: bytes.readerIndex + at, endianness: .little) ?? 0
+        guard buffer.readableBytes >= Self.size else { throw WireError("a truncated preamble") }
+        let bytes = buffer.withUnsafeReadableBytes { $0.loadUnaligned(as: SIMD32<UInt8>.self) }
+        buffer.moveReaderIndex(forwardBy: Self.size)
+        func word<T: FixedWidthInteger & BitwiseCopyable>(_ at: Int, as type: T.Type = T.self) -> T {
+            T(littleEndian: withUnsafeBytes(of: bytes) { $0.loadUnaligned(fromByteOffset: at, as: T.self) })
         }
-        let crc = bytes.withUnsafeReadableBytes {
+        let crc = withUnsafeBytes(of: bytes) {
             CRC32C.checksum(UnsafeRawBufferPointer(rebasing: $0[..<28]), seed: 0)
         }
         guard crc == word(28, as: UInt32.self) else { throw WireError("a frame's preamble has a wrong crc") }

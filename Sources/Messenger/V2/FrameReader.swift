@@ -28,7 +28,9 @@ struct FrameReader: Sendable {
     /// As it was agreed on.
     var compression: FrameCompression?
     var limits: Limits
-    private var announced: (preamble: FramePreamble, inline: ByteBuffer)?
+    private var announced: FramePreamble?
+    /// The decrypted bytes that came with that preamble. Their room serves for the next one.
+    private var inline = ByteBuffer()
 
     init(limits: Limits) { self.limits = limits }
 
@@ -38,17 +40,21 @@ struct FrameReader: Sendable {
 
     /// Takes the next step on `input`, whose reader index moves past the bytes that were used.
     mutating func next(_ input: inout ByteBuffer) throws(WireError) -> Step {
-        if let announced {
-            return try readBody(announced.preamble, announced.inline, &input)
-        }
+        if let announced { return try readBody(announced, &input) }
         let size =
             cipher == nil
             ? FramePreamble.size : FramePreamble.size + FramePreamble.inlineSize + FrameCipher.tagSize
         guard var bytes = input.readSlice(length: size) else { return .incomplete }
-        if let plain = try cipher?.open(bytes) { bytes = plain }
-        let preamble = try FramePreamble(from: &bytes)
+        let preamble: FramePreamble
+        if cipher == nil {
+            preamble = try FramePreamble(from: &bytes)
+        } else {
+            inline.clear()
+            try cipher?.open(bytes, appendingTo: &inline)
+            preamble = try FramePreamble(from: &inline)
+        }
         try check(preamble)
-        announced = (preamble, bytes)
+        announced = preamble
         return .announced(preamble)
     }
 
@@ -68,11 +74,11 @@ struct FrameReader: Sendable {
     }
 
     private mutating func readBody(
-        _ preamble: FramePreamble, _ inline: ByteBuffer, _ input: inout ByteBuffer
+        _ preamble: FramePreamble, _ input: inout ByteBuffer
     ) throws(WireError) -> Step {
         guard var body = input.readSlice(length: bodySize(preamble)) else { return .incomplete }
         announced = nil
-        let step = cipher == nil ? try readPlain(preamble, &body) : try readSealed(preamble, inline, &body)
+        let step = cipher == nil ? try readPlain(preamble, &body) : try readSealed(preamble, &body)
         guard preamble.isCompressed, case .frame(let frame) = step else { return step }
         return .frame(try expand(frame))
     }
@@ -130,19 +136,21 @@ struct FrameReader: Sendable {
     }
 
     private mutating func readSealed(
-        _ preamble: FramePreamble, _ inline: ByteBuffer, _ body: inout ByteBuffer
+        _ preamble: FramePreamble, _ body: inout ByteBuffer
     ) throws(WireError) -> Step {
-        var frame = Frame(tag: preamble.tag)
         let rest = Self.padded(Int(preamble.lengths[0])) - FramePreamble.inlineSize
-        var first = inline
-        if rest > 0, let plain = try cipher?.open(try Self.take(rest + FrameCipher.tagSize, &body)) {
-            first.writeImmutableBuffer(plain)
+        var start = inline
+        if rest > 0 {
+            try cipher?.open(try Self.take(rest + FrameCipher.tagSize, &body), appendingTo: &start)
         }
-        frame.first = try Self.take(Int(preamble.lengths[0]), &first)
-        guard preamble.segmentCount > 1, var plain = try cipher?.open(body) else { return .frame(frame) }
-        frame.second = try Self.takePadded(Int(preamble.lengths[1]), &plain)
-        frame.third = try Self.takePadded(Int(preamble.lengths[2]), &plain)
-        frame.fourth = try Self.takePadded(Int(preamble.lengths[3]), &plain)
+        let first = try Self.take(Int(preamble.lengths[0]), &start)
+        guard preamble.segmentCount > 1, var plain = try cipher?.open(body) else {
+            return .frame(Frame(tag: preamble.tag, first: first))
+        }
+        let frame = Frame(
+            tag: preamble.tag, first: first, second: try Self.takePadded(Int(preamble.lengths[1]), &plain),
+            third: try Self.takePadded(Int(preamble.lengths[2]), &plain),
+            fourth: try Self.takePadded(Int(preamble.lengths[3]), &plain))
         return try LateStatus.isComplete(plain.readInteger() ?? 0) ? .frame(frame) : .aborted
     }
 
@@ -152,8 +160,10 @@ struct FrameReader: Sendable {
     }
 
     private static func takePadded(_ length: Int, _ input: inout ByteBuffer) throws(WireError) -> ByteBuffer {
-        var padded = try take(padded(length), &input)
-        return try take(length, &padded)
+        guard input.readableBytes >= padded(length) else { throw WireError("a truncated segment") }
+        let segment = try take(length, &input)
+        input.moveReaderIndex(forwardBy: padded(length) - length)
+        return segment
     }
 
     private static func check(_ segment: ByteBuffer, _ crc: UInt32?) throws(WireError) {

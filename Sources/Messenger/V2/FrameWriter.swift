@@ -22,13 +22,20 @@ struct FrameWriter: Sendable {
 
     /// Appends a frame to `output`.
     mutating func write(_ plain: Frame, to output: inout ByteBuffer) throws(WireError) {
-        let packed = compress(plain)
-        let frame = packed ?? plain
+        guard let compression, let packed = Self.compress(plain, compression) else {
+            return try write(plain, isCompressed: false, to: &output)
+        }
+        try write(packed, isCompressed: true, to: &output)
+    }
+
+    private mutating func write(
+        _ frame: Frame, isCompressed: Bool, to output: inout ByteBuffer
+    ) throws(WireError) {
         let lengths = try SIMD4(
             Self.length(frame.first), Self.length(frame.second), Self.length(frame.third),
             Self.length(frame.fourth))
         var preamble = FramePreamble(tag: frame.tag, lengths: lengths)
-        preamble.isCompressed = packed != nil
+        preamble.isCompressed = isCompressed
         guard cipher != nil else { return writePlain(frame, preamble, to: &output) }
         let start = output.writerIndex
         do {
@@ -41,8 +48,7 @@ struct FrameWriter: Sendable {
     }
 
     /// The frame with all of its segments compressed; nil where it goes as it is.
-    private func compress(_ frame: Frame) -> Frame? {
-        guard let compression else { return nil }
+    private static func compress(_ frame: Frame, _ compression: Compression) -> Frame? {
         let segments = [frame.first, frame.second, frame.third, frame.fourth]
         guard segments.reduce(0, { $0 + $1.readableBytes }) >= compression.minimumSize else { return nil }
         var packed = segments

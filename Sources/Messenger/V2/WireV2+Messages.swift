@@ -34,28 +34,29 @@ enum MessageHeader2 {
     static func read(
         _ segment: ByteBuffer, source: EntityName
     ) throws(WireError) -> (header: MessageHeader, acknowledged: UInt64) {
-        var bytes = segment
-        guard
-            let fields = bytes.readMultipleIntegers(
-                endianness: .little,
-                as: (
-                    UInt64, UInt64, UInt16, UInt16, UInt16, UInt32, UInt16, UInt64, UInt8, UInt16, UInt16
-                ).self)
-        else { throw WireError("a message's header of \(segment.readableBytes) bytes; \(size) are needed") }
-        let header = MessageHeader(
-            seq: fields.0, tid: fields.1, type: MessageType(fields.2), priority: fields.3,
-            version: fields.4, compatible: fields.9, dataOffset: fields.6, source: source)
-        return (header, fields.7)
+        guard segment.readableBytes >= size else {
+            throw WireError("a message's header of \(segment.readableBytes) bytes; \(size) are needed")
+        }
+        return segment.withUnsafeReadableBytes { bytes in
+            func field<T: FixedWidthInteger & BitwiseCopyable>(at offset: Int) -> T {
+                T(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: T.self))
+            }
+            let header = MessageHeader(
+                seq: field(at: 0), tid: field(at: 8), type: MessageType(field(at: 16)),
+                priority: field(at: 18),
+                version: field(at: 20), compatible: field(at: 37), dataOffset: field(at: 26), source: source)
+            return (header, field(at: 28))
+        }
     }
 }
 
 extension WireV2 {
-    mutating func handleReady(_ frame: Frame) throws(WireError) -> WireEvent? {
+    mutating func handleReady(_ frame: Frame) throws(WireError) -> WireEvent {
         switch frame.tag {
         case .message:
             let source = EntityName(peerType ?? EntityType(rawValue: 0), peerNumber)
             let (header, acknowledged) = try MessageHeader2.read(frame.first, source: source)
-            waiting.append(.acknowledged(acknowledged))
+            self.acknowledged = acknowledged
             return .message(
                 WireMessage(header: header, front: frame.second, middle: frame.third, data: frame.fourth))
         case .ack:

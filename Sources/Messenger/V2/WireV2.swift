@@ -51,6 +51,8 @@ struct WireV2: WireProtocol {
     var transcript: Transcript? = Transcript()
     /// Events that occurred together with the last one returned.
     var waiting: [WireEvent] = []
+    /// What the last message returned has acknowledged, until that is told.
+    var acknowledged: UInt64?
 
     var peerKnowsCompression = false
     var peerType: EntityType?
@@ -99,6 +101,7 @@ struct WireV2: WireProtocol {
 
     mutating func next() throws(WireError) -> WireEvent? {
         while true {
+            if let seq = acknowledged.take() { return .acknowledged(seq) }
             if !waiting.isEmpty { return waiting.removeFirst() }
             switch state {
             case .banner:
@@ -119,6 +122,7 @@ struct WireV2: WireProtocol {
                     guard state == .ready else { throw WireError("a message before the session is open") }
                     return .announced(size: Int(preamble.trailingLength))
                 case .frame(let frame):
+                    if state == .ready { return try handleReady(frame) }
                     if let event = try handle(frame) { return event }
                 }
             }
@@ -163,7 +167,7 @@ struct WireV2: WireProtocol {
     }
 
     private mutating func nextStep() throws(WireError) -> FrameReader.Step {
-        guard transcript != nil else { return try reader.next(&input) }
+        guard state != .ready, transcript != nil else { return try reader.next(&input) }
         let before = input
         let step = try reader.next(&input)
         let length = before.readableBytes - input.readableBytes
@@ -193,7 +197,6 @@ struct WireV2: WireProtocol {
         case (.compressionExpected, _): return try handleCompression(frame)
         case (.opening(let isNew), _): return try handleAnswer(frame, isNew: isNew)
         case (.sessionExpected, _): return try handleSessionRequest(frame)
-        case (.ready, _): return try handleReady(frame)
         default: throw WireError("a frame \(frame.tag) in state \(state)")
         }
     }
