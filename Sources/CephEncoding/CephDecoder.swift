@@ -37,6 +37,7 @@ public struct CephDecoder {
 
     /// Reads a whole buffer as one value. Remaining bytes are an error.
     /// - Throws: ``CephDecodingError``, with `name` in front of its path.
+    @inlinable
     public static func decode<T: CephDecodable>(
         _ type: T.Type = T.self, from bytes: ByteBuffer, named name: String = "",
         features: CephFeatures = .all

@@ -24,6 +24,7 @@ public struct CephEncoder {
     }
 
     /// The encoding of one value.
+    @inlinable
     public static func encode(
         _ value: some CephEncodable, features: CephFeatures = .all, level: CephRelease = .pacific
     ) -> ByteBuffer {

@@ -83,7 +83,11 @@ public struct CephMap<Key: CephOrdered, Value> {
     /// `storage[index].key` would copy the value too, which may be large.
     /// - Parameter index: below ``count``.
     @inlinable func key(at index: Int) -> Key {
-        storage.withUnsafeBufferPointer { $0.baseAddress.unsafelyUnwrapped[index].key }
+        storage.withUnsafeBufferPointer { elements in
+            // A tuple begins with its first element.
+            let element = UnsafeRawPointer(elements.baseAddress.unsafelyUnwrapped + index)
+            return element.assumingMemoryBound(to: Key.self).pointee
+        }
     }
 
     @inlinable func index(of key: Key) -> (index: Int, found: Bool) {

@@ -108,11 +108,13 @@ public struct SocketAddress: Hashable, Sendable {
     }
 
     /// The address without port: 4 or 16 bytes in network order; none for another family.
-    public var host: [UInt8] {
+    public var host: [UInt8] { hostPlace.map { self[$0] } }
+
+    private var hostPlace: Range<Int> {
         switch family {
-        case Self.ipv4: (2..<6).map { self[$0] }
-        case Self.ipv6: (6..<22).map { self[$0] }
-        default: []
+        case Self.ipv4: 2..<6
+        case Self.ipv6: 6..<22
+        default: 0..<0
         }
     }
 }
@@ -194,5 +196,5 @@ extension SocketAddress: PlainText {
     }
 
     /// Whether it names no host: `0.0.0.0`, `::`, or no address at all.
-    public var isBlank: Bool { host.allSatisfy { $0 == 0 } }
+    public var isBlank: Bool { hostPlace.allSatisfy { self[$0] == 0 } }
 }

@@ -97,6 +97,7 @@ extension CephEncoder {
     ///   - version: of the body.
     ///   - compatible: the oldest version of a reader that can understand the record.
     ///   - body: writes the body.
+    @inlinable
     public mutating func versioned(
         _ version: UInt8, compatible: UInt8, _ body: (inout CephEncoder) -> Void
     ) {
@@ -105,6 +106,7 @@ extension CephEncoder {
     }
 
     /// Writes the output of `body` after its 32-bit length.
+    @inlinable
     public mutating func lengthPrefixed(_ body: (inout CephEncoder) -> Void) {
         let place = buffer.writerIndex
         integer(UInt32(0))

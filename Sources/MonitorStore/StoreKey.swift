@@ -16,11 +16,10 @@ public struct StoreKey: Hashable, Sendable {
     public var combined: [UInt8] {
         var bytes: [UInt8] = []
         bytes.reserveCapacity(prefix.utf8.count + 1 + key.utf8.count)
-        bytes.append(contentsOf: prefix.utf8)
+        bytes.append(text: prefix)
         bytes.append(0)
-        bytes.append(contentsOf: key.utf8)
-        // Only what is not ASCII may stand for other bytes.
-        return bytes.reduce(0, |) < 0x80 ? bytes : prefix.cephBytes + [0] + key.cephBytes
+        bytes.append(text: key)
+        return bytes
     }
 
     /// Splits a database key at its first zero byte; a key without one has an empty prefix.

@@ -43,7 +43,7 @@ public struct StoreTransaction: Equatable, Sendable {
 
     /// Eight bytes, little-endian, as versions are stored.
     public mutating func put(_ prefix: String, _ key: String, version: UInt64) {
-        put(prefix, key, CephEncoder.encode(version))
+        put(prefix, key, ByteBuffer(integer: version, endianness: .little))
     }
 
     /// A value under a version number.
@@ -68,7 +68,7 @@ public struct StoreTransaction: Equatable, Sendable {
 
     /// Appends another transaction's operations.
     public mutating func append(_ other: StoreTransaction) {
-        operations.append(contentsOf: other.operations)
+        if isEmpty { operations = other.operations } else { operations += other.operations }
         byteCount &+= other.byteCount
         keyCount &+= other.keyCount
     }

@@ -56,8 +56,9 @@ extension AuthEntityName: CephOrdered {
 extension AuthEntityName: CustomStringConvertible {
     /// `client.admin`; nothing at all without a type.
     public var description: String {
-        guard type.rawValue != 0 else { return "" }
-        return "\(type.cephName).\(id)"
+        var text: [UInt8] = []
+        write(to: &text)
+        return String(cephBytes: text)
     }
 
     /// Appends the bytes of ``description``.

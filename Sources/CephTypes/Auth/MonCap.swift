@@ -8,26 +8,26 @@ public struct MonCap: Hashable, Sendable {
     public private(set) var text: String
     /// What the text means; none when it is no capability.
     public private(set) var grants: [MonCapGrant]
+    /// Whether it allows everything from everywhere, as those of monitors, managers and operators do. Each of their
+    /// messages asks.
+    package let isUnlimited: Bool
 
-    public init() {
-        text = ""
-        grants = []
+    public init() { self.init(text: "", grants: []) }
+
+    private init(text: String, grants: [MonCapGrant]) {
+        self.text = text
+        self.grants = grants
+        isUnlimited = grants.contains { $0.allowsAll && $0.network.isEmpty }
     }
 
     /// Reads a capability.
     /// - Throws: ``CapSyntaxError`` with Ceph's words.
     public init(_ text: String) throws(CapSyntaxError) {
-        grants = try MonCap.parse(text)
-        self.text = text
+        self.init(text: text, grants: try MonCap.parse(text))
     }
 
     /// `allow *`
-    public static let allowAll: MonCap = {
-        var cap = MonCap()
-        cap.text = "allow *"
-        cap.grants = [MonCapGrant(.any)]
-        return cap
-    }()
+    public static let allowAll = MonCap(text: "allow *", grants: [MonCapGrant(.any)])
 
     public var allowsAll: Bool { grants.contains(where: \.allowsAll) }
 
@@ -41,6 +41,7 @@ public struct MonCap: Hashable, Sendable {
         _ name: AuthEntityName, service: String, command: String = "", arguments: [String: String] = [:],
         needs: CapPermissions, peer: EntityAddress
     ) -> Bool {
+        if isUnlimited { return true }
         var allowed: CapPermissions = []
         for grant in grants where grant.applies(to: peer) {
             if grant.allowsAll { return true }
@@ -75,12 +76,16 @@ extension MonCap: CephRecord {
     public static let cephTypeName = "MonCap"
 
     public init(from decoder: inout CephDecoder) throws {
-        text = try decoder.versioned(upTo: 4, named: "MonCap") { _, body in try body.decode("text") }
-        grants = text == Self.everything.text ? Self.everything.grants : (try? MonCap.parse(text)) ?? []
+        let text: String = try decoder.versioned(upTo: 4, named: "MonCap") { _, body in
+            try body.decode("text")
+        }
+        // Each forwarded request brings its sender's capabilities, and operators give most of them.
+        if text == Self.allowAll.text {
+            self = .allowAll
+        } else {
+            self.init(text: text, grants: (try? MonCap.parse(text)) ?? [])
+        }
     }
-
-    /// Each forwarded request brings its sender's capabilities, and those of operators and managers are these.
-    private static let everything = (text: "allow *", grants: (try? MonCap.parse("allow *")) ?? [])
 
     public func encode(into encoder: inout CephEncoder) {
         encoder.versioned(4, compatible: 4) { $0.encode(text) }

@@ -33,6 +33,7 @@ public struct AtomicLatency: ~Copyable, Sendable {
     }
 
     /// Runs `body` and adds how long it took.
+    @inlinable
     public func measure<R>(_ body: () throws -> R) rethrows -> R {
         let began = ContinuousClock.now
         defer { add(ContinuousClock.now - began) }

@@ -146,8 +146,9 @@ extension LogEntry: CustomStringConvertible {
 extension EntityName {
     /// As Ceph prints it, whatever its type.
     var logDescription: String {
-        let number = number < 0 ? "?" : String(number)
-        return "\(type.cephName).\(number)"
+        var text: [UInt8] = []
+        write(as: type.cephName, to: &text)
+        return String(cephBytes: text)
     }
 }
 

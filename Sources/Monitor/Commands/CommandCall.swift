@@ -44,10 +44,9 @@ public struct CommandCall {
 
     /// Whether the session's capabilities allow it.
     func isAllowed(module: String, needs: CapPermissions) -> Bool {
-        // Clauses that allow everything look at no argument.
-        let arguments = session.caps.grants.allSatisfy(\.allowsAll) ? [:] : capabilityArguments
+        if session.caps.isUnlimited { return true }
         return session.caps.isCapable(
-            session.authName, service: module, command: prefix, arguments: arguments, needs: needs,
+            session.authName, service: module, command: prefix, arguments: capabilityArguments, needs: needs,
             peer: session.socketAddress)
     }
 
