@@ -54,6 +54,23 @@ import Testing
         #expect(throws: CommandJSON.Malformed.self) { try CommandJSON.values(in: Array(text.utf8)) }
     }
 
+    @Test(arguments: 0..<20) func `what is not plain text is noticed at every place of a string`(
+        place: Int
+    ) throws {
+        func read(_ bytes: [UInt8]) -> CommandValue? {
+            let (before, after) = (String(repeating: "x", count: place), String(repeating: "y", count: 20))
+            let text = Array(#"{"a":"\#(before)"#.utf8) + bytes + Array(#"\#(after)"}"#.utf8)
+            guard case .string(let value)? = try? CommandJSON.values(in: text)["a"] else { return nil }
+            return .string(String(value.dropFirst(place).dropLast(20)))
+        }
+        for byte in UInt8.min ... .max {
+            let isPlain = (0x20..<0x80).contains(byte) && !#""\"#.utf8.contains(byte)
+            #expect(read([byte]) == (isPlain ? .string(String(decoding: [byte], as: UTF8.self)) : nil))
+        }
+        #expect(read(Array(#"\""#.utf8)) == .string("\""))
+        #expect(read(Array("é".utf8)) == .string("é"))
+    }
+
     @Test func `damaged commands are refused or read, and nothing else happens`() {
         var random = SeededRandom(seed: 5)
         let text = Array(#"{"prefix": "a\u00e9\ud83d\ude00", "b": [1, 2.5e3], "c": ["x"], "d": true}"#.utf8)

@@ -141,15 +141,11 @@ struct CommandJSON {
     private mutating func text() throws(Malformed) -> String {
         try take("\"")
         let start = index
-        index = bytes.withUnsafeBufferPointer { bytes in
-            bytes[start...].firstIndex {
-                Int8(bitPattern: $0) < 0x20 || $0 == UInt8(ascii: "\"") || $0 == UInt8(ascii: "\\")
-            } ?? bytes.count
-        }
+        index = bytes.withUnsafeBytes { Self.endOfPlainText(in: $0, from: start) }
         if peek == UInt8(ascii: "\"") {
             // Nearly all are ASCII without escapes, which needs no copy and no check.
             defer { index += 1 }
-            return String(decoding: bytes[start..<index], as: UTF8.self)
+            return bytes[start..<index].withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
         }
         var plain = Array(bytes[start..<index])
         while let byte = peek, byte != UInt8(ascii: "\"") {
@@ -165,6 +161,27 @@ struct CommandJSON {
         try take("\"")
         guard let text = String(validating: plain, as: UTF8.self) else { throw Malformed() }
         return text
+    }
+
+    /// The place of the next quote, backslash, control character or byte that is not ASCII; the end, if there is none.
+    private static func endOfPlainText(in bytes: UnsafeRawBufferPointer, from start: Int) -> Int {
+        let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+        func each(_ byte: UInt8) -> UInt64 { UInt64(byte) &* 0x0101_0101_0101_0101 }
+        var index = start
+        while index + 8 <= bytes.count {
+            let word = bytes.loadUnaligned(fromByteOffset: index, as: UInt64.self)
+            // Among ASCII bytes, a subtraction sets a highest bit only if one of them is too small for it.
+            let controls = word &- each(0x20)
+            let (quotes, backslashes) = ((word ^ each(quote)) &- each(1), (word ^ each(backslash)) &- each(1))
+            guard (word | controls | quotes | backslashes) & each(0x80) == 0 else { break }
+            index += 8
+        }
+        while index < bytes.count {
+            let byte = bytes[index]
+            if byte < 0x20 || byte >= 0x80 || byte == quote || byte == backslash { break }
+            index += 1
+        }
+        return index
     }
 
     private mutating func unescape(into text: inout [UInt8]) throws(Malformed) {
