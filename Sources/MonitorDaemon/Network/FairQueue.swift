@@ -19,16 +19,21 @@ enum FairLane: Hashable, Sendable {
 /// There is a clock for all, and each lane has a time on it, which moves on by what its items cost (start-time fair
 /// queueing). Who has not asked for anything in a while comes in at the present: nobody saves turns up.
 final class FairQueue<Item: Sendable>: Sendable {
-    private struct Lane {
+    /// Unchecked: used under the queue's lock only.
+    private final class Lane: @unchecked Sendable {
         var items: Deque<Item> = []
         var time = TimeAmount.zero
+        /// It has no turn for now.
+        var isHeld = false
     }
 
     private struct Turn: Comparable {
         var time: TimeAmount
         /// Equal times have their turns in the order in which they asked.
         var number: UInt64
-        var lane: FairLane
+        var lane: Lane
+
+        static func == (left: Turn, right: Turn) -> Bool { left.number == right.number }
 
         static func < (left: Turn, right: Turn) -> Bool {
             (left.time, left.number) < (right.time, right.number)
@@ -42,33 +47,38 @@ final class FairQueue<Item: Sendable>: Sendable {
         var turns = Heap<Turn>()
         var lastNumber: UInt64 = 0
         var time = TimeAmount.zero
-        var served: FairLane?
-        /// Lanes that have no turn for now.
+        /// The latest time of any lane.
+        var latest = TimeAmount.zero
+        var served: Lane?
         var held: Set<FairLane> = []
         var isServed = false
 
-        mutating func giveTurn(to lane: FairLane) {
-            guard let waiting = lanes[lane], !waiting.items.isEmpty, !held.contains(lane) else { return }
+        mutating func lane(_ name: FairLane) -> Lane {
+            if let known = lanes[name] { return known }
+            let new = Lane()
+            lanes[name] = new
+            return new
+        }
+
+        mutating func giveTurn(to lane: Lane) {
+            guard !lane.items.isEmpty, !lane.isHeld else { return }
             lastNumber += 1
             // Now and then, those are forgotten who have nothing here and owe nothing.
             if lastNumber % 4096 == 0 {
-                lanes = lanes.filter { lane, waiting in
-                    !waiting.items.isEmpty || held.contains(lane) || waiting.time > time
+                lanes = lanes.filter { _, lane in
+                    !lane.items.isEmpty || lane.isHeld || lane.time > time || lane === served
                 }
             }
-            turns.insert(Turn(time: max(waiting.time, time), number: lastNumber, lane: lane))
+            turns.insert(Turn(time: max(lane.time, time), number: lastNumber, lane: lane))
         }
 
         mutating func takeNext() -> Item? {
-            if let served {
-                self.served = nil
-                giveTurn(to: served)
-            }
+            if let lane = served.take() { giveTurn(to: lane) }
             if let item = urgent.popFirst() { return item }
             while let turn = turns.popMin() {
                 // Lanes may have been dropped.
-                guard let item = lanes[turn.lane]?.items.popFirst() else { continue }
-                (time, served) = (turn.time, turn.lane)
+                guard let item = turn.lane.items.popFirst() else { continue }
+                (time, served) = (max(time, turn.time), turn.lane)
                 return item
             }
             return nil
@@ -77,14 +87,14 @@ final class FairQueue<Item: Sendable>: Sendable {
 
     private let state = NIOLockedValueBox(State())
 
-    /// - Parameter lane: whom the item comes from; nil for items that precede all others.
+    /// - Parameter name: whom the item comes from; nil for items that precede all others.
     /// - Returns: whether nothing takes items at the moment, so that the caller must start that.
-    func add(_ item: Item, lane: FairLane?) -> Bool {
+    func add(_ item: Item, lane name: FairLane?) -> Bool {
         state.withLockedValue { state in
-            if let lane {
-                let isIdle = state.lanes[lane, default: Lane()].items.isEmpty
-                state.lanes[lane, default: Lane()].items.append(item)
-                if isIdle, state.served != lane { state.giveTurn(to: lane) }
+            if let name {
+                let lane = state.lane(name)
+                lane.items.append(item)
+                if lane.items.count == 1, state.served !== lane { state.giveTurn(to: lane) }
             } else {
                 state.urgent.append(item)
             }
@@ -99,9 +109,7 @@ final class FairQueue<Item: Sendable>: Sendable {
             if let item = state.takeNext() { return item }
             state.isServed = false
             // Nobody waits, so nobody owes anything.
-            if state.lanes.count > state.held.count {
-                state.lanes = state.lanes.filter { state.held.contains($0.key) }
-            }
+            state.time = max(state.time, state.latest)
             return nil
         }
     }
@@ -110,26 +118,31 @@ final class FairQueue<Item: Sendable>: Sendable {
     func charge(_ cost: TimeAmount) {
         state.withLockedValue { state in
             guard let served = state.served else { return }
-            state.lanes[served]?.time = state.time + cost
+            served.time = state.time + cost
+            state.latest = max(state.latest, served.time)
         }
     }
 
     /// Puts an item back, as the next of its lane, which has no turn until ``release(_:)``.
-    func hold(_ item: Item, lane: FairLane) {
+    func hold(_ item: Item, lane name: FairLane) {
         state.withLockedValue { state in
-            state.lanes[lane, default: Lane()].items.prepend(item)
-            state.held.insert(lane)
+            let lane = state.lane(name)
+            lane.items.prepend(item)
+            lane.isHeld = true
+            state.held.insert(name)
         }
     }
 
     var held: Set<FairLane> { state.withLockedValue { $0.held } }
 
     /// - Returns: as ``add(_:lane:)``.
-    func release(_ lanes: Set<FairLane>) -> Bool {
+    func release(_ names: Set<FairLane>) -> Bool {
         state.withLockedValue { state in
-            let released = state.held.intersection(lanes)
-            state.held.subtract(lanes)
-            for lane in released where state.served != lane { state.giveTurn(to: lane) }
+            for name in names where state.held.remove(name) != nil {
+                let lane = state.lane(name)
+                lane.isHeld = false
+                if state.served !== lane { state.giveTurn(to: lane) }
+            }
             guard !state.isServed, !state.turns.isEmpty else { return false }
             state.isServed = true
             return true
@@ -137,10 +150,12 @@ final class FairQueue<Item: Sendable>: Sendable {
     }
 
     /// Drops the waiting items of one whose connection has ended.
-    func drop(lane: FairLane) {
-        let dropped = state.withLockedValue { state in
-            state.held.remove(lane)
-            return state.lanes.removeValue(forKey: lane)
+    func drop(lane name: FairLane) {
+        let dropped: Deque<Item> = state.withLockedValue { state in
+            state.held.remove(name)
+            guard let lane = state.lanes.removeValue(forKey: name) else { return [] }
+            defer { lane.items = [] }
+            return lane.items
         }
         // Released outside the lock, because this may free room in throttles and so wake others.
         withExtendedLifetime(dropped) {}

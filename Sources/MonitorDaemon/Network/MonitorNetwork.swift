@@ -116,20 +116,33 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     func received(
         _ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation
     ) {
-        let item = Incoming(message: message, connection: connection.id, reservation: reservation)
-        let isUrgent = connection.peerType == .mon
-        guard waiting.add(item, lane: isUrgent ? nil : .connection(connection.id)) else { return }
+        let type = connection.peerType
+        let item = Incoming(message, on: connection.id, of: type == .client ? connection : nil, reservation)
+        guard waiting.add(item, lane: type == .mon ? nil : .connection(connection.id)) else { return }
         loop.execute { [self] in deliver() }
     }
 
     /// A message that waits for the monitor's loop.
-    private struct Incoming: Sendable {
+    private final class Incoming: Sendable {
         let message: MessageEnvelope
         let connection: UInt64
+        /// That connection, where it is a client's.
+        let client: Connection?
         /// The message counts against its sender's throttle until the request is done with.
         let reservation: MessageReservation
-        /// Of a forwarded request that waits among the clients': the election epoch in which it came.
-        var epoch: UInt32?
+        /// Of a forwarded request that waits among the clients': the election epoch in which it came. Used on the
+        /// monitor's loop only.
+        nonisolated(unsafe) var epoch: UInt32?
+
+        init(
+            _ message: MessageEnvelope, on connection: UInt64, of client: Connection?,
+            _ reservation: MessageReservation
+        ) {
+            self.message = message
+            self.connection = connection
+            self.client = client
+            self.reservation = reservation
+        }
     }
 
     /// A forwarded request is its client's, and has its turn among those of all clients. It comes in order with the
@@ -138,7 +151,6 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     private func queueForwarded(_ item: Incoming) -> Bool {
         guard item.epoch == nil, let forward = item.message.body.as(MForward.self)
         else { return false }
-        var item = item
         item.epoch = monitor.electionEpoch
         _ = waiting.add(item, lane: .forwarded(item.connection, forward.clientAddresses))
         return true
@@ -153,7 +165,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         // A short message can ask for a large map. Sockets have their turn before hundreds of such answers wait.
         let most = (messenger?.waitingBytes ?? 0) + Self.mostBytesInSlice
         while let item = waiting.next() {
-            guard takesAnswers(item.connection) else {
+            guard takesAnswers(item.client) else {
                 waiting.hold(item, lane: .connection(item.connection))
                 lookAgain()
                 continue
@@ -185,11 +197,9 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     /// A client with so many bytes of answers waiting gets no more of them.
     private static let mostWaitingBytes = 1 << 20
 
-    private func takesAnswers(_ id: UInt64) -> Bool {
-        guard let connection = connections.withLockedValue({ $0[id] }), connection.peerType == .client else {
-            return true
-        }
-        return connection.waitingBytes < Self.mostWaitingBytes
+    private func takesAnswers(_ client: Connection?) -> Bool {
+        guard let client else { return true }
+        return client.waitingBytes < Self.mostWaitingBytes || client.isClosed
     }
 
     /// Gives those their turn again that have taken their answers, as soon as they have.
@@ -200,7 +210,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
             isLookingAgain = false
             let held = waiting.held
             let released = held.filter { lane in
-                if case .connection(let id) = lane { takesAnswers(id) } else { true }
+                guard case .connection(let id) = lane else { return true }
+                return takesAnswers(connections.withLockedValue { $0[id] })
             }
             let mustDeliver = waiting.release(released)
             if released.count < held.count { lookAgain() }
