@@ -78,9 +78,10 @@ public final class DaemonEnvironment: Environment {
         sink = log
         self.dataFolder = dataFolder
         isSynced = synced
-        let bound = NIOLoopBound(Weak(self), eventLoop: loop)
+        // Until `close`, the writer keeps this environment alive.
+        let bound = NIOLoopBound(self, eventLoop: loop)
         writer = StoreWriter(store: store) { [loop] done in
-            loop.execute { bound.value.object?.finishedByThread(done) }
+            loop.execute { bound.value.finishedByThread(done) }
         }
     }
 
@@ -92,7 +93,7 @@ public final class DaemonEnvironment: Environment {
         writer?.submit(submitted)
         submitted = []
         writer?.close()
-        writer = nil
+        (writer, logPrefix, managerLink, pendingWrites) = (nil, nil, nil, [:])
     }
 
     /// Writes everything that was submitted in this tick, with a single sync. If the disk is fast and no
@@ -172,10 +173,9 @@ public final class DaemonEnvironment: Environment {
         pendingWrites[nextWrite] = completion
         submitted.append(StoreWriter.Job(id: nextWrite, transaction: transaction, sync: sync && isSynced))
         guard submitted.count == 1 else { return }
-        loop.assumeIsolated().execute { [weak self] in
-            guard let self else { return }
+        loop.assumeIsolated().execute { [self] in
             if sync { return writeSubmitted() }
-            // A peon is told of a commit together with the answers for its clients. These go out first.
+            // A peon finds the answers for its clients in a commit. These go out first.
             loop.assumeIsolated().execute { self.writeSubmitted() }
         }
     }
@@ -186,9 +186,9 @@ public final class DaemonEnvironment: Environment {
         pendingWrites[id] = completion
         // What is kept is written before the old tables go.
         DiskReserve(folder: dataFolder).giveUp(ifLeft: dataStatistics().storeStats.bytesTotal)
-        let bound = NIOLoopBound(Weak(self), eventLoop: loop)
+        let bound = NIOLoopBound(self, eventLoop: loop)
         writer?.compact(prefixes) { [loop] error in
-            loop.execute { bound.value.object?.finished([id], error) }
+            loop.execute { bound.value.finished([id], error) }
         }
     }
 

@@ -137,7 +137,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")
         }
         try monitor.takePlace(configuration.commandLine.crushLocation)
-        environment.logPrefix = { [weak monitor] in monitor?.logPrefix(for: $0) ?? "" }
+        environment.logPrefix = { monitor.logPrefix(for: $0) }
         note(
             "starting mon.\(configuration.id) rank \(monitor.rank) at public addrs \(own.announced) at bind addrs "
                 + "\(own.bound) mon_data \(configuration.dataFolder) fsid \(monmap.fsid)")

@@ -63,8 +63,8 @@ final class Documents {
         let writer = try writer()
         waiting[question] = [call]
         let monitor = call.monitor
-        monitor.environment.compute(writer) { [weak monitor] answer in
-            guard let monitor, monitor.state != .shutdown else { return }
+        monitor.environment.compute(writer) { answer in
+            guard monitor.state != .shutdown else { return }
             monitor.turn { self.finish(question, answer, service) }
         }
         return .later

@@ -31,7 +31,9 @@ extension Monitor {
             throw CommandError(.accessDenied, "insufficient caps")
         }
         guard let onTell else { throw CommandError(.notSupported, "this process answers no commands") }
-        onTell(arguments, session) { [weak self] answer in self?.replyToTell(request, answer) }
+        onTell(arguments, session) { [self] answer in
+            if state != .shutdown { replyToTell(request, answer) }
+        }
     }
 
     private func replyToTell(_ request: Request, _ answer: CommandReply) {

@@ -18,8 +18,8 @@ extension Monitor {
                 let text = write()
                 let checksum = CRC32C.checksum(text, seed: reportSeed)
                 return CommandReply(status: "report \(checksum)", output: text)
-            } completion: { [weak monitor] reply in
-                guard let monitor, monitor.state != .shutdown else { return }
+            } completion: { reply in
+                guard monitor.state != .shutdown else { return }
                 monitor.turn { call.reply(reply) }
             }
             return .later

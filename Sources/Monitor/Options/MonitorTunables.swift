@@ -59,6 +59,8 @@ public struct MonitorTunables: Sendable {
     public lazy var serviceTrimMaxMultiplier: UInt64 = options.int("paxos_service_trim_max_multiplier")
     /// `paxos_stash_full_interval`
     public lazy var stashFullInterval: UInt64 = options.int("paxos_stash_full_interval")
+    /// `mon_max_log_entries_per_event`
+    lazy var mostLogEntriesAtOnce: Int = options.int("mon_max_log_entries_per_event")
     /// `paxos_max_join_drift`
     public lazy var maxJoinDrift: UInt64 = options.int("paxos_max_join_drift")
     /// `mon_compact_on_bootstrap`

@@ -12,7 +12,7 @@ import NIOCore
 final class ManagerLink: Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `connection` are only touched on `loop`.
     private let loop: any EventLoop
-    private weak var monitor: Monitor?
+    private let monitor: Monitor
     /// The present connection. Events of earlier ones are ignored.
     private var connection: Connection?
     private let messenger = NIOLockedValueBox<Messenger?>(nil)
@@ -65,7 +65,7 @@ final class ManagerLink: Dispatcher, @unchecked Sendable {
         _ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation
     ) {
         loop.execute { [self] in
-            if connection == self.connection { monitor?.receiveFromManager(message) }
+            if connection == self.connection { monitor.receiveFromManager(message) }
             withExtendedLifetime(reservation) {}
         }
     }
@@ -75,7 +75,7 @@ final class ManagerLink: Dispatcher, @unchecked Sendable {
         loop.execute { [self] in
             guard connection == self.connection else { return }
             self.connection = nil
-            monitor?.managerConnectionBroke()
+            monitor.managerConnectionBroke()
         }
     }
 }

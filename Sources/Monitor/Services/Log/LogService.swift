@@ -113,7 +113,7 @@ public final class LogService: ServiceState, PaxosService {
 
     public func proposalDelay() -> Duration? {
         if pending.count >= Self.mostLinesAtOnce, !monitor.tunables.proposeIntervalIsSet { return .zero }
-        let most = monitor.options.int("mon_max_log_entries_per_event")
+        let most = monitor.tunables.mostLogEntriesAtOnce
         return most > 0 && pending.count >= most ? .zero : gatheringDelay
     }
 

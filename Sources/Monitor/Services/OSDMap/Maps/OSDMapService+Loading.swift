@@ -69,8 +69,8 @@ extension OSDMapService {
         guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
         var transaction = StoreTransaction()
         putLatestFull(newest, into: &transaction)
-        environment.submit(transaction, sync: false) { [weak monitor] error in
-            if let error { monitor?.fail("the store cannot be written: \(error)") }
+        environment.submit(transaction, sync: false) { [monitor] error in
+            if let error { monitor.fail("the store cannot be written: \(error)") }
         }
     }
 
