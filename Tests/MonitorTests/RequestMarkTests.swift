@@ -80,6 +80,22 @@ import Testing
         #expect(!isLeft(ours, CommandReply(text: String(repeating: "x", count: 70_000))))
     }
 
+    @Test func `a proposal that changes nothing keeps no marks for the next one`() throws {
+        final class Idle: ServiceState, PaxosService {
+            func shouldStashFull() -> Bool { false }
+        }
+        let (first, environment) = try TestEnvironment.newCluster()
+        let monitor = Monitor(name: "a", monmap: first.monmap, environment: environment) {
+            [Idle(monitor: $0, name: "idle")]
+        }
+        (monitor.state, monitor.paxos.state) = (.leader, .active)
+        let service = monitor.service(Idle.self)
+        (service.lastCommitted, service.hasPending) = (1, true)
+        service.marks = [RequestMark(monitor: "b", number: 1, answer: CommandReply(status: "done"))]
+        service.proposeNow()
+        #expect(service.marks.isEmpty)
+    }
+
     @Test func `a forward that comes twice is seen, and old ones are forgotten`() {
         var seen = ForwardsSeen()
         let first = [(1, "a"), (1, "b"), (1, "a")].map { seen.insert($0.0, from: $0.1) }

@@ -43,8 +43,8 @@ enum MessageHeader2 {
             }
             let header = MessageHeader(
                 seq: field(at: 0), tid: field(at: 8), type: MessageType(field(at: 16)),
-                priority: field(at: 18),
-                version: field(at: 20), compatible: field(at: 37), dataOffset: field(at: 26), source: source)
+                priority: field(at: 18), version: field(at: 20), compatible: field(at: 37),
+                dataOffset: field(at: 26), source: source)
             return (header, field(at: 28))
         }
     }

@@ -111,8 +111,9 @@ extension PaxosService {
     }
 
     fileprivate func propose(_ changes: StoreTransaction) {
-        hasPending = false
-        changers = []
+        // Marks hold their requests, which would count as not done until the service's next value.
+        let marks = marks
+        (hasPending, changers, self.marks) = (false, [], [])
         singleRounds = max(singleRounds - 1, 0)
         guard !changes.isEmpty else {
             if lastCommitted == 0 {
@@ -122,7 +123,6 @@ extension PaxosService {
         }
         var changes = changes
         for mark in marks { mark.append(to: &changes) }
-        marks = []
         isProposing = true
         monitor.environment.log(10, .mon, "service \(name) proposes \(changes.operations.count) changes")
         paxos.queue(changes) { [self] reason in
