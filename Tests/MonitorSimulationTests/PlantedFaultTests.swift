@@ -17,7 +17,7 @@ import Testing
         case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
         case .forgetPromise: ([], [.linearizable])
         case .applyForwardedTwice: ([.crash], [.onceOnly])
-        case .resumeHalfSync: ([.crashAgain, .wipe], [.stability, .linearizable, .equalStores])
+        case .resumeHalfSync: ([], [.stability, .linearizable, .equalStores])
         case .trimPastSync: ([.crashAgain, .wipe], [.equalStores, .linearizable, .stability, .nothingLost])
         case .commitUnderOldLease, .winWithMinority: ([.oneWay, .pause, .crash], [])
         case .voteTwice, .leadUnpromised, .reuseVersion, .overlapRounds, .keepLeaseWhenAccepting, .trimNewest:
@@ -31,6 +31,7 @@ import Testing
         for seed in seeds {
             var plan = SimulationPlan(seed: seed, monitors: 3, seconds: 40, kinds: plan(for: mistake).kinds)
             if mistake == .forgetPromise { plan.callElectionsWithoutLeader() }
+            if mistake == .resumeHalfSync { plan.cutCopyShort(atPlace: Int(seed)) }
             plan.faults = [mistake]
             plan.heedsRules = heedingRules
             if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(mistake) {
@@ -73,6 +74,20 @@ import Testing
 }
 
 extension SimulationPlan {
+    /// A monitor loses its disk, and dies while it copies another's store. That does harm only near the copy's end, and if the
+    /// others have not gone far when it is back: random faults seldom do all that.
+    /// - Parameter place: chooses among its 22nd to 33rd write, where the copy ends.
+    fileprivate mutating func cutCopyShort(atPlace place: Int) {
+        let second: Int64 = 1_000_000_000
+        (clients, thinkTime) = (1, 2 * second)
+        // The amounts that stand for a death.
+        let amounts = (Int64(84)..<132).filter { $0 % 3 == 0 && $0 % 4 < 2 }
+        events.append(
+            PlannedFault(
+                kind: .wipe, time: 30 * second, span: second / 100, host: 2, other: 0,
+                amount: amounts[place % amounts.count]))
+    }
+
     /// The leader is cut off, and the others elect before its lease is over, because one of them starts again.
     fileprivate mutating func callElectionsWithoutLeader() {
         (clients, thinkTime) = (8, 30_000_000)
