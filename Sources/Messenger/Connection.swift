@@ -76,27 +76,7 @@ public final class Connection: Sendable {
     // MARK: use
 
     /// Sends a message, after those with the same or a higher priority. On a closed connection it is dropped.
-    public func send(_ envelope: MessageEnvelope) { enqueue(envelope) }
-
-    /// Asks the peer for a sign of life.
-    public func sendKeepalive() { act { $0.askForLife() } }
-
-    /// The peer waits for this side to connect: begins an attempt now, if there is none.
-    func wake() { act { $0.wake() } }
-
-    /// Ends the connection without a report. The peer may connect again.
-    public func markDown() { messenger.close(self, telling: nil) }
-
-    /// The peer has proven who it is by messages, as clients of msgr v1 do. Until then it is a stranger, whose socket
-    /// ends soon.
-    public func proved() {
-        state.withLockedValue { $0.transport }?.run {
-            $0.prove()
-            $0.process()
-        }
-    }
-
-    private func enqueue(_ envelope: MessageEnvelope) {
+    public func send(_ envelope: MessageEnvelope) {
         let (isLossy, features, count, bytes) = state.withLockedValue { state in
             let known = state.isLossy && state.phase == .ready ? state.features : nil
             return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
@@ -118,6 +98,24 @@ public final class Connection: Sendable {
             return state.work()
         }
         if messenger.outgoing.isExceeded { messenger.closeSlowest() }
+    }
+
+    /// Asks the peer for a sign of life.
+    public func sendKeepalive() { act { $0.askForLife() } }
+
+    /// The peer waits for this side to connect: begins an attempt now, if there is none.
+    func wake() { act { $0.wake() } }
+
+    /// Ends the connection without a report. The peer may connect again.
+    public func markDown() { messenger.close(self, telling: nil) }
+
+    /// The peer has proven who it is by messages, as clients of msgr v1 do. Until then it is a stranger, whose socket
+    /// ends soon.
+    public func proved() {
+        state.withLockedValue { $0.transport }?.run {
+            $0.prove()
+            $0.process()
+        }
     }
 
     /// Changes the state, then does the work that results.

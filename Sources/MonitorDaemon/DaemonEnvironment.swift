@@ -288,9 +288,3 @@ extension Duration {
         return "\(tenths / 10).\(tenths % 10)"
     }
 }
-
-/// A weak reference that closures can capture as a value.
-struct Weak<Object: AnyObject> {
-    weak var object: Object?
-    init(_ object: Object) { self.object = object }
-}

@@ -71,7 +71,7 @@ import Testing
             _ = value(RequestMark(monitor: "a", number: number, answer: answer, request: request))
             return request.isAnsweredByValue
         }
-        let (ours, done) = (RequestMark.isReadByPeon | 7, CommandReply(status: "done"))
+        let (ours, done) = (RequestMark.readByPeonBit | 7, CommandReply(status: "done"))
         #expect(isLeft(ours, done))
         // The numbers of Ceph's monitors, and the largest that earlier versions begin with.
         #expect(!isLeft(7, done) && !isLeft(UInt64(UInt32.max) << 24, done))

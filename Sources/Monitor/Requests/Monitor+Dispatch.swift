@@ -161,7 +161,7 @@ extension Monitor {
     }
 
     /// Answers a command.
-    /// - Parameter version: that of Paxos which the answer is of, where this monitor has not stored it yet.
+    /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
     public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
         guard !request.isAnswered, let command = request.message.body.as(MMonCommand.self) else { return }
         var ack = MMonCommandAck(

@@ -57,7 +57,7 @@ extension Monitor {
         if lastRequestNumber == 0 {
             // Numbers of an earlier process of this monitor must not be taken for this one's.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            lastRequestNumber = random << 24 | (program.isCephs ? 0 : RequestMark.isReadByPeon)
+            lastRequestNumber = random << 24 | (program.isCephs ? 0 : RequestMark.readByPeonBit)
         }
         lastRequestNumber &+= 1
         operations.number(request, lastRequestNumber)
@@ -166,10 +166,10 @@ extension Monitor {
         }
     }
 
-    /// The leader has applied the value, and nobody answers from the state before it. So the client need not wait until this
-    /// monitor has applied it too.
+    /// The value is committed, and nobody answers from the state before it. So the client need not wait until this monitor
+    /// has applied it.
     private func answerRouted(by mark: RequestMark) {
-        guard isPeon, mark.number & RequestMark.isReadByPeon != 0, let answer = mark.answer,
+        guard isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.answer,
             routed[mark.number]?.epoch == electionEpoch, let one = routed.removeValue(forKey: mark.number)
         else { return }
         reply(to: one.request, answer, version: paxos.lastCommitted + 1)

@@ -10,7 +10,7 @@ import NIOCore
 /// with nothing has only the second.
 ///
 /// A peon that finds an answer in a committed value gives it to its client. So the leader need not send it once more, if the
-/// request's number says that the peon does that (``isReadByPeon``).
+/// request's number says that the peon does that (``readByPeonBit``).
 struct RequestMark {
     /// The name of the monitor that the client talks to.
     let monitor: String
@@ -21,7 +21,7 @@ struct RequestMark {
     var request: Request?
 
     /// The bit in the numbers of a monitor that answers from marks. Those of Ceph and of earlier versions never reach it.
-    static let isReadByPeon: UInt64 = 1 << 62
+    static let readByPeonBit: UInt64 = 1 << 62
     private static let prefix = "mon_forward"
     /// A longer answer is not worth carrying through a round for the rare case that its leader dies.
     private static let longestAnswer = 65536
@@ -35,7 +35,7 @@ struct RequestMark {
             encoder.encode(answer.status)
             encoder.encode(answer.output)
             transaction.put(Self.prefix, key, encoder.buffer)
-            if number & Self.isReadByPeon != 0 { request?.isAnsweredByValue = true }
+            if number & Self.readByPeonBit != 0 { request?.isAnsweredByValue = true }
         }
         transaction.erase(Self.prefix, key)
     }

@@ -64,3 +64,9 @@ final class LivePage {
         }
     }
 }
+
+/// A weak reference that closures can capture as a value.
+private struct Weak<Object: AnyObject> {
+    weak var object: Object?
+    init(_ object: Object) { self.object = object }
+}
