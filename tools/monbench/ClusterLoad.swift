@@ -60,15 +60,16 @@ final class ClusterLoad: Sendable {
     private func next(_ number: Int, _ client: MonClient, _ done: CheckedContinuation<Void, Never>) {
         let turn = state.withLockedValue { state -> Int? in
             let isOver = state.end.map { ContinuousClock.now >= $0 } ?? (state.remaining == 0)
-            guard !isOver, state.failure == nil else {
-                state.running -= 1
-                return nil
-            }
+            guard !isOver, state.failure == nil else { return nil }
             state.remaining -= 1
             return state.remaining
         }
         guard let turn else {
-            if state.withLockedValue({ $0.running }) == 0 { done.resume() }
+            let isLast = state.withLockedValue { state in
+                state.running -= 1
+                return state.running == 0
+            }
+            if isLast { done.resume() }
             return
         }
         let started = ContinuousClock.now
