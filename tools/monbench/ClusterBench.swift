@@ -30,6 +30,9 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "The percentage of commands that only read.")
     var reads: Int = 0
 
+    @Flag(help: "Connect all clients to the leader, so that no request is forwarded.")
+    var atLeader = false
+
     @Option(name: .shortAndLong, help: "plain, or json instead of a table and plots.")
     var format = BenchFormat.plain
 
@@ -57,7 +60,8 @@ struct ClusterOptions: ParsableArguments {
 
     /// Runs every number of clients against one cluster.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
-        let target = try MonClientConfiguration(file: path, name: name)
+        let cluster = try MonClientConfiguration(file: path, name: name)
+        let target = atLeader ? try await Self.leader(of: cluster, group) : cluster
         var results: [BenchResult] = []
         for number in numbers {
             var clients: [MonClient] = []
@@ -73,6 +77,23 @@ struct ClusterOptions: ParsableArguments {
         }
         try await KeyCleanup.run(target, group)
         return results
+    }
+
+    /// The configuration of clients that know no other monitor than the present leader.
+    private static func leader(
+        of cluster: MonClientConfiguration, _ group: any EventLoopGroup
+    ) async throws -> MonClientConfiguration {
+        let client = try await MonClient.connected(cluster, group)
+        let reply = try await client.command(#"{"prefix":"quorum_status","format":"json"}"#)
+        let monitors = client.monMap?.monitors
+        await client.shutdown()
+        let status = try? JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
+        guard let name = (status as? [String: Any])?["quorum_leader_name"] as? String,
+            let leader = monitors?[name]
+        else { throw BenchError("quorum_status names no leader: \(reply.status) (\(reply.code))") }
+        var alone = cluster
+        alone.monitors = [leader.publicAddresses]
+        return alone
     }
 
     private func plan(_ clients: Int, commands: Int) -> ClusterLoad.Plan {
