@@ -43,6 +43,7 @@ let package = Package(
         .systemLibrary(name: "CZstandard", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
         .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
         .systemLibrary(name: "CBZip2", providers: [.apt(["libbz2-dev"])]),
+        .systemLibrary(name: "CTCMalloc", providers: [.apt(["libgoogle-perftools-dev"])]),
         .target(name: "CXXHash", linkerSettings: [.linkedLibrary("xxhash")]),
         .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
 
@@ -109,9 +110,9 @@ let package = Package(
         .target(
             name: "MonitorDaemon",
             dependencies: [
-                "CCrashReport", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "Messenger",
-                "Monitor",
-                "MonitorStore", "StatusPage", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
+                "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
+                "Messenger", "Monitor", "MonitorStore", "StatusPage", "WebPort", deque, heap, nio,
+                nioConcurrency, nioPosix, system,
             ]),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["MonitorDaemon"], path: "tools/swift-ceph-mon"),
@@ -269,12 +270,21 @@ let package = Package(
 //
 // Checks of exclusive access take a tenth of a commit's instructions, most of them for each look into a `ByteBuffer`. Modules that
 // move bytes have them in debug builds only. The state machine, whose objects call each other, always has them.
+//
+// A commit calls Swift's runtime thousands of times, and calls into a shared library are slower. So the monitor, and the program
+// that measures it, have the runtime in them in every release build, as the released programs do.
 if !Context.packageDirectory.contains("/checkouts/") {
     let movingBytes = ["CephEncoding", "CephTypes", "CephMessages", "CephAuth", "MonitorStore", "Messenger"]
     for target in package.targets where target.type != .system {
         target.swiftSettings = [
             .unsafeFlags(["-driver-batch-size-limit", "1000"], .when(configuration: .debug))
         ]
+        if ["swift-ceph-mon", "monbench"].contains(target.name) {
+            target.swiftSettings?.append(.unsafeFlags(["-static-stdlib"], .when(configuration: .release)))
+            target.linkerSettings = [
+                .unsafeFlags(["-static-stdlib", "-use-ld=lld"], .when(configuration: .release))
+            ]
+        }
         guard movingBytes.contains(target.name) else { continue }
         target.swiftSettings?.append(
             .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)))

@@ -61,10 +61,15 @@ struct DaemonTests {
         #expect(unknown.status == 22)
         #expect(unknown.errorText.hasPrefix("Error EINVAL:  failed to parse arguments: --nosuch,1"))
         let heap = try cluster.ceph("tell", "mon.a", "heap", "stats")
-        #expect(heap.status == 95)
+        #expect(heap.text.hasPrefix("mon.a tcmalloc heap stats:"))
+        // It would be next to nothing if the C library's malloc were in use.
+        let used = try #require(heap.text.firstMatch(of: /(\d+) \(.*\) Bytes in use by application/))
+        #expect(Int(used.1) ?? 0 > 1 << 20)
         #expect(
-            heap.errorText
-                == "Error ENOTSUP: could not issue heap profiler command -- not using tcmalloc!\n")
+            try cluster.ceph("tell", "mon.a", "heap", "release").text.hasPrefix(
+                "mon.a releasing free RAM back to system."))
+        let profiler = try cluster.ceph("tell", "mon.a", "heap", "start_profiler")
+        #expect(profiler.status == 95 && profiler.errorText.contains("this tcmalloc has no profiler"))
         let reader = try cluster.ceph("auth", "get-or-create", "client.reader", "mon", "allow r")
         try reader.output.write(to: cluster.folder.url.appendingPathComponent("reader"))
         let denied = try cluster.ceph(

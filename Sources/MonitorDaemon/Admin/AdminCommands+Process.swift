@@ -42,9 +42,17 @@ extension AdminCommands {
             "heap name=heapcmd,type=CephChoices,strings=dump|start_profiler|stop_profiler|release|stats"
                 + " name=value,type=CephString,req=false",
             "show heap usage info (available only if compiled with tcmalloc)"
-        ) { _, _ in
-            throw CommandError(
-                .notSupported, "could not issue heap profiler command -- not using tcmalloc!")
+        ) { commands, call in
+            let name = "mon.\(commands.monitor.name)"
+            switch try call.arguments.required("heapcmd") {
+            case "stats": return CommandReply(text: "\(name) tcmalloc heap stats:\(ProcessHeap.statistics)")
+            case "release":
+                ProcessHeap.releaseFreeMemory()
+                return CommandReply(text: "\(name) releasing free RAM back to system.")
+            default:
+                throw CommandError(
+                    .notSupported, "could not issue heap profiler command -- this tcmalloc has no profiler")
+            }
         },
         Entry("smart name=devid,type=CephString,req=false", "Query health metrics for underlying device") {
             // The device of the data folder is not determined.
