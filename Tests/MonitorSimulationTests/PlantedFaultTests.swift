@@ -12,10 +12,10 @@ import Testing
         switch mistake {
         case .acceptLowerNumber: ([.crash, .powerCut], [.noWayBack])
         case .skipAcceptedValue, .commitWithMinority, .acknowledgeUnsynced: ([.crash], [.nothingLost])
-        case .forgetUncommitted, .dropPendingVersion: ([.crash, .crashAtWrite], [.oneValue])
+        case .forgetUncommitted, .dropPendingVersion: ([], [.oneValue])
         case .reuseProposalNumber, .electOnEvenEpoch: ([.crash], [.noWayBack])
         case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
-        case .forgetPromise: ([], [.linearizable])
+        case .forgetPromise, .readWhileWriting: ([], [.linearizable])
         case .applyForwardedTwice: ([.crash], [.onceOnly])
         case .resumeHalfSync: ([], [.stability, .linearizable, .equalStores])
         case .trimPastSync: ([.crashAgain, .wipe], [.equalStores, .linearizable, .stability, .nothingLost])
@@ -31,6 +31,8 @@ import Testing
         for seed in seeds {
             var plan = SimulationPlan(seed: seed, monitors: 3, seconds: 40, kinds: plan(for: mistake).kinds)
             if mistake == .forgetPromise { plan.callElectionsWithoutLeader() }
+            if mistake == .readWhileWriting { plan.slowLeadersDisk() }
+            if [.forgetUncommitted, .dropPendingVersion].contains(mistake) { plan.cutOffCommit() }
             if mistake == .resumeHalfSync { plan.cutCopyShort(atPlace: Int(seed)) }
             plan.faults = [mistake]
             plan.heedsRules = heedingRules
@@ -86,6 +88,22 @@ extension SimulationPlan {
             PlannedFault(
                 kind: .wipe, time: 30 * second, span: second / 100, host: 2, other: 0,
                 amount: amounts[place % amounts.count]))
+    }
+
+    /// The leader takes so long to apply a value that a peon's client is answered, and another one reads, meanwhile.
+    fileprivate mutating func slowLeadersDisk() {
+        (clients, thinkTime) = (8, 30_000_000)
+        events.append(
+            PlannedFault(kind: .slowDisk, time: 2_000_000_000, span: span / 2, host: 0, other: 0, amount: 200)
+        )
+    }
+
+    /// The leader is the last to accept, and is cut off meanwhile: it commits a value, and no peon hears of that.
+    fileprivate mutating func cutOffCommit() {
+        slowLeadersDisk()
+        events.append(
+            PlannedFault(
+                kind: .partition, time: 4_000_000_000, span: span / 2, host: 0, other: 1, amount: 1))
     }
 
     /// The leader is cut off, and the others elect before its lease is over, because one of them starts again.

@@ -19,7 +19,7 @@ import Testing
         let session = Session(connection: ConnectionID(7), name: EntityName(name.type, 0), authName: name)
         session.isAuthenticated = true
         session.caps = .allowAll
-        session.subscriptions[what] = Subscription(next: 0, isOneTime: false)
+        session.subscribe(to: what, Subscription(next: 0, isOneTime: false))
         monitor.sessionOpened(session)
         return session
     }

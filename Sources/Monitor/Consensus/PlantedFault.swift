@@ -28,6 +28,8 @@ public enum PlantedFault: String, CaseIterable, Sendable {
     case trimPastSync = "trim-past-sync"
     /// A voter says that no lease rests on its acknowledgements any more.
     case forgetPromise = "forget-promise"
+    /// A leader answers reads while it applies a value that it has told its peons of.
+    case readWhileWriting = "read-while-writing"
 
     // What the monitor's own rules are for, besides some of the above (`Monitor.require`).
     /// A new leader does not wait until leases of the quorum before it have ended.

@@ -33,7 +33,7 @@ extension Monitor {
             }
             guard session.subscriptions.count < Self.mostSubscriptions || session.subscriptions[name] != nil
             else { break }
-            session.subscriptions[name] = Subscription(next: item.start, isOneTime: item.isOneTime)
+            session.subscribe(to: name, Subscription(next: item.start, isOneTime: item.isOneTime))
             // An OSD that was sent a later epoch first, because a client named it, asks for those between.
             if name == "osdmap", UInt64(session.osdEpoch) > item.start { session.osdEpoch = 0 }
         }

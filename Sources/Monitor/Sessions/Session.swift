@@ -30,6 +30,8 @@ public final class Session {
     public var authentication = AuthMessageExchange()
     /// Subscriptions by name (`osdmap`, `monmap`, `log-info`, …).
     public var subscriptions: [String: Subscription] = [:]
+    /// Whether it has ever subscribed to the log or to keys. Few do, and each write would look through the subscriptions of all.
+    private(set) var followsWrites = false
     /// The options that were sent last; nil before the first time.
     var options: CephMap<String, String>?
     /// The last OSD map epoch that was sent.
@@ -64,6 +66,12 @@ public final class Session {
         self.features = features
         self.created = created
         timeout = .zero
+    }
+
+    /// Begins a subscription, or replaces the one of this name.
+    public func subscribe(to name: String, _ subscription: Subscription) {
+        subscriptions[name] = subscription
+        if name.hasPrefix("log-") || name.hasPrefix("kv:") { followsWrites = true }
     }
 
     /// Takes over who it has proved to be, and what it may do here.

@@ -130,7 +130,7 @@ import Testing
         let log = monitor.service(LogService.self)
         log.firstCommitted = 3
         let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
-        session.subscriptions["log-info"] = Subscription(next: 2, isOneTime: false)
+        session.subscribe(to: "log-info", Subscription(next: 2, isOneTime: false))
         log.checkSubscriptions(of: session)
         let news = try #require(environment.sent.last?.message.body as? MLog)
         #expect(news.entries.first?.message == "skipped log messages from 2 to 3")

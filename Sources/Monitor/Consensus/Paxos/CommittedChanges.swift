@@ -56,8 +56,12 @@ struct CommittedChanges {
 extension Monitor {
     /// What a committed value changes in the store. The requests that it carries out are told so.
     func changes(of value: ByteBuffer) throws -> StoreTransaction {
-        let change = try CephDecoder.decode(StoreTransaction.self, from: value)
-        noteMarks(in: change)
-        return RequestMark.removing(from: change)
+        changes(in: try CephDecoder.decode(StoreTransaction.self, from: value))
+    }
+
+    /// The same for a value that need not be decoded.
+    func changes(in value: consuming StoreTransaction) -> StoreTransaction {
+        noteMarks(in: value)
+        return RequestMark.removing(from: value)
     }
 }

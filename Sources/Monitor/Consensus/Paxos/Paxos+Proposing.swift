@@ -39,16 +39,19 @@ extension Paxos {
         }
         var encoder = CephEncoder(capacity: Int(clamping: pendingProposal.byteCount))
         encoder.encode(pendingProposal)
+        // The very first value gets one more operation.
+        let changes = lastCommitted > 0 ? pendingProposal : nil
         pendingProposal = StoreTransaction()
         committingFinishers.append(pendingFinishers.takeAll())
         state = .updating
-        begin(encoder.buffer)
+        begin(encoder.buffer, madeOf: changes)
     }
 
     /// Begins a round for a value (`Paxos::begin`).
-    func begin(_ value: ByteBuffer) {
+    /// - Parameter changes: what the value says, where that is at hand.
+    func begin(_ value: ByteBuffer, madeOf changes: StoreTransaction? = nil) {
         acceptedBy = []
-        newValue = value
+        (newValue, newChanges) = (value, changes)
         if lastCommitted == 0 { markFirst() }
         let version = monitor.hasFault(.reuseVersion) ? max(lastCommitted, 1) : lastCommitted + 1
         // What was committed may have been applied, answered and copied anywhere. It is never proposed again.
@@ -159,7 +162,8 @@ extension Paxos {
         transaction.put(Self.prefix, "last_committed", version: version)
         var committing = CommittedChanges()
         do {
-            let change = try monitor.changes(of: newValue)
+            let change =
+                try newChanges.take().map { monitor.changes(in: $0) } ?? monitor.changes(of: newValue)
             try committing.note(change, countersOf: monitor.prefixesWithCounters)
             transaction.append(change)
         } catch {
@@ -168,6 +172,7 @@ extension Paxos {
         state = state == .updatingPrevious ? .writingPrevious : .writing
         counters.commits += 1
         counters.committed.add(transaction)
+        announceCommit(version)
         write(transaction, sync: sync) { [self, committing] in
             isCommitted(version, committing)
             committed(version, started: started)
@@ -182,13 +187,18 @@ extension Paxos {
         changes.merge(news)
     }
 
+    /// Lets the peons apply the value and answer their clients while the leader does the same. It is on every member's disk, so
+    /// it stays whatever becomes of the leader's write. Until that is done, the leader answers no reads (``isReadable(_:)``).
+    private func announceCommit(_ version: UInt64) {
+        guard monitor.quorum.count > 1 else { return }
+        var message = message(.commit)
+        message.values[version] = newValue
+        message.pn = acceptedPN
+        for peer in monitor.quorum.sorted() where peer != monitor.rank { monitor.send(message, toRank: peer) }
+        resumeLeases()
+    }
+
     private func committed(_ version: UInt64, started: Duration) {
-        for peer in monitor.quorum.sorted() where peer != monitor.rank {
-            var message = message(.commit)
-            message.values[version] = newValue
-            message.pn = acceptedPN
-            monitor.send(message, toRank: peer)
-        }
         newValue = ByteBuffer()
         state = .refresh
         guard let mustBootstrap = showServices() else { return }
@@ -197,7 +207,6 @@ extension Paxos {
         // Requests that changed the monmap are answered before the quorum is given up for it.
         if mustBootstrap { return monitor.bootstrap() }
         guard state == .refresh else { return }
-        if monitor.quorum.count > 1 { resumeLeases() }
         finishRound()
     }
 
@@ -273,7 +282,8 @@ extension Paxos {
     func message(_ operation: MMonPaxos.Op) -> MMonPaxos {
         var message = MMonPaxos(op: operation)
         message.epoch = monitor.electionEpoch
-        message.lastCommitted = lastCommitted
+        // Peons know of a commit that the leader is still writing.
+        message.lastCommitted = isWriting ? lastCommitted + 1 : lastCommitted
         message.firstCommitted = firstCommitted
         message.sentTimestamp = environment.now
         if monitor.isLeader, let lease { message.leaseLength = UInt64(clamping: lease.nanosecondCount) }

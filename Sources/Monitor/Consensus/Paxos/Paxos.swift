@@ -17,7 +17,7 @@ import NIOCore
 /// - The leader sends `begin` while its own write is under way, and counts its own acceptance only when that
 ///   is durable.
 /// - In a larger quorum, a committed value is on all members' disks already. So applying it need not be
-///   synced: the next accept's sync covers it.
+///   synced: the next accept's sync covers it. And the peons are told to apply it before the leader has.
 public final class Paxos {
     /// `Paxos::STATE_*`
     public enum State: String, Sendable {
@@ -90,6 +90,8 @@ public final class Paxos {
 
     /// The value of the round under way.
     var newValue = ByteBuffer()
+    /// What it says, on the leader that made it.
+    var newChanges: StoreTransaction?
     /// Committed changes that the services have not seen yet.
     var changes = CommittedChanges()
     /// Changes for the next round.
@@ -176,6 +178,8 @@ public final class Paxos {
     public func isReadable(_ version: UInt64 = 0) -> Bool {
         guard version <= lastCommitted, lastCommitted > 0, monitor.isInQuorum else { return false }
         guard state == .active || state == .updating || state == .writing else { return false }
+        // Peons may have answered from the value that the leader is still writing.
+        if state == .writing, monitor.quorum.count > 1, !monitor.hasFault(.readWhileWriting) { return false }
         return isLeaseValid
     }
 
@@ -200,7 +204,7 @@ public final class Paxos {
     /// The caller has waited for writes under way (`whenQuiet`).
     func restart() {
         cancelTimers()
-        newValue = ByteBuffer()
+        (newValue, newChanges) = (ByteBuffer(), nil)
         state = .recovering
         incarnation += 1
         heldMessages = []
@@ -217,7 +221,7 @@ public final class Paxos {
 
     func shutDown() {
         cancelTimers()
-        newValue = ByteBuffer()
+        (newValue, newChanges) = (ByteBuffer(), nil)
         state = .shutdown
         incarnation += 1
         let all =

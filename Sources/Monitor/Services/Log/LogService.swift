@@ -163,7 +163,7 @@ public final class LogService: ServiceState, PaxosService {
     }
 
     private func sendOwnLines() {
-        guard !unsent.isEmpty, isReadable() else { return }
+        guard !unsent.isEmpty, isReadable() || paxos.isWriting else { return }
         if monitor.isLeader {
             guard isWriteable else { return }
             for entry in unsent { add(entry) }
@@ -201,6 +201,7 @@ public final class LogService: ServiceState, PaxosService {
 
     /// `log-info` and its kin: lines of a level, as they are committed (`check_sub`).
     public func checkSubscriptions(of session: Session) {
+        guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("log-") { tell(session, name) }
     }
 
