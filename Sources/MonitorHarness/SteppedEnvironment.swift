@@ -103,13 +103,15 @@ package final class SteppedEnvironment: Environment {
     package func shutDown(_ reason: String) { failure = reason }
 
     /// Applies what was submitted, and what that leads to, until nothing waits.
-    package func completeWrites() throws {
-        while !writes.isEmpty {
-            let (transaction, completion) = writes.removeFirst()
-            try memory.apply(transaction)
-            applied.append(transaction)
-            completion(nil)
-        }
+    package func completeWrites() throws { while !writes.isEmpty { try completeOneWrite() } }
+
+    /// Applies the oldest write that waits, if there is one.
+    package func completeOneWrite() throws {
+        guard !writes.isEmpty else { return }
+        let (transaction, completion) = writes.removeFirst()
+        try memory.apply(transaction)
+        applied.append(transaction)
+        completion(nil)
     }
 
     /// Lets time pass, with every timer that falls due in it.

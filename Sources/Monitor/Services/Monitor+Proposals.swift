@@ -112,7 +112,7 @@ extension PaxosService {
 
     fileprivate func propose(_ changes: StoreTransaction) {
         // Marks hold their requests, which would count as not done until the service's next value.
-        let marks = marks
+        let (marks, requests) = (marks, changers.count)
         (hasPending, changers, self.marks) = (false, [], [])
         singleRounds = max(singleRounds - 1, 0)
         guard !changes.isEmpty else {
@@ -125,9 +125,13 @@ extension PaxosService {
         for mark in marks { mark.append(to: &changes) }
         isProposing = true
         monitor.environment.log(10, .mon, "service \(name) proposes \(changes.operations.count) changes")
+        let began = environment.monotonicTime
         paxos.queue(changes) { [self] reason in
             guard reason == .ready else { return }
             isProposing = false
+            let now = environment.monotonicTime
+            expected.committed(
+                at: now, after: now - began, answered: requests, waiting: waitingForFinishedProposal.count)
             proposalFinished()
         }
         paxos.triggerPropose()

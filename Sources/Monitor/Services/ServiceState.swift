@@ -22,6 +22,7 @@ open class ServiceState {
     var proposalTimer: TimerID?
     var isProposalDue = false
     var pace = VersionPace()
+    var expected = ExpectedRequests()
     var waitingForFinishedProposal = Waiters()
     var waitingForCommit = Waiters()
     /// The requests that the pending state carries out, as the proposed value names them.

@@ -75,7 +75,7 @@ extension KeyValueService {
             guard let key = try call.arguments.string("key") else {
                 throw CommandError(.invalid, "must specify a key")
             }
-            return .propose(try change(service, key, call), now: true)
+            return .propose(try change(service, key, call))
         }
     }
 }

@@ -43,6 +43,11 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     public func shouldStashFull() -> Bool { false }
 
+    /// As in Ceph, keys do not wait for `paxos_propose_interval`.
+    public func proposalDelay() -> Duration? {
+        expected.wait(at: environment.monotonicTime, present: changers.count)
+    }
+
     // MARK: Changes, also for other services
 
     /// The committed value of a key.
@@ -82,6 +87,7 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     /// `kv:PREFIX`: everything below a prefix, then what changes there (`check_sub`).
     public func checkSubscriptions(of session: Session) {
+        guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("kv:") { tell(session, name) }
     }
 
