@@ -3,7 +3,7 @@ import NIOCore
 
 extension Messenger {
     /// Up to so many sockets are served by the dispatcher's own loop.
-    static let mostBesideDispatcher: UInt64 = 8
+    static let mostBesideDispatcher: UInt64 = 16
 
     /// The event loop for a peer's socket.
     ///

@@ -18,7 +18,7 @@ import Testing
 
     @Test func `the loop waits longer for a small write than for a large one`() {
         let middling = pace(Array(repeating: .milliseconds(1), count: 200))
-        #expect(middling.isFast(forBytes: 1000) && !middling.isFast(forBytes: 10_000))
+        #expect(middling.isFast(forBytes: 1000) && !middling.isFast(forBytes: 100_000))
         #expect(!pace(Array(repeating: .milliseconds(2), count: 200)).isFast(forBytes: 1))
         #expect(!WritePace().isFast(forBytes: 1))
     }

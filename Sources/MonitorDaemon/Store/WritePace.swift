@@ -5,9 +5,9 @@
 struct WritePace {
     /// Below this, the loop may wait for a write itself.
     static let fast = Duration.microseconds(500)
-    /// The same for a write so small that it is of a few requests: then there is little else that the loop could do meanwhile.
+    /// The same for a write of a few dozen requests at most: their clients wait for it, so the loop has little else to do.
     private static let fastForLittle = Duration.microseconds(1500)
-    private static let little: UInt64 = 4096
+    private static let little: UInt64 = 32 << 10
     /// The weight of the newest write in the average.
     private static let weight = 0.125
 
