@@ -41,7 +41,7 @@ final class Judge {
 
     /// By Paxos version: the value that somebody committed.
     private var chosen: [UInt64: ByteBuffer] = [:]
-    /// Of these, the ones that are new in the write under way.
+    /// Of these, the ones that are new in the write or message under way.
     private var newlyChosen: [UInt64] = []
     private(set) var newestCommitted: UInt64 = 0
     /// When the last new version was committed by anybody.
@@ -131,28 +131,39 @@ final class Judge {
                 value = put
             }
             guard let value else { continue }
-            if let known = chosen[version] {
-                if known != value {
-                    accuse(.oneValue, "mon.\(host.name) commits another value as version \(version)")
-                }
-            } else {
-                chosen[version] = value
-                newlyChosen.append(version)
-                if version > newestCommitted { newestCommitted = version }
-                lastCommitTime = simulation.now
-                // After a round, the changes of the value are in the same write.
-                if new == old + 1 {
-                    noteRegisters(transaction)
-                } else if let change = try? CephDecoder.decode(StoreTransaction.self, from: value) {
-                    noteRegisters(change)
-                }
-            }
+            // After a round, the changes of the value are in the same write.
+            choose(value, as: version, by: host, changes: new == old + 1 ? transaction : nil)
         }
+    }
+
+    private func choose(
+        _ value: ByteBuffer, as version: UInt64, by host: SimulatedHost, changes: StoreTransaction? = nil
+    ) {
+        if let known = chosen[version] {
+            if known != value {
+                accuse(.oneValue, "mon.\(host.name) commits another value as version \(version)")
+            }
+            return
+        }
+        chosen[version] = value
+        newlyChosen.append(version)
+        newestCommitted = max(newestCommitted, version)
+        lastCommitTime = simulation.now
+        if let changes = changes ?? (try? CephDecoder.decode(StoreTransaction.self, from: value)) {
+            noteRegisters(changes)
+        }
+    }
+
+    /// A leader tells its peons of a commit before it writes it, and they answer clients at once. So the value counts from now on.
+    private func judgeAnnouncement(_ commit: MMonPaxos, of host: SimulatedHost) {
+        guard let process = host.process, process.monitor.paxos.isWriting else { return }
+        for (version, value) in commit.values { choose(value, as: version, by: host) }
+        judgeDurability(for: process)
     }
 
     /// What somebody is the first to commit lies on the disks of a majority, where no power failure takes it
     /// away.
-    func hasApplied(on process: SimulatedProcess) {
+    func judgeDurability(for process: SimulatedProcess) {
         guard !newlyChosen.isEmpty else { return }
         let versions = newlyChosen
         newlyChosen = []
@@ -204,7 +215,9 @@ final class Judge {
     }
 
     func hears(_ message: any CephMessage, from host: Int) {
-        guard let paxos = message as? MMonPaxos, paxos.op == .begin else { return }
+        guard let paxos = message as? MMonPaxos else { return }
+        if paxos.op == .commit { judgeAnnouncement(paxos, of: simulation.hosts[host]) }
+        guard paxos.op == .begin else { return }
         let user = NumberUser(
             host: host, process: simulation.hosts[host].process?.serial ?? -1, epoch: paxos.epoch)
         if let known = numbers[paxos.pn], known != user {

@@ -162,7 +162,7 @@ final class SimulatedProcess: Environment {
         }
         simulation.judge.willApply(transaction, on: host)
         host.disk.apply(transaction, sync: sync)
-        simulation.judge.hasApplied(on: self)
+        simulation.judge.judgeDurability(for: self)
         if dies == .after { return simulation.crash(host) }
         completion(nil)
     }

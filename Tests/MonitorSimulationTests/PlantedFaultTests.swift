@@ -65,6 +65,17 @@ import Testing
         #expect(violation.invariant == .ownRules, "\(violation)")
     }
 
+    /// A peon whose disk is slow too answers its client before any member has applied the value.
+    @Test func `an answer that comes before every write of its commit breaks nothing`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 10)
+        plan.slowLeadersDisk()
+        plan.events += [1, 2].map {
+            PlannedFault(
+                kind: .slowDisk, time: 2_000_000_000, span: plan.span / 2, host: $0, other: 0, amount: 200)
+        }
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
     @Test func `the same runs break nothing without a mistake`() throws {
         for seed in UInt64(1)...8 {
             let plan = SimulationPlan(
