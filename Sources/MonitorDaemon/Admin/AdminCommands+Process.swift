@@ -48,7 +48,7 @@ extension AdminCommands {
             case "stats": return CommandReply(text: "\(name) tcmalloc heap stats:\(ProcessHeap.statistics)")
             case "release":
                 ProcessHeap.releaseFreeMemory()
-                return CommandReply(text: "\(name) releasing free RAM back to system.")
+                return CommandReply(text: "\(name) releasing free RAM back to system.\n")
             default:
                 throw CommandError(
                     .notSupported, "could not issue heap profiler command -- this tcmalloc has no profiler")
