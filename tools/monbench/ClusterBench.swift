@@ -153,6 +153,9 @@ struct ClusterBench: AsyncParsableCommand {
         guard (0...10_000).contains(subscribers) else {
             throw ValidationError("--subscribers takes 0 to 10000")
         }
+        guard failover == nil || !options.atLeader else {
+            throw ValidationError("--failover kills the leader, so leave out --at-leader")
+        }
     }
 
     func run() async throws {
