@@ -1,0 +1,35 @@
+import Foundation
+
+/// A monitor's process on this host.
+struct MonitorProcess {
+    let pid: pid_t
+
+    init(pidFile: String) throws {
+        guard let text = try? String(contentsOfFile: pidFile, encoding: .utf8),
+            let pid = pid_t(text.trimmingCharacters(in: .whitespacesAndNewlines)), pid > 1
+        else { throw BenchError("\(pidFile) is no file with a process id") }
+        self.pid = pid
+    }
+
+    /// User and system, of all its threads.
+    var processorMilliseconds: Double? {
+        guard let stat = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8) else { return nil }
+        // The name before it can contain blanks.
+        let fields = stat.split(separator: ")").last?.split(separator: " ") ?? []
+        guard fields.count > 12, let user = Double(fields[11]), let system = Double(fields[12]) else {
+            return nil
+        }
+        return (user + system) * 1000 / Double(sysconf(Int32(_SC_CLK_TCK)))
+    }
+
+    /// The most that it ever had.
+    var peakMegabytes: Double? {
+        guard let status = try? String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8),
+            let line = status.split(separator: "\n").first(where: { $0.hasPrefix("VmHWM") }),
+            let kilobytes = line.split(whereSeparator: \.isWhitespace).dropFirst().first.flatMap({
+                Double($0)
+            })
+        else { return nil }
+        return kilobytes / 1024
+    }
+}
