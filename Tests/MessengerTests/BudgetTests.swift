@@ -83,6 +83,51 @@ import Testing
         await monitor.shutdown()
     }
 
+    @Test func `newcomers keep their places whoever comes, until they send much`() async throws {
+        let network = TestNetwork(modes: [.crc])
+        let served = Recorder(believes: false)
+        let monitor = try await network.monitor(0, served) {
+            ($0.sockets.newcomers, $0.sockets.strangers) = (2, 1)
+        }
+        let legacy = TestAddress.only(true, of: monitor.ownAddresses)
+        let client = network.client(Recorder())
+        var peers: [Connection] = []
+        func letOneCome() async throws {
+            peers.append(client.connect(to: legacy, type: .mon))
+            try await served.wait { [count = peers.count] in $0.ready == count }
+        }
+        for _ in 0..<4 { try await letOneCome() }
+        try await ended(peers[2])
+        #expect(peers.map(\.isClosed) == [false, false, true, false])
+
+        // The first gives up its place, and takes that of the fourth.
+        peers[0].send(ping(1, size: SocketLimits.newcomerBytes))
+        try await ended(peers[3])
+        // The fifth gets the free place, and the sixth that of the first.
+        for _ in 0..<2 { try await letOneCome() }
+        try await ended(peers[0])
+        #expect(peers.map(\.isClosed) == [true, false, true, true, false, false])
+        await client.shutdown()
+        await monitor.shutdown()
+    }
+
+    @Test func `a newcomer's place is free again after its proof`() async throws {
+        let network = TestNetwork(modes: [.crc])
+        let served = Recorder()
+        let monitor = try await network.monitor(0, served) {
+            ($0.sockets.newcomers, $0.sockets.strangers) = (1, 0)
+        }
+        let client = network.client(Recorder())
+        var peers: [Connection] = []
+        for count in 1...3 {
+            peers.append(client.connect(to: monitor.ownAddresses, type: .mon))
+            try await served.wait { $0.ready == count }
+        }
+        #expect(peers.allSatisfy { !$0.isClosed })
+        await client.shutdown()
+        await monitor.shutdown()
+    }
+
     @Test func `half a message takes no room from whole ones`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()

@@ -84,7 +84,7 @@ import WebPort
         for total in [1024, 4096, 1 << 20] {
             let sockets = DescriptorLimit(total: total).sockets
             #expect(sockets.strangers >= 8 && sockets.peers >= 16)
-            #expect(sockets.strangers + sockets.peers + 64 + total / 5 <= total)
+            #expect(sockets.newcomers + sockets.strangers + sockets.peers + 64 + total / 5 <= total)
         }
     }
 }

@@ -7,14 +7,19 @@ extension ConnectionHandler {
         guard !isProven else { return true }
         strangerBytes += count
         let limit = messenger.sockets.limits.strangerBytes
-        guard strangerBytes > limit else { return true }
+        if strangerBytes > SocketLimits.newcomerBytes { turnAway(messenger.sockets.hasSentMuch(id)) }
+        guard strangerBytes > limit else { return !isGone }
         fail(WireError("more than \(limit) bytes from somebody who has not proven who it is"))
         return false
     }
 
     func enterAsStranger(_ transport: Transport) {
         guard isServer else { return }
-        messenger.sockets.enter(transport)?.run {
+        turnAway(messenger.sockets.enter(transport))
+    }
+
+    private func turnAway(_ stranger: Transport?) {
+        stranger?.run {
             $0.fail(.end("there are too many who have not proven who they are, and this one came first"))
         }
     }

@@ -23,8 +23,10 @@ struct DescriptorLimit {
         return DescriptorLimit(total: Int(clamping: limit.rlim_cur))
     }
 
-    /// Half of them are for peers with a key, an eighth at most for those who have not shown one.
+    /// Half of them are for peers with a key, less than a quarter for those who have not shown one.
     var sockets: SocketLimits {
-        SocketLimits(strangers: max(8, min(512, total / 8)), peers: max(16, total / 2))
+        var limits = SocketLimits(strangers: max(8, min(512, total / 8)), peers: max(16, total / 2))
+        limits.newcomers = min(2048, total / 10)
+        return limits
     }
 }
