@@ -13,13 +13,15 @@ extension ConnectionHandler {
         // Others hold on to the socket until there is room for its message.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
         isMoving = true
-        context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
-        // All that was written before has gone out when this has.
         let transport = Transport(self, on: context.channel)
-        context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in
-            // Not at once: the channel may be in the middle of reading.
+        // Not at once: the channel may be in the middle of reading.
+        let moveSoon: @Sendable () -> Void = {
             transport.channel.eventLoop.execute { transport.run { $0.move() } }
         }
+        guard unfinishedWrites > 0 else { return moveSoon() }
+        context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
+        // All that was written before has gone out when this has.
+        context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
     }
 
     private func move() {
@@ -75,6 +77,8 @@ struct MovingSocket: Sendable {
 extension Messenger {
     func receive(_ socket: MovingSocket) {
         ClientBootstrap(group: loop(for: socket.connection.peerType))
+            // NIO would turn it on otherwise.
+            .channelOption(.tcpOption(.tcp_nodelay), value: configuration.socketOptions.sendsAtOnce ? 1 : 0)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let handler = ConnectionHandler(
@@ -82,6 +86,7 @@ extension Messenger {
                         isServer: true, attempt: 0, peerAddress: socket.peerAddress,
                         counters: self.counters(of: channel.eventLoop))
                     (handler.hasBegun, handler.isProven) = (true, true)
+                    handler.descriptor = socket.descriptor
                     handler.arrival = socket.arriving.map {
                         ConnectionHandler.Arrival(size: $0, began: .now())
                     }

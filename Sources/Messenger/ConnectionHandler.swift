@@ -23,7 +23,7 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     private(set) var context: ChannelHandlerContext?
     /// The socket itself. To ask the channel for it takes as long as to send a message.
-    private(set) var descriptor: CInt?
+    var descriptor: CInt?
     /// Whether events are being handled. Messages that are sent meanwhile go out afterwards.
     private(set) var isProcessing = false
     var needsFlush = false
@@ -82,8 +82,10 @@ final class ConnectionHandler: ChannelInboundHandler {
     func handlerAdded(context: ChannelHandlerContext) {
         self.context = context
         link.handler = self
-        descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable { (socket: CInt) in
-            socket
+        if descriptor == nil {
+            descriptor = try? context.pipeline.syncOperations.withUnsafeTransportIfAvailable(of: CInt.self) {
+                $0
+            }
         }
         if context.channel.isActive { begin() }
     }

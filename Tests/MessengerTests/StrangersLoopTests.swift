@@ -52,6 +52,31 @@ import Testing
         try await strangers.shutdownGracefully()
     }
 
+    @Test(arguments: [false, true])
+    func `a socket keeps ms_tcp_nodelay when it leaves the strangers' loop`(sendsAtOnce: Bool) async throws {
+        let strangers = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let (served, heard, network) = (Recorder(echoes: true), Recorder(), TestNetwork())
+        let monitor = try await network.monitor(0, served, strangersGroup: strangers) {
+            $0.socketOptions.sendsAtOnce = sendsAtOnce
+        }
+        let client = network.client(heard)
+        client.connect(to: monitor.ownAddresses, type: .mon).send(ping(1))
+        try await heard.wait { $0.tids.count == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        func channel() throws -> any Channel {
+            try #require(connection.state.withLockedValue { $0.transport }).channel
+        }
+        for _ in 0..<2000 where try channel().eventLoop === strangers.next() {
+            try await Task.sleep(for: .milliseconds(5))
+        }
+        #expect(try channel().eventLoop !== strangers.next())
+        let isSet = try await channel().getOption(.tcpOption(.tcp_nodelay)).get() != 0
+        #expect(isSet == sendsAtOnce)
+        await client.shutdown()
+        await monitor.shutdown()
+        try await strangers.shutdownGracefully()
+    }
+
     @Test func `monitors and a few others share the dispatcher's loop, and many do not`() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let own = group.next()
