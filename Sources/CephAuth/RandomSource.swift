@@ -1,5 +1,7 @@
 import CephEncoding
 import CephTypes
+import Glibc
+import Synchronization
 
 /// Where challenges, nonces and keys come from: the system's generator in a daemon, a seeded one in a
 /// simulation.
@@ -8,12 +10,31 @@ public struct RandomSource: RandomNumberGenerator, Sendable {
 
     public init(_ word: @escaping @Sendable () -> UInt64) { self.word = word }
 
-    public static let system = RandomSource {
-        var generator = SystemRandomNumberGenerator()
-        return generator.next()
-    }
+    public static let system = RandomSource { systemWords.withLock { $0.take() } }
+
+    private static let systemWords = Mutex(SystemWords())
 
     public func next() -> UInt64 { word() }
+}
+
+/// The kernel's random numbers, fetched many at a time: a login needs more than a dozen.
+private struct SystemWords {
+    /// 256 bytes are the most that `getentropy` gives.
+    private var words = [UInt64](repeating: 0, count: 32)
+    private var left = 0
+
+    mutating func take() -> UInt64 {
+        if left == 0 {
+            guard getentropy(&words, 256) == 0 else {
+                return UInt64.random(in: .min ... .max)
+            }
+            left = words.count
+        }
+        left -= 1
+        // What has become a key does not stay here.
+        defer { words[left] = 0 }
+        return words[left]
+    }
 }
 
 extension RandomNumberGenerator {

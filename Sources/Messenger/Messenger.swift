@@ -218,7 +218,7 @@ public final class Messenger: Sendable {
     }
 
     func log(_ level: Int, _ line: @autoclosure () -> String) {
-        if let log = configuration.log { log(level, line()) }
+        if level <= configuration.logLevel, let log = configuration.log { log(level, line()) }
     }
 
     func now() -> UTime {

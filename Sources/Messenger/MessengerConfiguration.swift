@@ -62,6 +62,8 @@ public struct MessengerConfiguration: Sendable {
 
     /// Called with log lines and Ceph's level for each (0 for errors, 1 for the state of connections).
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
+    /// Lines above this level are not made.
+    public var logLevel = Int.max
 
     public init(
         name: EntityName, nonce: UInt32 = 0, policies: PolicySet, authServer: (any AuthServer)? = nil,

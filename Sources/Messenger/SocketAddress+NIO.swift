@@ -19,6 +19,11 @@ extension EntityAddress {
 extension NIOCore.SocketAddress {
     /// The same address in Ceph's form; nil for a Unix socket.
     var cephAddress: CephEncoding.SocketAddress? {
+        // Each accepted socket asks, so the usual kind is not turned into text and back.
+        if case .v4(let own) = self {
+            let port = UInt16(bigEndian: own.address.sin_port)
+            return withUnsafeBytes(of: own.address.sin_addr) { .ipv4($0[0], $0[1], $0[2], $0[3], port: port) }
+        }
         guard let ip = ipAddress, let port = port.flatMap(UInt16.init(exactly:)) else { return nil }
         let text = ip.contains(":") ? "[\(ip.prefix { $0 != "%" })]:\(port)" : "\(ip):\(port)"
         return CephEncoding.SocketAddress(text)

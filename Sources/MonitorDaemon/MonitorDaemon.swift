@@ -56,9 +56,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         if configuration.commandLine.forceSync { try markForSync() }
         let snapshot = KeySnapshot(keyring: ownKeyring())
         let (network, addresses, rank) = try await loop.submit { try self.makeMonitor(snapshot) }.get()
-        let authEnvironment = snapshot.environment(loop: loop) { [weak self] use in
-            self?.monitor?.turn { self?.monitor?.service(AuthService.self).allocateGlobalID(use) }
-        }
+        let authEnvironment = snapshot.environment(loop: loop) { [weak self] in self?.monitor }
         var settings = MessengerConfiguration.monitor(
             rank: Int64(rank), authServer: MonitorAuthServer(authEnvironment),
             authClient: MonitorPeerAuthClient(
@@ -70,8 +68,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         settings.compression = CompressionPolicy(options: configuration.options)
         settings.sockets = descriptors.sockets
         let limiter = LogLimiter(linesPerSecond: 50)
+        settings.logLevel = 0
         settings.log = { [log] level, line in
-            guard level <= 0 else { return }
             for line in limiter.admit(line, at: .now()) { log.write(level, .mon, line, at: SystemTime.now) }
         }
         try await loop.submit { [settings] in self.openManagerLink(settings) }.get()

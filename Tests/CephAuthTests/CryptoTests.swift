@@ -79,4 +79,12 @@ struct CryptoTests {
         #expect(try key.proof(serverChallenge: server, clientChallenge: client) == expected)
         #expect(try key.proof(serverChallenge: server &+ 1, clientChallenge: client) != expected)
     }
+
+    @Test func `the system's numbers come once each, whichever thread asks`() async {
+        let words = await withTaskGroup(of: [UInt64].self) { group in
+            for _ in 0..<4 { group.addTask { (0..<1000).map { _ in RandomSource.system.next() } } }
+            return await group.reduce(into: Set<UInt64>()) { $0.formUnion($1) }
+        }
+        #expect(words.count == 4000 && !words.contains(0))
+    }
 }

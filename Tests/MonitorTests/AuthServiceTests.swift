@@ -44,6 +44,20 @@ import Testing
         #expect(ids.count == 1000)
     }
 
+    @Test func `Spare ids are nobody else's, and end with those that are committed`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        let service = monitor.service(AuthService.self)
+        var ids: [UInt64] = []
+        for _ in 0..<3 {
+            monitor.turn { service.allocateGlobalID { if let id = $0 { ids.append(id) } } }
+            try environment.completeWrites()
+            let spare = service.spareGlobalIDs(100_000)
+            #expect((1..<100_000).contains(spare.count))
+            ids += spare
+        }
+        #expect(Set(ids).count == ids.count)
+    }
+
     @Test func `Capabilities that nobody understands are told`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         let service = monitor.service(AuthService.self)

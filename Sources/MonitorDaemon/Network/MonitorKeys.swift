@@ -32,13 +32,25 @@ final class KeySnapshot: Sendable {
     }
 
     /// The monitor's data that an authentication needs.
-    func environment(
-        loop: any EventLoop, allocate: @escaping @Sendable (@escaping @Sendable (UInt64?) -> Void) -> Void
-    ) -> MonitorAuthServer.Environment {
+    /// - Parameter monitor: called on `loop` only.
+    func environment(loop: any EventLoop, monitor: @escaping @Sendable () -> Monitor?)
+        -> MonitorAuthServer.Environment
+    {
+        let stock = GlobalIDStock()
         var environment = MonitorAuthServer.Environment(
             now: { SystemTime.now }, random: .system, policy: { self.currentPolicy },
             keys: { self.keys.withLockedValue { $0 } },
-            allocateGlobalID: { use in loop.execute { allocate(use) } })
+            allocateGlobalID: { use in
+                if let id = stock.take(at: .now()) { return use(id) }
+                loop.execute {
+                    guard let monitor = monitor() else { return }
+                    let auth = monitor.service(AuthService.self)
+                    monitor.turn {
+                        auth.allocateGlobalID(use)
+                        stock.refill(at: .now(), from: auth.spareGlobalIDs)
+                    }
+                }
+            })
         environment.hasQuorumKeys = { self.keys.withLockedValue { ($0?.data.version ?? 0) > 0 } }
         return environment
     }

@@ -236,6 +236,12 @@ public final class AuthService: ServiceState, PaxosService {
         }
     }
 
+    /// Up to `count` ids that no client has had, as far as they can be given at once.
+    package func spareGlobalIDs(_ count: Int) -> [UInt64] {
+        guard !monitor.isOutForTooLong else { return [] }
+        return (0..<count).compactMap { _ in takeGlobalID() }
+    }
+
     private func takeGlobalID() -> UInt64? {
         globalIDs.monitors = monitor.monmap.count
         globalIDs.rank = monitor.rank
