@@ -58,6 +58,18 @@ struct ClusterOptions: ParsableArguments {
         return numbers.count == parts.count ? numbers : []
     }
 
+    /// The options of a load that were given other values than their defaults.
+    var changedOptionsOfLoad: [String] {
+        guard let usual = try? Self.parse([]) else { return [] }
+        let options = [
+            ("--clients", clients != usual.clients), ("--commands", commands != usual.commands),
+            ("--seconds", seconds != usual.seconds), ("--visitors", visitors != usual.visitors),
+            ("--value-size", valueSize != usual.valueSize), ("--operation", operation != usual.operation),
+            ("--reads", reads != usual.reads),
+        ]
+        return options.filter(\.1).map(\.0)
+    }
+
     /// Runs every number of clients against one cluster.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
         let cluster = try MonClientConfiguration(file: path, name: name)
@@ -160,18 +172,33 @@ struct ClusterBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+        warnOfUnusedOptions()
         if let failover {
             let target = try MonClientConfiguration(file: conf, name: options.name)
             // They have work to do for as long as this one runs.
             let followers = try await MapSubscribers(subscribers, of: target, from: 0, group)
             defer { withExtendedLifetime(followers) {} }
             let seconds = try await Failover.measure(conf, options.name, pidFile: failover, group)
-            print(String(format: "writes succeeded again after %.2f s", seconds))
+            let form =
+                options.format == .json
+                ? #"{"no_write_seconds": %.4f}"# : "writes succeeded again after %.2f s"
+            print(String(format: form, seconds))
             return
         }
         let results = try await options.measure(conf, group)
         let report = BenchReport(results: results, valueSize: options.valueSize, synced: true)
         print(options.format == .json ? try report.json() : report.text)
+    }
+
+    /// Released versions accept these, so they are no error.
+    private func warnOfUnusedOptions() {
+        let lines =
+            failover == nil
+            ? (subscribers > 0 ? ["--subscribers has no effect without --failover"] : [])
+            : options.changedOptionsOfLoad.map {
+                "\($0) has no effect with --failover, which times one write"
+            }
+        for line in lines { FileHandle.standardError.write(Data("monbench: \(line)\n".utf8)) }
     }
 }
 

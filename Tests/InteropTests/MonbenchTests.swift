@@ -1,0 +1,44 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// `monbench` against monitors of ours.
+@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+struct MonbenchTests {
+    private func runs(_ arguments: [String]) throws -> [[String: Any]] {
+        let measured = try Program.run(Program.built("monbench"), arguments + ["-f", "json"], limit: 180)
+        try #require(measured.status == 0, "\(measured.errorText)")
+        let report = try JSONSerialization.jsonObject(with: measured.output) as? [String: Any]
+        return try #require(report?["runs"] as? [[String: Any]])
+    }
+
+    @Test func `more clients log in at once than there is room for strangers`() throws {
+        let cluster = try OwnCluster()
+        let pidFile = "\(cluster.folder.path)/mon.a.pid"
+        let runs = try runs(["logins", cluster.configuration, "--clients", "600", "--pid-file", pidFile])
+        #expect(runs.map { $0["name"] as? String } == ["in turn", "at once"])
+        for run in runs {
+            #expect(run["logins"] as? Int == 600)
+            #expect(run["processor_ms"] as? Double ?? 0 > 0)
+        }
+    }
+
+    @Test func `clients at the leader carry out all their commands`() throws {
+        let cluster = try OwnCluster(["a", "b", "c"])
+        try cluster.waitForQuorum()
+        let runs = try runs([
+            "cluster", cluster.configuration, "--at-leader", "--clients", "8", "--commands", "40",
+        ])
+        #expect(runs.map { $0["commits"] as? Int } == [40])
+    }
+
+    @Test(arguments: [
+        (["--failover", "pid", "--at-leader"], "so leave out --at-leader"),
+        (["--failover", "pid", "--clients", "8"], "--clients has no effect with --failover"),
+        (["--subscribers", "8"], "--subscribers has no effect without --failover"),
+    ])
+    func `an option that does not go with the others is named`(options: [String], words: String) throws {
+        let result = try Program.run(Program.built("monbench"), ["cluster", "/no/ceph.conf"] + options)
+        #expect(result.errorText.contains(words))
+    }
+}
