@@ -1,6 +1,10 @@
 import Foundation
+import Messenger
+import NIOPosix
 import TestSupport
 import Testing
+
+@testable import monbench
 
 /// `monbench` against monitors of ours.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
@@ -30,6 +34,18 @@ struct MonbenchTests {
             "cluster", cluster.configuration, "--at-leader", "--clients", "8", "--commands", "40",
         ])
         #expect(runs.map { $0["commits"] as? Int } == [40])
+    }
+
+    @Test func `a cluster whose monitors are gone is an error, not a wait`() async throws {
+        let cluster = try OwnCluster()
+        cluster.stop()
+        let error = await #expect(throws: BenchError.self) {
+            try await MonClientConfiguration.answering(
+                file: cluster.configuration, name: "client.admin", within: 1,
+                MultiThreadedEventLoopGroup.singleton)
+        }
+        #expect(error?.description.contains("answers within 1 s") == true)
+        withExtendedLifetime(cluster) {}
     }
 
     @Test(arguments: [

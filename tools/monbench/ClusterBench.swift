@@ -72,7 +72,7 @@ struct ClusterOptions: ParsableArguments {
 
     /// Runs every number of clients against one cluster.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
-        let cluster = try MonClientConfiguration(file: path, name: name)
+        let cluster = try await MonClientConfiguration.answering(file: path, name: name, group)
         let target = atLeader ? try await Self.leader(of: cluster, group) : cluster
         var results: [BenchResult] = []
         for number in numbers {
@@ -174,7 +174,7 @@ struct ClusterBench: AsyncParsableCommand {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         warnOfUnusedOptions()
         if let failover {
-            let target = try MonClientConfiguration(file: conf, name: options.name)
+            let target = try await MonClientConfiguration.answering(file: conf, name: options.name, group)
             // They have work to do for as long as this one runs.
             let followers = try await MapSubscribers(subscribers, of: target, from: 0, group)
             defer { withExtendedLifetime(followers) {} }

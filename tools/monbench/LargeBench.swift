@@ -46,7 +46,7 @@ struct LargeBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let target = try MonClientConfiguration(file: conf, name: name)
+        let target = try await MonClientConfiguration.answering(file: conf, name: name, group)
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         var run = LargeRun(client: try await MonClient.connected(target, group), process: process)
         guard try await run.osdCount() == 0 else {

@@ -35,12 +35,12 @@ struct LoginBench: AsyncParsableCommand {
     }
 
     func run() async throws {
-        var target = try MonClientConfiguration(file: conf, name: name)
-        // Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
-        target.huntInterval = .seconds(60)
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         try Self.allowSockets(clients)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
+        var target = try await MonClientConfiguration.answering(file: conf, name: name, group)
+        // Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
+        target.huntInterval = .seconds(60)
         var runs: [LoginRun] = []
         for (name, atOnce) in [("in turn", 1), ("at once", clients)] {
             let all = (0..<clients).map { _ in MonClient(group: group, configuration: target) }
