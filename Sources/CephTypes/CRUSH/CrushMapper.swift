@@ -132,7 +132,7 @@ public final class CrushMapper: @unchecked Sendable {
                 rule.isMultiStep
                 ? chooser.runMultiStep(rule, result: output, resultMax: resultMax)
                 : chooser.run(rule.steps, result: output, resultMax: resultMax)
-            if chooser.effort <= 0 { workspace.losePatience() }
+            workspace.finish(left: chooser.effort)
             return count
         }
     }

@@ -14,6 +14,8 @@ public final class CrushWorkspace {
     /// How many items the next mapping may look at. Each that gives up leaves a fraction of it: otherwise a
     /// hostile map could take a second for every one of its groups.
     private(set) var patience = 0
+    /// How many items all mappings have looked at.
+    private(set) var spent = 0
 
     public init() {
         permutations = .allocate(capacity: 1)
@@ -40,8 +42,12 @@ public final class CrushWorkspace {
         grow(for: mapper, width: width)
     }
 
-    /// Notes that a mapping has looked at all the items that it may.
-    func losePatience() { patience = max(min(patience, 1 << 12), patience / 16) }
+    /// Notes that a mapping has ended, and could have looked at `left` more items.
+    @inline(__always)
+    func finish(left: Int) {
+        spent &+= patience &- left
+        if left <= 0 { patience = max(min(patience, 1 << 12), patience / 16) }
+    }
 
     private func grow(for mapper: CrushMapper, width: Int) {
         free()

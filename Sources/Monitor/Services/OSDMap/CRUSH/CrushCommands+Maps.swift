@@ -31,6 +31,7 @@ extension OSDMapService {
         }
         try checkFeatures(of: crush)
         try checkRules(of: crush)
+        try smokeTest(crush)
         pending.crush = call.input
         return .propose(String(map.crushVersion &+ 1))
     }

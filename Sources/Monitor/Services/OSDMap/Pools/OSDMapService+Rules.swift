@@ -107,7 +107,7 @@ extension OSDMapService {
         return UInt32(clamping: chunk.multipliedReportingOverflow(by: code.dataChunks).partialValue)
     }
 
-    /// Checks that a rule is for pools of this kind and size (`check_crush_rule`).
+    /// Checks that a rule is for pools of this kind and size (`check_crush_rule`), and that it comes to an end.
     func checkRule(_ number: UInt8, isErasure: Bool, size: UInt8) throws {
         let found = map.crush.rules.lazy.compactMap(\.self).first {
             $0.ruleset == number && $0.suits(erasure: isErasure)
@@ -116,6 +116,7 @@ extension OSDMapService {
             throw monitor.level >= .quincy
                 ? CommandError(.invalid, "crush rule \(number) type does not match pool") : .plain(.invalid)
         }
+        try smokeTest(rule: Int(number), size: Int(size))
         // Later releases have no sizes in rules.
         guard monitor.level < .quincy else { return }
         guard rule.minSize <= size else {

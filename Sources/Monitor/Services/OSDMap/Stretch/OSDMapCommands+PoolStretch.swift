@@ -130,6 +130,7 @@ extension OSDMapService {
         guard minSize >= 1, minSize <= size else {
             throw CommandError(.invalid, "pool min_size must be between 1 and size, which is set to \(size)")
         }
+        try smokeTest(rule: Int(rule), size: Int(size))
         return Copies(rule: rule, size: UInt8(size), minSize: UInt8(minSize))
     }
 

@@ -25,6 +25,7 @@ extension OSDMapService {
         try checkWeights(weights[0], weights[1], of: dividingBucket)
         try checkPoolsCanStretch(rule: rule)
         let (size, minSize) = (settings.stretchPoolSize, settings.stretchPoolMinSize)
+        try smokeTest(rule: rule, size: Int(UInt8(clamping: size)))
         for number in map.pools.keys {
             withPendingPool(number) {
                 $0.crushRule = UInt8(truncatingIfNeeded: rule)
@@ -97,6 +98,7 @@ extension OSDMapService {
         let rule = ruleName.isEmpty ? try defaultReplicatedRule() : try ruleWithoutStretch(named: ruleName)
         let size = UInt8(clamping: settings.poolDefaultSize)
         let minSize = settings.poolDefaultMinSize(ofSize: size)
+        try smokeTest(rule: Int(rule), size: Int(size))
         for number in map.pools.keys {
             withPendingPool(number) {
                 $0.peeringCrushBucketCount = 0

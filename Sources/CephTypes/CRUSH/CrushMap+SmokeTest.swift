@@ -1,0 +1,58 @@
+/// Why a CRUSH map would crash or hang the OSDs and clients that compute placements with it.
+package enum CrushHazard: Hashable, Sendable {
+    /// A bucket that a rule reaches has an item that is no bucket of the map.
+    case missingBucket(Int32, in: Int32)
+    /// A bucket that a rule reaches is below itself.
+    case cycle(through: Int32)
+    /// A rule takes too long to find so many devices.
+    case endless(rule: Int, devices: Int)
+}
+
+extension CrushMap {
+    /// As many as Ceph's monitor tries (`mon_osd_crush_smoke_test`).
+    private static let smokeInputs: ClosedRange<Int32> = 0...50
+
+    /// Tries rules, and finds the first reason not to have others use them.
+    ///
+    /// Ceph's monitor does this in a child process, and sees whether that dies or takes too long. Here the work is counted, so
+    /// that the answer does not depend on the host.
+    /// - Parameters:
+    ///   - trials: the rules, each with the number of devices that it is to find.
+    ///   - effort: items that all of them together may look at for one input. A large map is tried with fewer inputs, so the
+    ///     whole test takes a small multiple of this.
+    package func smokeTest(_ trials: [(rule: Int, devices: Int)], effort: Int = 1 << 22) -> CrushHazard? {
+        if let hazard = brokenHierarchy(under: trials.compactMap { rule($0.rule) }) { return hazard }
+        let (mapper, workspace) = (CrushMapper(self, effortLimit: effort), CrushWorkspace())
+        let weights = [UInt32](repeating: 0x10000, count: max(0, Int(maxDevices)))
+        for input in Self.smokeInputs where workspace.spent < effort {
+            let before = workspace.spent
+            for (rule, devices) in trials {
+                _ = mapper.map(
+                    rule: rule, x: input, resultMax: devices, weights: weights, workspace: workspace)
+                if workspace.spent - before >= effort { return .endless(rule: rule, devices: devices) }
+            }
+        }
+        return nil
+    }
+
+    /// Walks down from where the rules start. Ceph's mapper trusts what it finds there, and a few inputs may miss the fault.
+    private func brokenHierarchy(under rules: [CrushRule]) -> CrushHazard? {
+        let starts = rules.flatMap(\.steps).filter { $0.operation == .take }.map(\.argument1)
+        var (entered, left) = (Set<Int32>(), Set<Int32>())
+        for start in starts {
+            guard let top = bucket(start), entered.insert(start).inserted else { continue }
+            var path = [(id: start, items: top.items.makeIterator())]
+            while let (above, last) = path.last.map({ ($0.id, path.count - 1) }) {
+                guard let item = path[last].items.next() else {
+                    left.insert(path.removeLast().id)
+                    continue
+                }
+                guard item < 0, !left.contains(item) else { continue }
+                guard let below = bucket(item) else { return .missingBucket(item, in: above) }
+                guard entered.insert(item).inserted else { return .cycle(through: item) }
+                path.append((item, below.items.makeIterator()))
+            }
+        }
+        return nil
+    }
+}

@@ -1,0 +1,45 @@
+import CephTypes
+
+// Refusing rules that would crash or hang every OSD and client. An OSD would meet them again at each start.
+
+extension OSDMapService {
+    /// What Ceph's monitor asks of each rule, also of one that no pool uses.
+    private static let usualDevices = 3
+
+    /// Tries all rules of a new map, each with the size of its largest pool.
+    func smokeTest(_ crush: CrushMap) throws {
+        let pools = Array(map.pools.values) + Array(pending.newPools.values)
+        let sizes = Dictionary(pools.map { (Int($0.crushRule), Int($0.size)) }, uniquingKeysWith: max)
+        let trials = crush.rules.indices.filter { crush.rule($0) != nil }.map {
+            (rule: $0, devices: max(sizes[$0] ?? 0, Self.usualDevices))
+        }
+        try smokeTest(crush, trials)
+    }
+
+    /// Tries the rule that a pool is to have, with the size that it is to have.
+    func smokeTest(rule: Int, size: Int) throws {
+        try smokeTest(try pendingCrush(), [(rule, size)])
+    }
+
+    private func smokeTest(_ crush: CrushMap, _ trials: [(rule: Int, devices: Int)]) throws {
+        guard monitor.options.bool("mon_osd_crush_smoke_test"), let hazard = crush.smokeTest(trials) else {
+            return
+        }
+        func name(_ bucket: Int32) -> String { crush.itemNames[bucket] ?? String(bucket) }
+        let failed = "crush smoke test failed:"
+        switch hazard {
+        case .missingBucket(let item, let parent):
+            throw CommandError(
+                .invalid, "\(failed) bucket \(name(parent)) has the item \(item), and there is no such bucket"
+            )
+        case .cycle(let bucket):
+            throw CommandError(.invalid, "\(failed) bucket \(name(bucket)) is below itself")
+        case .endless(let number, let devices):
+            let rule = crush.ruleNames[Int32(clamping: number)] ?? String(number)
+            throw CommandError(
+                .timedOut,
+                "\(failed) rule \(rule) takes too long to find \(devices) devices; add failure domains, or lower its tries"
+                    + " (set_choose_tries, choose_total_tries)")
+        }
+    }
+}

@@ -1,0 +1,107 @@
+import CephEncoding
+import CephTypes
+import Testing
+
+@testable import Monitor
+
+/// CRUSH maps and rules that would crash or hang those who use them.
+@Suite struct CrushSmokeTests {
+    private let monitor: Monitor
+    private let environment: TestEnvironment
+    init() throws { (monitor, environment) = try TestEnvironment.newCluster() }
+
+    /// A root (-1) with so many devices, and a rule that tries so often for each.
+    private func map(devices: Int = 2, tries: Int = 50) throws -> CrushMap {
+        try CrushMap(
+            text: """
+                \((0..<devices).map { "device \($0) osd.\($0)\n" }.joined())
+                type 0 osd
+                type 1 root
+                root top { id -1 alg straw2 hash 0 \((0..<devices).map { "item osd.\($0) weight 1 " }.joined()) }
+                rule spread {
+                    id 0 type replicated
+                    step set_choose_tries \(tries) step take top step choose firstn 0 type osd step emit
+                }
+                """)
+    }
+
+    private func map(withItem item: Int32) throws -> CrushMap {
+        var crush = try map()
+        crush.buckets[0]?.items[1] = item
+        return crush
+    }
+
+    private func set(_ crush: CrushMap) throws -> (code: Int32, status: String) {
+        let before = monitor.service(OSDMapService.self).map.epoch
+        let answer = try monitor.ask("osd setcrushmap", input: CephEncoder.encode(crush))
+        #expect((monitor.service(OSDMapService.self).map.epoch > before) == (answer.code == 0))
+        return (answer.code, answer.status)
+    }
+
+    private func turnTest(_ value: CommandValue) throws {
+        let answer = try monitor.ask(
+            "config set", ["who": "mon", "name": "mon_osd_crush_smoke_test", "value": value])
+        try #require(answer.code == 0, "\(answer.status)")
+    }
+
+    @Test func `a rule that finds too few devices, and soon gives up, is taken`() throws {
+        #expect(try set(map()).code == 0)
+    }
+
+    @Test func `a rule that never gives up is refused`() throws {
+        let answer = try set(map(tries: 2_000_000_000))
+        #expect(answer.code == -110)
+        #expect(answer.status.contains("rule spread takes too long to find 3 devices"))
+    }
+
+    @Test(arguments: [
+        (-1, "bucket top is below itself"), (-7, "bucket top has the item -7, and there is no"),
+    ])
+    func `a broken hierarchy is refused, and the bucket is named`(item: Int32, words: String) throws {
+        let answer = try set(map(withItem: item))
+        #expect(answer.code == -22)
+        #expect(answer.status.contains(words), "\(answer.status)")
+    }
+
+    @Test func `a rule is tried with the number of devices that it is to find`() throws {
+        let crush = try map(devices: 4, tries: 2_000_000_000)
+        #expect(crush.smokeTest([(0, 4)], effort: 100_000) == nil)
+        #expect(crush.smokeTest([(0, 5)], effort: 100_000) == .endless(rule: 0, devices: 5))
+    }
+
+    @Test func `a pool gets no size that its rule would search for without end`() throws {
+        try #require(try set(map(devices: 3, tries: 2_000_000_000)).code == 0)
+        let made = try monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1), "size": .int(3)])
+        try #require(made.code == 0, "\(made.status)")
+        let grown = try monitor.ask("osd pool set", ["pool": "p", "var": "size", "val": "4"])
+        #expect(grown.code == -110, "\(grown.status)")
+        #expect(monitor.service(OSDMapService.self).map.pools.values.map(\.size) == [3])
+    }
+
+    @Test func `no pool is made on a broken hierarchy that was let in before`() throws {
+        try turnTest("false")
+        try #require(try set(map(withItem: -7)).code == 0)
+        try turnTest("true")
+        let made = try monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1)])
+        #expect(made.status.contains("there is no such bucket"))
+    }
+
+    @Test func `a bucket below two others is no cycle`() throws {
+        let crush = try CrushMap(
+            text: """
+                device 0 osd.0
+                type 0 osd
+                type 1 host
+                type 2 root
+                host shared { id -1 alg straw2 hash 0 item osd.0 weight 1 }
+                root east { id -2 alg straw2 hash 0 item shared weight 1 }
+                root west { id -3 alg straw2 hash 0 item shared weight 1 }
+                rule both {
+                    id 0 type replicated
+                    step take east step chooseleaf firstn 1 type host step emit
+                    step take west step chooseleaf firstn 1 type host step emit
+                }
+                """)
+        #expect(crush.smokeTest([(0, 2)]) == nil)
+    }
+}
