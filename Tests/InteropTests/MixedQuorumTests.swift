@@ -77,6 +77,9 @@ struct MixedQuorumTests {
             let clean = try Program.run(
                 Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
+            let initial = try Program.run(
+                Program.built("monstore-tool"), [cluster.dataFolder(name), "exists", "mkfs", "monmap"])
+            #expect(initial.status == 1, "\(name) keeps the monmap of mkfs")
         }
     }
 }

@@ -34,11 +34,12 @@ extension Monitor {
         bootstrap()
     }
 
-    /// Remembers that this monitor has been in a quorum (`monitor/joined`).
+    /// Remembers that this monitor has been in a quorum (`monitor/joined`). It has a committed monmap, so that of `mkfs` goes.
     func markJoined() {
         hasEverJoined = true
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, "joined", version: 1)
+        transaction.erase(MonitorKeys.mkfs, "monmap")
         environment.submit(transaction, sync: true) { [self] error in
             if let error { fail("the store cannot be written: \(error)") }
         }
