@@ -111,7 +111,8 @@ let package = Package(
             name: "MonitorDaemon",
             dependencies: [
                 "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
-                "Messenger", "Monitor", "MonitorStore", "StatusPage", "WebPort", deque, heap, nio,
+                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "StatusPage", "WebPort", deque,
+                heap, nio,
                 nioConcurrency, nioPosix, system,
             ]),
         .executableTarget(
@@ -119,7 +120,8 @@ let package = Package(
         .executableTarget(
             name: "monbench",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "Messenger", "Monitor", "MonitorDaemon",
+                "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Messenger", "Monitor",
+                "MonitorDaemon",
                 "MonitorHarness", "MonitorStore", argumentParser, histogram, nio, nioConcurrency, nioPosix,
             ],
             path: "tools/monbench"),

@@ -1,21 +1,28 @@
 import Glibc
 
 /// The process's limit of open files (`ulimit -n`).
-enum OpenFileLimit {
+package enum OpenFileLimit {
     /// Descriptors left to the rest of the process when there are too few for every table.
     private static let reserve = 128
 
-    /// How many tables can be held open, after raising the soft limit to the hard one if `wanted`
-    /// tables would not fit otherwise.
-    static func tables(wanted: Int) -> Int {
+    /// Raises the soft limit to `wanted`, or as far as the hard one allows.
+    /// - Returns: the limit from now on; nil if the system does not tell.
+    package static func raise(to wanted: Int) -> Int? {
+        let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()
-        guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else { return wanted }
-        if UInt64(limit.rlim_cur) < UInt64(wanted + 2 * reserve), limit.rlim_cur < limit.rlim_max {
-            var raised = limit
-            raised.rlim_cur = limit.rlim_max
-            if setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &raised) == 0 { limit = raised }
-        }
-        let available = Int(exactly: limit.rlim_cur) ?? Int.max
-        return max(0, available - reserve)
+        guard getrlimit(resource, &limit) == 0 else { return nil }
+        var raised = rlimit(rlim_cur: min(rlim_t(clamping: wanted), limit.rlim_max), rlim_max: limit.rlim_max)
+        if raised.rlim_cur > limit.rlim_cur, setrlimit(resource, &raised) == 0 { limit = raised }
+        return Int(clamping: limit.rlim_cur)
+    }
+
+    /// As many as a process may have by the kernel's default (`fs.nr_open`).
+    package static let highest = 1 << 20
+
+    /// How many tables can be held open, after raising the limit if `wanted` tables would not fit otherwise.
+    static func tables(wanted: Int) -> Int {
+        guard let now = raise(to: 0) else { return wanted }
+        let limit = now < wanted + 2 * reserve ? raise(to: highest) ?? now : now
+        return max(0, limit - reserve)
     }
 }

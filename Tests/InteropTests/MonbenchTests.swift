@@ -36,13 +36,20 @@ struct MonbenchTests {
         #expect(runs.map { $0["commits"] as? Int } == [40])
     }
 
+    @Test func `the key is read from the file that the command line names`() throws {
+        let cluster = try OwnCluster()
+        defer { cluster.stop() }
+        let result = try Program.run(
+            Program.built("monbench"), ["logins", cluster.configuration, "--keyring", "/no/keyring"])
+        #expect(result.errorText.contains("there is no /no/keyring"))
+    }
+
     @Test func `a cluster whose monitors are gone is an error, not a wait`() async throws {
         let cluster = try OwnCluster()
         cluster.stop()
         let error = await #expect(throws: BenchError.self) {
-            try await MonClientConfiguration.answering(
-                file: cluster.configuration, name: "client.admin", within: 1,
-                MultiThreadedEventLoopGroup.singleton)
+            try await Login.parse([]).target(
+                cluster.configuration, within: 1, MultiThreadedEventLoopGroup.singleton)
         }
         #expect(error?.description.contains("answers within 1 s") == true)
         withExtendedLifetime(cluster) {}

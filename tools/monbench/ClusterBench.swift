@@ -6,8 +6,7 @@ import NIOPosix
 
 /// The common options of the commands that load a cluster.
 struct ClusterOptions: ParsableArguments {
-    @Option(help: "The entity whose key is used.")
-    var name: String = "client.admin"
+    @OptionGroup var login: Login
 
     @Option(help: "Numbers of clients, with one run for each.")
     var clients: String = "1,32"
@@ -72,7 +71,7 @@ struct ClusterOptions: ParsableArguments {
 
     /// Runs every number of clients against one cluster.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
-        let cluster = try await MonClientConfiguration.answering(file: path, name: name, group)
+        let cluster = try await login.target(path, group)
         let target = atLeader ? try await Self.leader(of: cluster, group) : cluster
         var results: [BenchResult] = []
         for number in numbers {
@@ -174,11 +173,11 @@ struct ClusterBench: AsyncParsableCommand {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         warnOfUnusedOptions()
         if let failover {
-            let target = try await MonClientConfiguration.answering(file: conf, name: options.name, group)
+            let target = try await options.login.target(conf, group)
             // They have work to do for as long as this one runs.
             let followers = try await MapSubscribers(subscribers, of: target, from: 0, group)
             defer { withExtendedLifetime(followers) {} }
-            let seconds = try await Failover.measure(conf, options.name, pidFile: failover, group)
+            let seconds = try await Failover.measure(target, pidFile: failover, group)
             let form =
                 options.format == .json
                 ? #"{"no_write_seconds": %.4f}"# : "writes succeeded again after %.2f s"
@@ -236,10 +235,9 @@ struct CompareBench: AsyncParsableCommand {
 /// The time for which a cluster accepts no writes after a monitor dies.
 enum Failover {
     static func measure(
-        _ conf: String, _ name: String, pidFile: String, _ group: any EventLoopGroup
+        _ target: MonClientConfiguration, pidFile: String, _ group: any EventLoopGroup
     ) async throws -> Double {
         let pid = try MonitorProcess(pidFile: pidFile).pid
-        let target = try MonClientConfiguration(file: conf, name: name)
         let client = try await MonClient.connected(target, group)
         _ = try await client.command(#"{"prefix":"config-key set","key":"monbench/failover","val":"before"}"#)
         guard kill(pid, SIGKILL) == 0 else {

@@ -18,8 +18,7 @@ struct LargeBench: AsyncParsableCommand {
     @Argument(help: "The cluster's ceph.conf.")
     var conf: String
 
-    @Option(help: "The entity whose key is used.")
-    var name = "client.admin"
+    @OptionGroup var login: Login
 
     @Option(help: "OSDs to make.")
     var osds: Int32 = 10_000
@@ -46,7 +45,7 @@ struct LargeBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let target = try await MonClientConfiguration.answering(file: conf, name: name, group)
+        let target = try await login.target(conf, group)
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         var run = LargeRun(client: try await MonClient.connected(target, group), process: process)
         guard try await run.osdCount() == 0 else {

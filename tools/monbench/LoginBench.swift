@@ -1,4 +1,5 @@
 import ArgumentParser
+import DatabaseReader
 import Foundation
 import Messenger
 import NIOPosix
@@ -18,8 +19,7 @@ struct LoginBench: AsyncParsableCommand {
     @Argument(help: "The cluster's ceph.conf.")
     var conf: String
 
-    @Option(help: "The entity whose key is used.")
-    var name = "client.admin"
+    @OptionGroup var login: Login
 
     @Option(help: "Clients in each of the two runs.")
     var clients = 1000
@@ -38,7 +38,7 @@ struct LoginBench: AsyncParsableCommand {
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         try Self.allowSockets(clients)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        var target = try await MonClientConfiguration.answering(file: conf, name: name, group)
+        var target = try await login.target(conf, group)
         // Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
         target.huntInterval = .seconds(60)
         var runs: [LoginRun] = []
@@ -53,14 +53,10 @@ struct LoginBench: AsyncParsableCommand {
     }
 
     private static func allowSockets(_ count: Int) throws {
-        let (resource, needed) = (__rlimit_resource_t(RLIMIT_NOFILE.rawValue), rlim_t(count) + 100)
-        var limit = rlimit()
-        guard getrlimit(resource, &limit) == 0, limit.rlim_cur < needed else { return }
-        limit.rlim_cur = needed
-        guard setrlimit(resource, &limit) != 0 else { return }
+        let needed = count + 100
+        guard let limit = OpenFileLimit.raise(to: needed), limit < needed else { return }
         throw BenchError(
-            "\(count) clients need \(needed) open files, and \(limit.rlim_max) are allowed: raise `ulimit -Hn`"
-        )
+            "\(count) clients need \(needed) open files, and \(limit) are allowed: raise `ulimit -Hn`")
     }
 }
 

@@ -1,5 +1,4 @@
-import FoundationEssentials
-import Glibc
+import DatabaseReader
 import Messenger
 
 /// How many files and sockets this process may have open, and who gets how many of them.
@@ -11,16 +10,7 @@ struct DescriptorLimit {
 
     /// Asks the system for as many as this process may have. Has to come before the store is opened.
     static func raise() -> DescriptorLimit {
-        var limit = rlimit()
-        guard getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit) == 0 else {
-            return DescriptorLimit(total: 1024)
-        }
-        let wanted = rlimit(rlim_cur: min(limit.rlim_max, 1 << 20), rlim_max: limit.rlim_max)
-        if wanted.rlim_cur > limit.rlim_cur {
-            var raised = wanted
-            if setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &raised) == 0 { limit = wanted }
-        }
-        return DescriptorLimit(total: Int(clamping: limit.rlim_cur))
+        DescriptorLimit(total: OpenFileLimit.raise(to: OpenFileLimit.highest) ?? 1024)
     }
 
     /// Half of them are for peers with a key, less than a quarter for those who have not shown one.

@@ -1,12 +1,23 @@
+import ArgumentParser
+import Foundation
 import Messenger
 import NIOCore
 
-extension MonClientConfiguration {
+/// As whom the clients of a run log in.
+struct Login: ParsableArguments {
+    @Option(help: "The entity whose key is used.")
+    var name = "client.admin"
+
+    @Option(help: "The file that has its key, instead of the one that ceph.conf names.")
+    var keyring: String?
+
     /// The configuration in a file, once one of its monitors has accepted a client. The clients of a run would wait for ever.
-    static func answering(
-        file: String, name: String, within seconds: Int = 30, _ group: any EventLoopGroup
+    func target(
+        _ file: String, within seconds: Int = 30, _ group: any EventLoopGroup
     ) async throws -> MonClientConfiguration {
-        let target = try MonClientConfiguration(file: file, name: name)
+        // A relative path in ceph.conf starts at that file's folder, one on the command line at the present one.
+        let overrides = keyring.map { [(name: "keyring", value: URL(fileURLWithPath: $0).path)] } ?? []
+        let target = try MonClientConfiguration(file: file, name: name, overrides: overrides)
         let client = MonClient(group: group, configuration: target)
         let limit = Task {
             try await Task.sleep(for: .seconds(seconds))
