@@ -24,6 +24,11 @@ struct LoginBench: AsyncParsableCommand {
     @Option(help: "Clients in each of the two runs.")
     var clients = 1000
 
+    /// Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
+    @Option(
+        help: "Seconds after which a client gives up its first attempt, and connects again. librados has 3.")
+    var patience = 60
+
     @Option(help: "That of the cluster's only monitor, for its processor time.")
     var pidFile: String?
 
@@ -32,6 +37,7 @@ struct LoginBench: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...20_000).contains(clients) else { throw ValidationError("--clients takes 1 to 20000") }
+        guard (1...3600).contains(patience) else { throw ValidationError("--patience takes 1 to 3600") }
     }
 
     func run() async throws {
@@ -39,8 +45,7 @@ struct LoginBench: AsyncParsableCommand {
         try Self.allowSockets(clients)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         var target = try await login.target(conf, group)
-        // Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
-        target.huntInterval = .seconds(60)
+        target.huntInterval = .seconds(Int64(patience))
         var runs: [LoginRun] = []
         for (name, atOnce) in [("in turn", 1), ("at once", clients)] {
             let all = (0..<clients).map { _ in MonClient(group: group, configuration: target) }
