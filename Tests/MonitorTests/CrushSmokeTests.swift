@@ -86,6 +86,24 @@ import Testing
         #expect(made.status.contains("there is no such bucket"))
     }
 
+    @Test func `a wide MSR rule is taken before its hosts are there`() throws {
+        let crush = try CrushMap(
+            text: """
+                \((0..<3).map { "device \($0) osd.\($0)\n" }.joined())
+                type 0 osd
+                type 1 host
+                type 2 root
+                host only { id -1 alg straw2 hash 0 item osd.0 weight 1 item osd.1 weight 1 item osd.2 weight 1 }
+                root top { id -2 alg straw2 hash 0 item only weight 3 }
+                rule wide {
+                    id 0 type msr_indep
+                    step take top step choosemsr 16 type host step choosemsr 2 type osd step emit
+                }
+                """)
+        #expect(crush.smokeTest([(0, 32)]) == nil)
+        #expect(crush.smokeTest([(0, 32)], effort: 1 << 20) != nil, "the rule is costly")
+    }
+
     @Test func `a bucket below two others is no cycle`() throws {
         let crush = try CrushMap(
             text: """

@@ -18,18 +18,21 @@ extension CrushMap {
     /// that the answer does not depend on the host.
     /// - Parameters:
     ///   - trials: the rules, each with the number of devices that it is to find.
-    ///   - effort: items that all of them together may look at for one input. A large map is tried with fewer inputs, so the
-    ///     whole test takes a small multiple of this.
-    package func smokeTest(_ trials: [(rule: Int, devices: Int)], effort: Int = 1 << 22) -> CrushHazard? {
+    ///   - effort: items that a rule may look at for one input: about the tenth of a second that Ceph allows. A sound MSR rule in
+    ///     a cluster that still lacks hosts needs millions. All rules together get four times as many.
+    package func smokeTest(_ trials: [(rule: Int, devices: Int)], effort: Int = 1 << 24) -> CrushHazard? {
         if let hazard = brokenHierarchy(under: trials.compactMap { rule($0.rule) }) { return hazard }
         let (mapper, workspace) = (CrushMapper(self, effortLimit: effort), CrushWorkspace())
         let weights = [UInt32](repeating: 0x10000, count: max(0, Int(maxDevices)))
-        for input in Self.smokeInputs where workspace.spent < effort {
-            let before = workspace.spent
+        // The monitor does nothing else meanwhile, so a costly map is tried with fewer inputs.
+        for input in Self.smokeInputs where workspace.spent <= effort / 16 {
             for (rule, devices) in trials {
+                let before = workspace.spent
                 _ = mapper.map(
                     rule: rule, x: input, resultMax: devices, weights: weights, workspace: workspace)
-                if workspace.spent - before >= effort { return .endless(rule: rule, devices: devices) }
+                guard workspace.spent - before < effort, workspace.spent / 4 < effort else {
+                    return .endless(rule: rule, devices: devices)
+                }
             }
         }
         return nil
