@@ -77,6 +77,8 @@ struct MixedQuorumTests {
             let clean = try Program.run(
                 Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
+            // Ceph's monitor keeps it after it has copied a store.
+            guard !cluster.originals.contains(name) else { continue }
             let initial = try Program.run(
                 Program.built("monstore-tool"), [cluster.dataFolder(name), "exists", "mkfs", "monmap"])
             #expect(initial.status == 1, "\(name) keeps the monmap of mkfs")
