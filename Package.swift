@@ -34,6 +34,7 @@ let package = Package(
     ],
     targets: [
         .systemLibrary(name: "CLevelDB", providers: [.apt(["libleveldb-dev"])]),
+        .target(name: "CLevelDBFiles", dependencies: ["CLevelDB"]),
         .systemLibrary(name: "CLinux"),
         .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
         .systemLibrary(name: "COpenSSLCMS", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
@@ -59,8 +60,8 @@ let package = Package(
         .target(
             name: "MonitorStore",
             dependencies: [
-                "CephEncoding", "CephTypes", "CLevelDB", "CLinux", "CRocksDB", "DatabaseReader",
-                "LevelDBWriter", nio,
+                "CephEncoding", "CephTypes", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB",
+                "DatabaseReader", "LevelDBWriter", nio,
             ]),
         .target(
             name: "StoreAnalysis", dependencies: ["CephEncoding", "CephTypes", "MonitorStore", nio]),
@@ -111,9 +112,8 @@ let package = Package(
             name: "MonitorDaemon",
             dependencies: [
                 "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
-                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "StatusPage", "WebPort", deque,
-                heap, nio,
-                nioConcurrency, nioPosix, system,
+                "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorStore", "StatusPage",
+                "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ]),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["MonitorDaemon"], path: "tools/swift-ceph-mon"),
@@ -264,7 +264,8 @@ let package = Package(
                 nioPosix,
             ]),
     ],
-    swiftLanguageModes: [.v6]
+    swiftLanguageModes: [.v6],
+    cxxLanguageStandard: .cxx17
 )
 
 // A compiler process gets 25 files unless told otherwise, and reads the whole module for them: large modules take twice the

@@ -12,6 +12,10 @@ public final class DatabaseSnapshot: Sendable {
     public let lastSequence: UInt64
     /// The number that the MANIFEST gives to the next file.
     package let nextFileNumber: UInt64
+    /// Set if changes are missing between intact logs. Reading tolerates that; a replay would hide it for good.
+    package let logGap: DatabaseReaderError?
+    /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
+    package let zeroFilledTails: [String: Int]
     /// Which library wrote the store last.
     public let engine: DatabaseEngine
     /// The live tables, by level: at least seven lists.
@@ -56,6 +60,8 @@ public final class DatabaseSnapshot: Sendable {
         let (store, logContents) = try Self.read(opener, folder)
         memTable = logContents.table
         logs = logContents.files
+        logGap = logContents.gap(after: store.version.lastSequence, in: folder)
+        zeroFilledTails = logContents.zeroFilledTails
         tables = store.tables
         levels = store.tables.map { $0.map(DatabaseTableInfo.init) }
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)

@@ -11,12 +11,17 @@ struct LogContents {
         let lastSequence: UInt64?
         /// The beginning of a record whose end is missing.
         let cutOff: Int?
+        let isZeroFilled: Bool
     }
 
     let table = MemTable()
     private(set) var files: [DatabaseFileInfo] = []
     /// Of the oldest change; nil if there is none.
     private(set) var firstSequence: UInt64?
+    /// The logs whose last record ends in zeros, with the offset of that record.
+    private(set) var zeroFilledTails: [String: Int] = [:]
+    /// Set if a log ends with a complete record, but the next log does not continue there.
+    private(set) var gap: DatabaseReaderError?
 
     /// Reads the newest log first: a log is final once a newer one exists, so that whatever is
     /// found in the newest, nothing before it is missed in the others.
@@ -36,11 +41,25 @@ struct LogContents {
             try table.reserve(size, for: log.file.displayName)
             let part = try read(log, size: size)
             try Self.requireNoGap(part, following)
+            if let last = part.lastSequence, let next = following?.firstSequence, next > last + 1 {
+                gap = DatabaseReaderError(
+                    .corruption, file: part.name, reason: "\(next - last - 1) changes are missing at its end")
+            }
+            if part.isZeroFilled { zeroFilledTails[log.name] = part.cutOff }
             if part.firstSequence != nil { following = part }
             files.insert(DatabaseFileInfo(name: log.name, size: UInt64(size)), at: 0)
         }
         firstSequence = following?.firstSequence
         table.sort()
+    }
+
+    /// Reports changes that are neither in a table nor in a log, though newer ones are.
+    /// - Parameter flushed: the last sequence number that the MANIFEST knows.
+    func gap(after flushed: UInt64, in folder: Folder) -> DatabaseReaderError? {
+        guard let firstSequence, firstSequence > flushed &+ 1 else { return gap }
+        return DatabaseReaderError(
+            .corruption, file: folder.displayName,
+            reason: "\(firstSequence - flushed - 1) changes are missing before the oldest write-ahead log")
     }
 
     private func read(_ log: StoreFiles.Log, size: Int) throws -> Part {
@@ -50,7 +69,7 @@ struct LogContents {
         return Part(
             name: log.file.displayName, firstSequence: replay.firstSequence,
             lastSequence: replay.lastSequence,
-            cutOff: file.cutOff)
+            cutOff: file.cutOff, isZeroFilled: file.isZeroFilled)
     }
 
     /// A record that a crash cut off was not acknowledged, and the next log continues with its sequence number.

@@ -6,8 +6,9 @@
 /// MIDDLE and LAST pieces; too few bytes for a header at a block's end are padding.
 ///
 /// A record that the end of the file cuts short was being written, or its writer died: it ends the
-/// log, as for LevelDB. So do zeros up to the end, which preallocation and crashes leave. Anything
-/// else that is no record is corruption, even where LevelDB by default drops it and goes on.
+/// log, as for LevelDB. So do zeros up to the end, which preallocation and crashes leave, even if they
+/// begin at a sector within the last record. Anything else that is no record is corruption, even where
+/// LevelDB by default drops it and goes on.
 ///
 /// RocksDB can write a new log over an old one. Each record then has the log's number after its
 /// type, and the log ends where its own records do, with remains of the old one after them.
@@ -32,6 +33,8 @@ final class LogFile {
     private(set) var consumed: Int
     /// The beginning of the record that the end of the file cuts short, if there is one.
     private(set) var cutOff: Int?
+    /// Whether zeros, and not the end of the file, cut that record short.
+    private(set) var isZeroFilled = false
     /// Whether this log may have been written over an old one.
     private(set) var isRecycled = false
 
@@ -84,7 +87,11 @@ final class LogFile {
             }
             if let reason = piece.problem(room: Self.blockSize - offset, available: count - offset) {
                 guard isRecycled || piece.isOf(number, available: count - offset) else {
-                    throw damage(position, reason)
+                    guard piece.isData, piece.size <= count - offset,
+                        try isTorn(from: position, to: position + piece.size)
+                    else { throw damage(position, reason) }
+                    (cutOff, isZeroFilled) = (recordStart ?? position, true)
+                    return false
                 }
                 return try endRecycled(at: position, because: reason)
             }
@@ -135,6 +142,21 @@ final class LogFile {
             else { continue }
             throw damage(position, "record of \(piece.payload.count) bytes, and another one begins within it")
         }
+    }
+
+    /// Whether a piece of a write-ahead log was written only in part: the disk has the file's new size, but zeros
+    /// from the piece's last sector on. A few zeros prove nothing, because many values end with them.
+    private func isTorn(from start: Int, to end: Int) throws -> Bool {
+        let sector = 512
+        var position = (end - 64) / sector * sector
+        guard number != nil, position > start else { return false }
+        while position < limit {
+            let count = min(Self.blockSize, limit - position)
+            let bytes = UnsafeBufferPointer(start: try window.bytes(at: position, count: count), count: count)
+            guard bytes.allSatisfy({ $0 == 0 }) else { return false }
+            position += count
+        }
+        return true
     }
 
     private func requireZeros(_ start: UnsafePointer<UInt8>, count: Int, at position: Int) throws {

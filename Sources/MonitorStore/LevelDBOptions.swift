@@ -1,5 +1,5 @@
 /// The options that Ceph exposes for a monitor's LevelDB (`leveldb_*`, in older releases
-/// `mon_leveldb_*`), with the defaults of 16.2. Zero leaves LevelDB's own default.
+/// `mon_leveldb_*`), with the defaults of 16.2, except `paranoid`. Zero leaves LevelDB's own default.
 public struct LevelDBOptions: Sendable {
     /// Bytes kept in memory, and in the log, before they become a table.
     public var writeBufferSize = 8 << 20
@@ -11,8 +11,8 @@ public struct LevelDBOptions: Sendable {
     public var bloomSize = 0
     /// Snappy.
     public var compression = true
-    /// Stop at the first sign of damage.
-    public var paranoid = false
+    /// Verify checksums in log replay and compactions. Without it, a compaction gives corrupt data a valid checksum.
+    public var paranoid = true
     /// Tables that are kept open.
     public var maxOpenFiles = 0
     /// Makes a database where there is none, instead of refusing.

@@ -1,4 +1,5 @@
 import CLevelDB
+import CLevelDBFiles
 import CephEncoding
 import NIOCore
 
@@ -26,7 +27,8 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         self.path = path
         try StoreHolder.refuse(path)
         try FolderContents.refuseOther(than: .leveldb, path)
-        let resources = LevelDBResources(options)
+        if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }
+        let resources = LevelDBResources(options, path: path)
         let opened = try LevelDBStore.call { leveldb_open(resources.options, path, $0) }
         guard let opened else { throw StoreError(.inputOutput, "\(path): LevelDB gave no database") }
         database = opened
@@ -200,9 +202,8 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
             try check()
         }
 
-        /// An iterator that meets damage just becomes invalid, so its status must be checked.
+        /// LevelDB's iterator skips a corrupt block and stays valid, so its status is checked after every move.
         private func check() throws {
-            guard !isValid else { return }
             try LevelDBStore.call { leveldb_iter_get_error(iterator, $0) }
         }
 
@@ -223,8 +224,10 @@ private final class LevelDBResources {
     let options: OpaquePointer = leveldb_options_create()
     private var cache: OpaquePointer?
     private var filter: OpaquePointer?
+    private let files: OpaquePointer
 
-    init(_ settings: LevelDBOptions) {
+    init(_ settings: LevelDBOptions, path: String) {
+        files = leveldb_files_install(UnsafeMutableRawPointer(options), path)
         leveldb_options_set_create_if_missing(options, settings.createIfMissing ? 1 : 0)
         leveldb_options_set_paranoid_checks(options, settings.paranoid ? 1 : 0)
         leveldb_options_set_compression(
@@ -248,6 +251,7 @@ private final class LevelDBResources {
 
     deinit {
         leveldb_options_destroy(options)
+        leveldb_files_destroy(files)
         if let cache { leveldb_cache_destroy(cache) }
         if let filter { leveldb_filterpolicy_destroy(filter) }
     }

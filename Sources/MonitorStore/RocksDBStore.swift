@@ -23,6 +23,10 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
         try StoreHolder.refuse(path)
         try FolderContents.refuseOther(than: .rocksdb, path)
         let resources = try RocksDBResources(options)
+        // An operator who chooses a recovery mode has decided what happens to a corrupt log.
+        if !options.settings.contains("wal_recovery_mode") {
+            try LogReplayCheck.run(on: path)?.trimTornTails()
+        }
         let opened = try RocksDB.call { rocksdb_open(resources.options, path, $0) }
         guard let opened else { throw StoreError(.inputOutput, "\(path): RocksDB gave no database") }
         database = opened
@@ -161,7 +165,7 @@ private final class RocksDBCursor: StoreCursor {
         try check()
     }
 
-    /// An iterator that met damage is just no longer valid: ask why.
+    /// RocksDB's iterator becomes invalid at the first error, just as at the end of the data.
     private func check() throws {
         guard !isValid else { return }
         try RocksDB.call { rocksdb_iter_get_error(iterator, $0) }

@@ -1,0 +1,38 @@
+import DatabaseReader
+
+#if canImport(Glibc)
+    import Glibc
+#endif
+
+/// Verifies a database's MANIFEST and write-ahead logs before its engine replays them.
+///
+/// Both engines skip some corrupt records silently, and delete the logs after the replay. Acknowledged writes
+/// and the evidence of their loss would be gone. Only a torn tail is harmless: that write was never synced.
+package struct LogReplayCheck {
+    private let path: String
+    package let snapshot: SnapshotStore
+
+    /// Reads the logs, and changes nothing.
+    /// - Returns: nil if there is no database yet, or if it uses features that only the engine reads.
+    /// - Throws: ``StoreError`` of the kind `corruption` if a replay would lose writes.
+    package static func run(on path: String) throws -> LogReplayCheck? {
+        do {
+            let check = LogReplayCheck(path: path, snapshot: try SnapshotStore(path: path))
+            if let gap = check.snapshot.snapshot.logGap { throw StoreError(gap) }
+            return check
+        } catch let error as StoreError where error.kind == .notAStore || error.kind == .unsupported {
+            return nil
+        }
+    }
+
+    /// Removes the zeros that a power loss left in place of the end of the last record. A paranoid engine would
+    /// take that record for corrupt.
+    func trimTornTails() throws {
+        for (name, offset) in snapshot.snapshot.zeroFilledTails {
+            let file = "\(path)/\(name)"
+            guard truncate(file, off_t(offset)) == 0 else {
+                throw StoreError(.inputOutput, "cannot truncate \(file): \(String(cString: strerror(errno)))")
+            }
+        }
+    }
+}
