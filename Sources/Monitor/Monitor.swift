@@ -100,6 +100,8 @@ public final class Monitor {
 
     private(set) var elector: Elector!
     private(set) var sync: StoreSync!
+    /// Set while this monitor only copies a peer's store, to replace its corrupt one.
+    var rebuild: StoreRebuild?
     private(set) var timeCheck: TimeCheck!
     private(set) var scrub: StoreScrub!
     /// The session with the active manager.
@@ -273,6 +275,7 @@ public final class Monitor {
         elector.stop()
         elector.stopPinging()
         sync.resetRequester()
+        sync.provided.removeAll()
         timeCheck.stop()
         scrub.stop()
         manager.shutDown()

@@ -57,6 +57,10 @@ public final class DaemonEnvironment: Environment {
     var onMove: ((EntityAddressVector) -> Void)?
     /// Called when the monitor gives up the addresses that it had before.
     var onLeave: (() -> Void)?
+    /// Called when the monitor has shut down to start again on another store.
+    var onRestart: ((StoreChange) -> Void)?
+    /// Once this is true, nothing is sent or written: the monitor may have acted on a failed read.
+    var isStoreCorrupt: () -> Bool = { false }
     private let started = ContinuousClock.now
     private let authLines = LogLimiter(linesPerSecond: 50)
     private let slowWrites = LogLimiter(linesPerSecond: 1)
@@ -169,6 +173,7 @@ public final class DaemonEnvironment: Environment {
     public func submit(
         _ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void
     ) {
+        guard !isStoreCorrupt() else { return }
         nextWrite += 1
         pendingWrites[nextWrite] = completion
         submitted.append(StoreWriter.Job(id: nextWrite, transaction: transaction, sync: sync && isSynced))
@@ -194,16 +199,18 @@ public final class DaemonEnvironment: Environment {
 
     public func dataStatistics() -> DataStats { DataStats(dataFolder: dataFolder, at: now) }
 
+    public func corruptStores() -> [String] { RepairFiles(directory: dataFolder).keptStores }
+
     // MARK: Messages
 
     public func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
         log(20, .mon, "==> \(addresses) \(message.logged)")
-        transport?.send(message, toMonitor: addresses)
+        if !isStoreCorrupt() { transport?.send(message, toMonitor: addresses) }
     }
 
     public func send(_ message: MessageEnvelope, on connection: ConnectionID) {
         log(20, .mon, "==> connection \(connection.rawValue) \(message.logged)")
-        transport?.send(message, on: connection)
+        if !isStoreCorrupt() { transport?.send(message, on: connection) }
     }
 
     public func close(_ connection: ConnectionID) { transport?.close(connection) }
@@ -273,6 +280,11 @@ public final class DaemonEnvironment: Environment {
     public func shutDownAsRemoved(_ reason: String) {
         onShutdown?(nil)
         onShutdown = nil
+    }
+
+    public func restart(for change: StoreChange) {
+        guard let onRestart else { return shutDown("the store has \(change), and cannot be replaced here") }
+        onRestart(change)
     }
 
     public func shutDown(_ reason: String) {

@@ -19,7 +19,10 @@ public final class MonitorDaemon: @unchecked Sendable {
     private let strangersGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop: any EventLoop
     let log: FileLog
-    private let store: any DatabaseStore
+    let daemonStore: DaemonStore
+    private var store: GuardedStore { daemonStore.database }
+    /// Set on the loop if the monitor has stopped to start again on another store.
+    var storeChange: StoreChange?
     var environment: DaemonEnvironment?
     private let descriptors: DescriptorLimit
     var monitor: Monitor?
@@ -31,16 +34,18 @@ public final class MonitorDaemon: @unchecked Sendable {
     private var metrics: WebServer?
     let ended: EventLoopPromise<String?>
 
-    init(_ configuration: DaemonConfiguration, _ log: FileLog) throws {
+    init(_ configuration: DaemonConfiguration, _ log: FileLog, after handover: DaemonStore.Handover) throws {
         var configuration = configuration
         self.log = log
         group = MultiThreadedEventLoopGroup(numberOfThreads: Self.loops(configuration.options))
         loop = group.next()
         descriptors = .raise()
         try StoreTasks.requireRoom(configuration)
-        store = try StoreTasks.open(configuration)
+        try StoreTasks.requireConsentToSync(configuration)
+        daemonStore = try DaemonStore(configuration, after: handover)
         // The existing store counts, not the default for new ones.
-        try configuration.options.set("mon_keyvaluedb", to: store.counters.engine.rawValue, at: .default)
+        try configuration.options.set(
+            "mon_keyvaluedb", to: daemonStore.database.counters.engine.rawValue, at: .default)
         self.configuration = configuration
         ended = loop.makePromise(of: String?.self)
         noteEngine()
@@ -53,7 +58,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             try store.compactAll()
             note("done compacting")
         }
-        if configuration.commandLine.forceSync { try markForSync() }
+        if configuration.commandLine.forceSync, case .none = daemonStore.handover { try markForSync() }
         let snapshot = KeySnapshot(keyring: ownKeyring())
         let (network, addresses, rank) = try await loop.submit { try self.makeMonitor(snapshot) }.get()
         let authEnvironment = snapshot.environment(loop: loop) { [weak self] in self?.monitor }
@@ -89,7 +94,11 @@ public final class MonitorDaemon: @unchecked Sendable {
         messenger.require(snapshot.requiredFeatures)
         self.messenger = messenger
         try await openSockets()
-        try await loop.submit { self.monitor?.start() }.get()
+        try await loop.submit {
+            guard let monitor = self.monitor else { return }
+            monitor.start()
+            self.keepRepairSettings(of: monitor)
+        }.get()
         watchDisk()
     }
 
@@ -118,6 +127,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             self?.managerLink?.adopt(policy)
         }
         monitor.onOptionsChanged?()
+        prepareForRepair(monitor, environment)
         try monitor.load()
         monitor.changeOptions { $0.isRunning = true }
         snapshot.update(auth.keyServer)
@@ -173,11 +183,6 @@ public final class MonitorDaemon: @unchecked Sendable {
 
     /// `--force-sync`: at its next start, the monitor erases its store and copies another's.
     private func markForSync() throws {
-        guard configuration.commandLine.reallyMeanIt else {
-            throw UsageError(
-                "--force-sync throws this monitor's store away, and copies another monitor's, which must be in a quorum: "
-                    + "add --yes-i-really-mean-it if that is what you want")
-        }
         var transaction = StoreTransaction()
         transaction.put("mon_sync", "force_sync", version: 1)
         try store.apply(transaction, sync: true)
@@ -252,10 +257,6 @@ public final class MonitorDaemon: @unchecked Sendable {
 
     /// Ends the monitor. May be called from any thread.
     func requestEnd() { ended.succeed(nil) }
-
-    func reopenLogs() { log.reopen() }
-
-    func dumpRecentLines() { log.dumpRecent() }
 
     /// Tells the operator which releases can take the folder over.
     private func noteEngine() {

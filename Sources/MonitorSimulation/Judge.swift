@@ -9,6 +9,8 @@ import NIOCore
 public enum Invariant: String, Sendable {
     case oneValue = "one value per version, ever"
     case nothingLost = "what was committed is never lost"
+    case leadersStore = "the leader's store alone has every acknowledged commit"
+    case uniqueGlobalIDs = "global ids are unique"
     case noWayBack = "versions and proposal numbers never go back on a disk"
     case uniqueNumbers = "values are proposed under a number by one leader only"
     case oneLeader = "at most one leader in an election epoch"
@@ -154,13 +156,6 @@ final class Judge {
         }
     }
 
-    /// A leader tells its peons of a commit before it writes it, and they answer clients at once. So the value counts from now on.
-    private func judgeAnnouncement(_ commit: MMonPaxos, of host: SimulatedHost) {
-        guard let process = host.process, process.monitor.paxos.isWriting else { return }
-        for (version, value) in commit.values { choose(value, as: version, by: host) }
-        judgeDurability(for: process)
-    }
-
     /// What somebody is the first to commit lies on the disks of a majority, where no power failure takes it
     /// away.
     func judgeDurability(for process: SimulatedProcess) {
@@ -171,7 +166,9 @@ final class Judge {
         for version in versions {
             let key = StoreKey("paxos", String(version))
             let holders = simulation.hosts.filter {
+                // A leader cannot know that a peon's store was corrupted after it accepted the value.
                 $0.disk.value(of: key) == chosen[version] && $0.disk.isDurable(key)
+                    || $0.keptStore?.values[key] == chosen[version]
             }
             guard holders.count < needed else { continue }
             accuse(
@@ -204,6 +201,7 @@ final class Judge {
         let monitor: Monitor = process.monitor
         guard monitor.state == .leader else { return }
         judgeLevel(of: monitor)
+        if monitor.paxos.isActive { judgeLeadersStore(of: process.host, holds: monitor.paxos.lastCommitted) }
         let epoch = monitor.electionEpoch
         if let known = leaders[epoch] {
             if known != process.serial {
@@ -216,7 +214,7 @@ final class Judge {
 
     func hears(_ message: any CephMessage, from host: Int) {
         guard let paxos = message as? MMonPaxos else { return }
-        if paxos.op == .commit { judgeAnnouncement(paxos, of: simulation.hosts[host]) }
+        if paxos.op == .commit { judgeLeadersStore(of: simulation.hosts[host], holds: paxos.lastCommitted) }
         guard paxos.op == .begin else { return }
         let user = NumberUser(
             host: host, process: simulation.hosts[host].process?.serial ?? -1, epoch: paxos.epoch)
@@ -241,7 +239,11 @@ final class Judge {
 
     // MARK: Clients
 
-    func began(_ request: ClientRequest) {}
+    private var globalIDs: Set<UInt64> = []
+
+    func issued(globalID id: UInt64, by host: SimulatedHost) {
+        if !globalIDs.insert(id).inserted { accuse(.uniqueGlobalIDs, "mon.\(host.name) issues \(id) again") }
+    }
 
     func ended(_ request: ClientRequest, _ ack: MMonCommandAck) {
         guard ack.result == 0 else { return }

@@ -21,6 +21,10 @@ extension PlannedFault {
         case .membership: "\(one) is taken out of the cluster, and joins again with a new disk"
         case .powerCut: "\(members(names, of: 1)) lose power \(long)"
         case .crashAgain: "\(one) loses power \(long), and has trouble as it comes back"
+        case .bitFlip: "a bit flips in the store of \(one)"
+        case .readError: "the disk of \(one) fails to read"
+        case .syncError: "the disk of \(one) will fail its next sync"
+        case .logHole: "\(one) loses power \(long), which leaves a hole in its write-ahead log"
         case .upgrade: "\(one) is replaced by one of another release"
         }
     }

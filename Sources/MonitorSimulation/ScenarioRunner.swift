@@ -31,6 +31,11 @@ final class ScenarioRunner {
         case "lose": try lose(rest)
         case "move": try move(rest)
         case "damage": try damage(rest)
+        case "corrupt":
+            for host in try hosts(rest) {
+                try cluster().corrupt(host, .unreadable)
+                host.process?.noticeCorruption()
+            }
         // As `quorum exit` and `quorum enter` do through the monitor's own socket.
         case "exit": for host in try hosts(rest) { host.process?.run { host.process?.monitor.exitQuorum() } }
         case "enter":
@@ -84,6 +89,7 @@ final class ScenarioRunner {
             case "paxos_min": plan.tunables.paxosMin = number
             case "paxos_trim_min": plan.tunables.paxosTrimMin = number
             case "sync_keys": plan.tunables.syncMaxPayloadKeys = Int(number)
+            case "scrub_keys": plan.tunables.scrubMaxKeys = Int(number)
             case "addresses_only": plan.knowsAddressesOnly = number > 0
             case "mon_fast_failover": plan.tunables.fastFailover = number > 0
             default: throw ScenarioError(description: "there is no setting «\(setting)»")
@@ -139,6 +145,8 @@ final class ScenarioRunner {
         case let message as MMonPaxos: "\(message.op)"
         case let message as MMonProbe: message.op == .probe ? "probe" : "probe_\(message.op)"
         case let message as MMonSync: "sync_\(message.op)"
+        case let message as MMonScrub: "scrub_\(message.op)"
+        case is MMonGetVersionReply: "version_reply"
         case is MForward: "forward"
         case is MRoute: "route"
         default: "\(type(of: message))"
@@ -252,7 +260,9 @@ final class ScenarioRunner {
     private func state() throws -> [String] {
         try cluster().hosts.map { host in
             guard let monitor = host.process?.monitor else { return "\(host.name) down" }
-            guard monitor.isInQuorum else { return "\(host.name) \(monitor.state.rawValue)" }
+            guard monitor.isInQuorum else {
+                return "\(host.name) \(monitor.state.rawValue)\(host.isRebuilding ? ", store corrupt" : "")"
+            }
             return "\(host.name) \(monitor.state.rawValue) epoch \(monitor.electionEpoch)"
                 + " quorum \(monitor.quorumNames.joined(separator: ",")) v\(monitor.paxos.lastCommitted)"
                 + " \(monitor.paxos.state.rawValue)"

@@ -36,10 +36,22 @@ final class SimulatedClient {
     private func ask() {
         guard !isStopped else { return }
         guard let process = chosenProcess() else { return think() }
+        authenticate(at: process)
         tid += 1
         let register = "r\(Int.random(in: 0..<3, using: &random))"
         let isWrite = Int.random(in: 0..<2, using: &random) == 0
         send(isWrite ? .write(register, "c\(number).\(tid)") : .read(register), to: process)
+    }
+
+    /// Takes a new global id, as a short-lived client does.
+    private func authenticate(at process: SimulatedProcess) {
+        process.run { [judge = simulation.judge] in
+            process.monitor.turn {
+                process.monitor.service(AuthService.self).allocateGlobalID { [host = process.host] id in
+                    if let id { judge?.issued(globalID: id, by: host) }
+                }
+            }
+        }
     }
 
     /// Asks something now, for a script.
@@ -54,7 +66,6 @@ final class SimulatedClient {
             client: number, tid: tid, operation: operation, begun: simulation.now,
             floor: simulation.judge.newestSeen)
         request = asked
-        simulation.judge.began(asked)
         let json =
             switch operation {
             case .read(let register): #"{"prefix":"sim get","register":"\#(register)"}"#

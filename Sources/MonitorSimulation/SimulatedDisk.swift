@@ -4,7 +4,7 @@ import MonitorStore
 import NIOCore
 
 /// A store that knows which of its transactions a power failure would undo: those after the last synced one,
-/// from the end, each as a whole.
+/// from the end, each as a whole. A loss in any other order is a ``StoreCorruption``.
 final class SimulatedDisk: KeyValueReader {
     private(set) var values: [StoreKey: ByteBuffer] = [:]
     private var sorted: [(key: [UInt8], name: StoreKey)]?
@@ -22,6 +22,17 @@ final class SimulatedDisk: KeyValueReader {
         guard let value = values[StoreKey(prefix, key)] else { return 0 }
         return value.getInteger(at: value.readerIndex, endianness: .little) ?? 0
     }
+
+    /// The number that a key would have after the worst power failure.
+    func durableNumber(_ prefix: String, _ key: String) -> UInt64 {
+        let name = StoreKey(prefix, key)
+        guard let change = unsynced.joined().first(where: { $0.key == name }) else {
+            return number(prefix, key)
+        }
+        return change.old.flatMap { $0.getInteger(at: $0.readerIndex, endianness: .little) } ?? 0
+    }
+
+    var keys: [StoreKey] { order().map(\.name) }
 
     func apply(_ transaction: StoreTransaction, sync: Bool) {
         var undo: [(key: StoreKey, old: ByteBuffer?)] = []
@@ -59,7 +70,7 @@ final class SimulatedDisk: KeyValueReader {
     }
 
     /// What a disk held at one time.
-    struct Copy { fileprivate let values: [StoreKey: ByteBuffer] }
+    struct Copy { let values: [StoreKey: ByteBuffer] }
 
     func copy() -> Copy { Copy(values: values) }
 

@@ -18,6 +18,15 @@ final class SimulatedHost {
     /// How many times slower its disk is.
     var diskSlowness: Int64 = 1
     var isDiskFull = false
+    /// Whether its next sync fails with an I/O error.
+    var failsNextSync = false
+    var corruption: StoreCorruption?
+    /// Whether `disk` is the incomplete copy that is to replace a corrupt store.
+    var isRebuilding = false
+    var hasLostStore: Bool { corruption != nil || isRebuilding }
+    /// The last corrupt store, and the monmap that the daemon keeps outside the store.
+    var keptStore: SimulatedDisk.Copy?
+    var savedMonMap: MonMap?
     var pausedUntil: Int64 = 0
     /// What is installed.
     var program = MonitorProgram.own
@@ -61,6 +70,8 @@ final class SimulatedProcess: Environment {
     /// Connections to other processes, by their serials, and to clients.
     var connections: [Int: ConnectionID] = [:]
     var failure: String?
+    /// Set after a failed read or sync. The process sends and writes nothing any more, and exits.
+    private(set) var hasDiskFailed = false
 
     init(_ simulation: Simulation, _ host: SimulatedHost, serial: Int) {
         self.simulation = simulation
@@ -79,6 +90,7 @@ final class SimulatedProcess: Environment {
         monitor.tune(simulation.plan.tunables)
         monitor.listeningAddresses = host.addresses
         monitor.plant(simulation.plan.faults)
+        if host.isRebuilding { monitor.rebuildStore(advice: "repair a store") }
         try monitor.load()
         monitor.start()
     }
@@ -140,9 +152,31 @@ final class SimulatedProcess: Environment {
 
     // MARK: Disk
 
-    var store: any KeyValueReader { host.disk }
+    var store: any KeyValueReader {
+        guard let corruption = host.corruption else { return host.disk }
+        return CorruptStore(host.disk, corruption) { [self] in noticeCorruption() }
+    }
+
+    /// As in the daemon, the monitor finishes its turn, but nothing that it does has any effect.
+    func noticeCorruption() {
+        guard !hasDiskFailed else { return }
+        hasDiskFailed = true
+        wake(at: simulation.now) { [self] in
+            monitor.shutDown()
+            simulation.restart(self)
+        }
+    }
+
+    func restart(for change: StoreChange) {
+        switch change {
+        case .diverged: simulation.corrupt(host, .unreadable)
+        case .rebuilt: host.isRebuilding = false
+        }
+        simulation.restart(self)
+    }
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
+        guard !hasDiskFailed else { return }
         writes.append((transaction, sync, completion))
         let cost: Int64 = (sync ? 200_000 : 20_000) * host.diskSlowness
         diskFreeAt = max(diskFreeAt, simulation.now) + cost
@@ -155,16 +189,26 @@ final class SimulatedProcess: Environment {
             return writes.removeFirst().completion(StoreError(.inputOutput, "no space left on device"))
         }
         let (transaction, sync, completion) = writes.removeFirst()
+        if sync, host.failsNextSync {
+            // The bytes may or may not have reached the disk. The next process syncs whatever it finds.
+            (host.failsNextSync, hasDiskFailed) = (false, true)
+            if Bool.random(using: &random) { apply(transaction, sync: true) }
+            return completion(StoreError(.inputOutput, "Input/output error"))
+        }
         let dies = simulation.diesAtWrite(self)
         if dies == .before {
             writes = []
             return simulation.crash(host)
         }
+        apply(transaction, sync: sync)
+        if dies == .after { return simulation.crash(host) }
+        completion(nil)
+    }
+
+    private func apply(_ transaction: StoreTransaction, sync: Bool) {
         simulation.judge.willApply(transaction, on: host)
         host.disk.apply(transaction, sync: sync)
         simulation.judge.judgeDurability(for: self)
-        if dies == .after { return simulation.crash(host) }
-        completion(nil)
     }
 
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
@@ -179,11 +223,9 @@ final class SimulatedProcess: Environment {
         isAlive = false
         timers = [:]
         monitor.shutDown()
-        for (transaction, _, _) in writes.prefix(Int.random(in: 0...writes.count, using: &random)) {
-            simulation.judge.willApply(transaction, on: host)
-            host.disk.apply(transaction, sync: false)
-        }
-        host.disk.lose(Int.random(in: 0...host.disk.unsyncedCount, using: &random))
+        let lost = Int.random(in: 0...host.disk.unsyncedCount + writes.count, using: &random)
+        host.disk.lose(max(lost - writes.count, 0))
+        for (transaction, _, _) in writes.dropLast(lost) { apply(transaction, sync: true) }
         host.process = nil
     }
 
@@ -200,6 +242,8 @@ final class SimulatedProcess: Environment {
 
     /// The process is gone, and its disk as it was left.
     func end() {
+        // Both engines sync what they replay at the next start.
+        host.disk.lose(0)
         isAlive = false
         timers = [:]
         host.process = nil
@@ -215,11 +259,11 @@ final class SimulatedProcess: Environment {
     // MARK: Network
 
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
-        simulation.network.send(message, from: self, to: addresses)
+        if !hasDiskFailed { simulation.network.send(message, from: self, to: addresses) }
     }
 
     func send(_ message: MessageEnvelope, on connection: ConnectionID) {
-        simulation.network.send(message, from: self, on: connection)
+        if !hasDiskFailed { simulation.network.send(message, from: self, on: connection) }
     }
 
     func close(_ connection: ConnectionID) {}

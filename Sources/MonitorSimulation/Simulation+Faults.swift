@@ -39,6 +39,8 @@ extension Simulation {
                 host.isDiskFull = false
                 simulation.start(host)
             }
+        case .bitFlip, .readError, .logHole: corrupt(host, by: fault)
+        case .syncError: host.failsNextSync = true
         case .reset:
             if let one = host.process, let peer = other.process, one !== peer { network.reset(one, peer) }
         case .wipe, .oldStore: loseDisk(of: host, fault)
@@ -139,7 +141,7 @@ extension Simulation {
         guard let fresh = try? mkfs(newestMap, on: host) else { return }
         // It may not have noticed yet that it was taken out.
         takeDown(host)
-        host.isRetired = false
+        (host.isRetired, host.isRebuilding, host.corruption) = (false, false, nil)
         host.program = .own
         judge.forgetNumbers(of: host)
         host.disk.wipe()
@@ -157,7 +159,7 @@ extension Simulation {
     }
 
     private func loseDisk(of host: SimulatedHost, _ fault: PlannedFault) {
-        guard isWhole, hosts.count > 2, network.isOpen else { return }
+        guard isWhole, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else { return }
         if fault.kind == .oldStore, oldDisks[host.index] == nil {
             // The first one of a run only keeps what the second one brings back.
             oldDisks[host.index] = host.disk.copy()
@@ -187,7 +189,8 @@ extension Simulation {
         (deathAtWrite, pauseAtWrite) = ([:], [:])
         for host in hosts {
             host.diskSlowness = 1
-            host.isDiskFull = false
+            (host.isDiskFull, host.failsNextSync) = (false, false)
+            if let process = host.process, host.corruption != nil { process.noticeCorruption() }
             host.pausedUntil = min(host.pausedUntil, now)
             start(host)
         }

@@ -168,6 +168,7 @@ public final class Simulation {
 
     func start(_ host: SimulatedHost) {
         guard host.process == nil, !host.isRetired else { return }
+        prepareRepair(of: host)
         serial += 1
         let process = SimulatedProcess(self, host, serial: serial)
         host.process = process
@@ -214,9 +215,19 @@ public final class Simulation {
         }
     }
 
+    /// Ends a process without a power loss, and starts the next one.
+    func restart(_ process: SimulatedProcess) {
+        guard process.isAlive else { return }
+        note(.crashed(process.host.index))
+        process.end()
+        finish(process)
+        schedule(at: now + 50_000_000) { [unowned self] in start(process.host) }
+    }
+
     /// A monitor gave up.
     func stopped(_ process: SimulatedProcess, _ reason: String) {
         let host = process.host
+        guard !process.hasDiskFailed else { return restart(process) }
         process.end()
         finish(process)
         if host.isDiskFull { return }

@@ -22,6 +22,14 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case crashAgain = "crash-again"
         /// A monitor is replaced by one of another program or release.
         case upgrade
+        /// A bit flips in one value of a store.
+        case bitFlip = "bit-flip"
+        /// Reads from a store fail with an I/O error.
+        case readError = "read-error"
+        /// A sync fails with an I/O error.
+        case syncError = "sync-error"
+        /// The power fails, and unsynced writes are lost out of order.
+        case logHole = "log-hole"
     }
 
     public var kind: Kind

@@ -8,14 +8,20 @@ import Testing
 @Suite struct PlantedFaultTests {
     /// Under which faults a mistake shows soon, and what may be said of it first. Nothing of those that need the monitors'
     /// rules: their harm takes more than a few runs to be seen.
-    private func plan(for mistake: PlantedFault) -> (kinds: Set<PlannedFault.Kind>, broken: Set<Invariant>) {
+    private static func plan(for mistake: PlantedFault) -> (
+        kinds: Set<PlannedFault.Kind>, broken: Set<Invariant>
+    ) {
         switch mistake {
         case .acceptLowerNumber: ([.crash, .powerCut], [.noWayBack])
         case .skipAcceptedValue, .commitWithMinority, .acknowledgeUnsynced: ([.crash], [.nothingLost])
         case .forgetUncommitted, .dropPendingVersion: ([], [.oneValue])
         case .reuseProposalNumber, .electOnEvenEpoch: ([.crash], [.noWayBack])
         case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
-        case .forgetPromise, .readWhileWriting: ([], [.linearizable])
+        case .forgetPromise: ([], [.linearizable])
+        case .readWhileWriting: ([], [.leadersStore])
+        case .skipCommitSync: ([], [.leadersStore, .nothingLost])
+        case .copyFromAnyPeer: ([], [.oneValue, .linearizable, .nothingLost])
+        case .trustOwnGlobalIDs: ([], [.uniqueGlobalIDs])
         case .applyForwardedTwice: ([.crash], [.onceOnly])
         case .resumeHalfSync: ([], [.stability, .linearizable, .equalStores])
         case .trimPastSync: ([.crashAgain, .wipe], [.equalStores, .linearizable, .stability, .nothingLost])
@@ -29,11 +35,14 @@ import Testing
         of mistake: PlantedFault, heedingRules: Bool, seeds: ClosedRange<UInt64>
     ) throws -> Violation? {
         for seed in seeds {
-            var plan = SimulationPlan(seed: seed, monitors: 3, seconds: 40, kinds: plan(for: mistake).kinds)
+            var plan = SimulationPlan(
+                seed: seed, monitors: 3, seconds: 40, kinds: Self.plan(for: mistake).kinds)
             if mistake == .forgetPromise { plan.callElectionsWithoutLeader() }
             if mistake == .readWhileWriting { plan.slowLeadersDisk() }
             if [.forgetUncommitted, .dropPendingVersion].contains(mistake) { plan.cutOffCommit() }
             if mistake == .resumeHalfSync { plan.cutCopyShort(atPlace: Int(seed)) }
+            if mistake == .copyFromAnyPeer { plan.corruptLastHolder() }
+            if mistake == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
             plan.faults = [mistake]
             plan.heedsRules = heedingRules
             if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(mistake) {
@@ -47,10 +56,9 @@ import Testing
         return nil
     }
 
-    @Test(arguments: PlantedFault.allCases)
+    @Test(arguments: PlantedFault.allCases.filter { !plan(for: $0).broken.isEmpty })
     func `a planted mistake is found`(_ mistake: PlantedFault) throws {
-        let broken = plan(for: mistake).broken
-        guard !broken.isEmpty else { return }
+        let broken = Self.plan(for: mistake).broken
         let violation = try #require(
             try firstViolation(of: mistake, heedingRules: false, seeds: 1...60),
             "it broke nothing in 60 seeds")
@@ -65,8 +73,23 @@ import Testing
         #expect(violation.invariant == .ownRules, "\(violation)")
     }
 
-    /// A peon whose disk is slow too answers its client before any member has applied the value.
-    @Test func `an answer that comes before every write of its commit breaks nothing`() throws {
+    @Test func `every mistake is checked by an invariant or by a rule`() {
+        #expect(PlantedFault.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.breaksRule } == [])
+    }
+
+    @Test func `a corrupt monitor waits for the only peer that has the newest values`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 40)
+        plan.corruptLastHolder()
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `a monitor whose store went back in time issues no global id twice`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 25)
+        plan.forgetRangeOfGlobalIDs()
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `slow disks on all members break nothing`() throws {
         var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 10)
         plan.slowLeadersDisk()
         plan.events += [1, 2].map {
@@ -87,6 +110,27 @@ import Testing
 }
 
 extension SimulationPlan {
+    /// A monitor restarts and issues ids from a new range. Then its store goes back to before that range was committed.
+    fileprivate mutating func forgetRangeOfGlobalIDs() {
+        let second: Int64 = 1_000_000_000
+        for (kind, time) in [
+            (PlannedFault.Kind.oldStore, 2 * second), (.crash, 3 * second), (.oldStore, 12 * second),
+        ] {
+            events.append(PlannedFault(kind: kind, time: time, span: second, host: 1, other: 0, amount: 1))
+        }
+    }
+
+    /// Two monitors commit without the third. Then one of them goes down, the other's store is corrupt, and the third
+    /// returns.
+    fileprivate mutating func corruptLastHolder() {
+        let second: Int64 = 1_000_000_000
+        events += [
+            PlannedFault(kind: .crash, time: 4 * second, span: 9 * second, host: 2, other: 0, amount: 0),
+            PlannedFault(kind: .crash, time: 12 * second, span: 15 * second, host: 0, other: 0, amount: 0),
+            PlannedFault(kind: .logHole, time: 12 * second, span: second, host: 1, other: 0, amount: 0),
+        ]
+    }
+
     /// A monitor loses its disk, and dies while it copies another's store. That does harm only near the copy's end, and if the
     /// others have not gone far when it is back: random faults seldom do all that.
     /// - Parameter place: chooses among its 22nd to 33rd write, where the copy ends.

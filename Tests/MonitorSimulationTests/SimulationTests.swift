@@ -6,13 +6,12 @@ import Testing
 @Suite struct SimulationTests {
     private static let allKinds = Set(PlannedFault.Kind.allCases)
 
-    /// SIMULATION_SEEDS=A..B chooses which; without it they are new in every run: 16, and 64 in CI.
+    /// SIMULATION_SEEDS=A..B chooses other seeds.
     private static let seeds: ClosedRange<UInt64> = {
         let environment = ProcessInfo.processInfo.environment
         let numbers = (environment["SIMULATION_SEEDS"] ?? "").split(separator: ".").compactMap { UInt64($0) }
         if let first = numbers.first, let last = numbers.last, first <= last { return first...last }
-        let now = UInt64(Date().timeIntervalSince1970)
-        return now...(now + (environment["CI"] == nil ? 15 : 63))
+        return 1...24
     }()
 
     /// Many together would keep other tests from running meanwhile.

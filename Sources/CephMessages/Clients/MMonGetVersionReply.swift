@@ -5,7 +5,7 @@ public struct MMonGetVersionReply: CephMessage, Equatable {
     public static let type = MessageType.monGetVersionReply
     public static let headVersion: UInt16 = 2
     public static let compatVersion: UInt16 = 2
-    public static let access = MessageAccess.nobody
+    public static let access = MessageAccess.members
 
     public var handle: UInt64
     /// The newest.

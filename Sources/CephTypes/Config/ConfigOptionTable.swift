@@ -81,6 +81,10 @@ public final class ConfigOptionTable: Sendable {
          room that is kept aside on a disk that fills up, for compactions and deletions
           The file appears in the monitor's data folder when less than mon_data_avail_warn of the disk is free, and no more \
         than 32 times as much as it takes.
+        mon_self_repair bool advanced !runtime @mon =true
+         replace a corrupt store with a copy from the other monitors
+          The corrupt store is kept in the data directory. Without self-repair, a monitor with a corrupt store exits, \
+        and one that only differs in a scrub keeps serving.
         mon_osd_map_may_be_old bool advanced @mon =false
          go on from OSD maps that are older than what OSDs have seen
           They come from a restored backup. OSDs delete all pools that such maps don't have, so without this option the \

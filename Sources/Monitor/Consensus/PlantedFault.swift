@@ -28,8 +28,14 @@ public enum PlantedFault: String, CaseIterable, Sendable {
     case trimPastSync = "trim-past-sync"
     /// A voter says that no lease rests on its acknowledgements any more.
     case forgetPromise = "forget-promise"
-    /// A leader answers reads while it applies a value that it has told its peons of.
+    /// A leader announces a commit before writing it, and serves reads from the old state meanwhile.
     case readWhileWriting = "read-while-writing"
+    /// A leader acknowledges a commit without syncing it.
+    case skipCommitSync = "skip-commit-sync"
+    /// A monitor with a corrupt store copies the first peer that replies, with or without a quorum.
+    case copyFromAnyPeer = "copy-from-any-peer"
+    /// A starting monitor takes the end of the used global ids from its own store.
+    case trustOwnGlobalIDs = "trust-own-global-ids"
 
     // What the monitor's own rules are for, besides some of the above (`Monitor.require`).
     /// A new leader does not wait until leases of the quorum before it have ended.

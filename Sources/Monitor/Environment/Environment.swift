@@ -28,12 +28,14 @@ public protocol Environment: AnyObject {
     /// Submits a transaction. They are applied in the order of these calls. `completion` gets the error if
     /// one occurred; it is never called from within this call.
     /// - Parameter sync: whether completion means durable. Otherwise it means visible: a power failure may
-    ///   still undo the transaction, but only together with all later ones.
+    ///   still undo the transaction, but only together with all later ones. A sync covers all earlier transactions.
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void)
     /// Frees the space of overwritten and erased values, of some prefixes or of the whole store.
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void)
     /// The sizes of the store and of its disk.
     func dataStatistics() -> DataStats
+    /// The paths of the corrupt stores that self-repair has replaced and kept.
+    func corruptStores() -> [String]
 
     /// Sends a message to a monitor, and connects to it if necessary. An undeliverable message is lost.
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
@@ -90,6 +92,8 @@ public protocol Environment: AnyObject {
     func goesOn(afterBreaking rule: String) -> Bool
     /// The monitor was removed from the cluster, and ends as it was told to. Nothing more is called.
     func shutDownAsRemoved(_ reason: String)
+    /// The monitor has shut down, and is to start again on another store. Nothing more is called.
+    func restart(for change: StoreChange)
 }
 
 extension Environment {
@@ -114,6 +118,10 @@ extension Environment {
     public func silence(of connection: ConnectionID) -> Duration? { nil }
     public func goesOn(afterBreaking rule: String) -> Bool { false }
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
+    public func corruptStores() -> [String] { [] }
+    public func restart(for change: StoreChange) {
+        shutDown("the store has \(change), and cannot be replaced here")
+    }
 }
 
 /// The result of an attempt to connect to a monitor.

@@ -87,6 +87,7 @@ extension Monitor {
         case let message as MMonProbe: handleProbe(message, request)
         case let message as MMonElection: receiveElection(message, request)
         case let message as MMonSync: sync.handle(message, request.session)
+        case let message as MMonGetVersionReply: rebuild?.take(message, from: request.session)
         case let message as MTimeCheck2:
             if let sender = rank(of: request.session) { timeCheck.handle(message, from: sender) }
         case let message as MMonScrub:

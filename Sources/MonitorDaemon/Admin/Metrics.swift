@@ -52,6 +52,19 @@ final class Metrics {
             [" \(monitor.longestTurn.inSeconds)"])
         add("mon_num_connections", "Connections.", "gauge", [" \(network?.connectionCount ?? 0)"])
         add("mon_election_epoch", "Epoch of the last election.", "gauge", [" \(monitor.electionEpoch)"])
+        let scrub = monitor.lastScrub
+        add(
+            "last_scrub_timestamp_seconds", "When a scrub last finished; 0 if none has.", "gauge",
+            [" \(scrub.finished.seconds)"])
+        add(
+            "scrub_mismatches", "Monitors whose stores differed in that scrub.", "gauge",
+            [" \(scrub.mismatches.count)"])
+        add(
+            "scrub_unfinished", "1 if a later scrub is running or was aborted.", "gauge",
+            [" \(scrub.isUnfinished ? 1 : 0)"])
+        add(
+            "corrupt_stores", "Corrupt stores that self-repair has replaced and kept.", "gauge",
+            [" \(monitor.environment.corruptStores().count)"])
         let data = monitor.environment.dataStatistics()
         add(
             "\(counters.engine.rawValue)_bytes", "Size of the database.", "gauge",

@@ -1,5 +1,4 @@
 import CephTypes
-import Dispatch
 import FoundationEssentials
 import Glibc
 import Monitor
@@ -88,97 +87,9 @@ public enum Launcher {
             guard configuration.commandLine.isForeground || !configuration.options.bool("daemonize") else {
                 return try Background.start(job.arguments)
             }
-            return try await serve(job)
+            return try await DaemonProcess(job).serve()
         case .help, .version, .generateKeyring, .showConfiguration, .showOption: break
         }
         return 0
     }
-
-    private static func serve(_ job: Job) async throws -> Int32 {
-        let configuration = job.configuration
-        let log = FileLog(configuration)
-        for note in job.notes { log.note(note) }
-        log.note(
-            "\(MonitorVersion.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
-        )
-        let crashes = CrashReports(configuration)
-        crashes?.watch(log: log.path)
-        let daemon: MonitorDaemon
-        do {
-            daemon = try MonitorDaemon(configuration, log)
-        } catch {
-            // Whoever looks for the reason looks into the log first.
-            log.writeToFileOnly("\(error)")
-            throw error
-        }
-        // Handlers are let go on a thread of their own, perhaps when the process is ending already. Were one of them the last
-        // to hold the daemon, its store would be closed while RocksDB's library is being taken down.
-        let signals = Signals(
-            end: { [weak daemon] name in
-                log.note("received  signal: \(name)", level: -1)
-                daemon?.requestEnd()
-            },
-            reopen: { [weak daemon] in
-                log.note("received  signal: Hangup", level: -1)
-                daemon?.reopenLogs()
-            })
-        defer { signals.stop() }
-        let pidFile = configuration.path("pid_file")
-        do {
-            try await daemon.start()
-        } catch {
-            log.writeToFileOnly("\(error)")
-            daemon.requestEnd()
-            try? await daemon.stop()
-            throw error
-        }
-        if !pidFile.isEmpty {
-            try Files.write("\(ProcessInfo.processInfo.processIdentifier)\n", toPublic: pidFile)
-        }
-        Background.tellReady()
-        let reason: String?
-        do {
-            reason = try await daemon.waitUntilEnd()
-        } catch {
-            log.note("*** \(error) ***", level: -1)
-            try await daemon.stop()
-            if !pidFile.isEmpty { unlink(pidFile) }
-            throw error
-        }
-        if let reason {
-            daemon.note("*** \(reason) ***")
-            daemon.dumpRecentLines()
-            do {
-                try crashes?.write(reason, at: SystemTime.now)
-            } catch {
-                daemon.note("no report for 'ceph crash': \(error)")
-            }
-        }
-        try await daemon.stop()
-        log.note("shutdown complete")
-        if !pidFile.isEmpty { unlink(pidFile) }
-        return reason == nil ? 0 : 1
-    }
-}
-
-/// TERM and INT end the daemon, HUP makes it reopen its logs.
-private final class Signals {
-    private var sources: [any DispatchSourceSignal] = []
-
-    init(end: @escaping @Sendable (_ name: String) -> Void, reopen: @escaping @Sendable () -> Void) {
-        // A peer that closes its end must not kill this process.
-        signal(SIGPIPE, SIG_IGN)
-        let actions: [(Int32, @Sendable () -> Void)] = [
-            (SIGTERM, { end("Terminated") }), (SIGINT, { end("Interrupt") }), (SIGHUP, reopen),
-        ]
-        for (number, action) in actions {
-            signal(number, SIG_IGN)
-            let source = DispatchSource.makeSignalSource(signal: number, queue: .global())
-            source.setEventHandler(handler: action)
-            source.resume()
-            sources.append(source)
-        }
-    }
-
-    func stop() { for source in sources { source.cancel() } }
 }

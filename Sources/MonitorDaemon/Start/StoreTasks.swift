@@ -88,6 +88,13 @@ enum StoreTasks {
         return store
     }
 
+    static func requireConsentToSync(_ configuration: DaemonConfiguration) throws {
+        guard configuration.commandLine.forceSync, !configuration.commandLine.reallyMeanIt else { return }
+        throw UsageError(
+            "--force-sync throws this monitor's store away, and copies another monitor's, which must be in a quorum: "
+                + "add --yes-i-really-mean-it if that is what you want")
+    }
+
     /// Why there is no store to open.
     private static func missing(_ folder: String, _ code: Int32) -> UsageError {
         guard code != EACCES else {

@@ -8,7 +8,7 @@ import NIOCore
 extension Monitor {
     /// Proposes this monitor as leader (`start_election`).
     func startElection() {
-        guard !isElectionDue else { return }
+        guard !isElectionDue, rebuild == nil else { return }
         isElectionDue = true
         paxos.whenQuiet { [self] in
             isElectionDue = false

@@ -50,7 +50,8 @@ extension Monitor {
     }
 
     private func findQuorum() {
-        if monmap.count == 1 && rank == 0 {
+        rebuild?.beginRound()
+        if monmap.count == 1, rank == 0, rebuild == nil {
             elector.winAlone()
             return winElection(
                 quorum: [0], terms: QuorumTerms(of: [ownVote], at: level),
@@ -118,6 +119,8 @@ extension Monitor {
             return
         }
         switch message.op {
+        // A reply would make the peer count on this monitor's vote.
+        case .probe where rebuild != nil: break
         case .probe:
             _ = learn(from: message, at: request.session.addresses)
             answerProbe(message, request)
@@ -171,6 +174,7 @@ extension Monitor {
         }
         guard takesMap(of: message, session), !learn(from: message, at: session.addresses), state == .probing
         else { return }
+        if let rebuild { return rebuild.take(message, from: session) }
         if message.paxosLastVersion >= sync.lastCommittedFloor {
             // A peer that still has every version from the first on brings us up to date in recovery.
             if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {

@@ -74,6 +74,10 @@ extension Monitor {
             memberName == nil
             ? "it is not in the monmap, and asks a quorum to add it"
             : "that takes \(monmap.majority) of \(monmap.count) monitors"
-        return "No quorum: \(place). " + (others + found).map { "\($0)." }.joined(separator: " ")
+        let peers = (others + found).map { "\($0)." }.joined(separator: " ")
+        guard let rebuild else { return "No quorum: \(place). " + peers }
+        return
+            "The store is corrupt, and self-repair waits for a quorum of \(monmap.majority) other monitors. "
+            + "\(peers) If they cannot form one: \(rebuild.advice)"
     }
 }

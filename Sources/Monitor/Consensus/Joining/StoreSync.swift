@@ -251,7 +251,7 @@ final class StoreSync {
                 resetRequester()
                 hasUnreadVersions = false
                 monitor.reload()
-                monitor.bootstrap()
+                if monitor.rebuild == nil { monitor.bootstrap() } else { monitor.exit(for: .rebuilt) }
             }
         } catch {
             environment.log(0, .mon, "the copied store is inconsistent: \(error)")

@@ -26,7 +26,10 @@ struct SyncProviders {
 /// The side that provides the store.
 extension StoreSync {
     func giveCookie(_ message: MMonSync, _ session: Session) {
-        guard monitor.isInQuorum || monitor.state == .probing || monitor.state == .electing else {
+        // The remains of an interrupted sync are not a store that anybody may copy.
+        guard monitor.isInQuorum || monitor.state == .probing || monitor.state == .electing,
+            (try? monitor.environment.store.value(of: StoreKey(MonitorKeys.sync, "in_sync"))) == nil
+        else {
             return answer(MMonSync(op: .noCookie), session)
         }
         let environment = monitor.environment

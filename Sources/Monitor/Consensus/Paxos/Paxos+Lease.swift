@@ -144,7 +144,7 @@ extension Paxos {
         var lease = message(.lease)
         lease.leaseTimestamp = leaseExpires
         // A peon that has accepted a value may answer reads again when it is committed, and not before.
-        let token = isUpdating ? nil : tokens[peer]
+        let token = isUpdating || isWriting ? nil : tokens[peer]
         lease.uncommittedPN = token?.token ?? Self.noToken
         if self.lease != nil, let token { lease.pn = UInt64(clamping: token.length.nanosecondCount) }
         shownTokens[peer] = token?.token
@@ -183,7 +183,7 @@ extension Paxos {
 
     /// Returns new tokens at once: the lease that these peons acknowledged was sent before the tokens came.
     private func showNewTokens() {
-        guard isActive || isWriting else { return }
+        guard isActive else { return }
         // Short leases are renewed so often that the next one is soon enough.
         let step = UInt64(clamping: (lease.map { $0 / 2 } ?? monitor.tunables.lease / 10).nanosecondCount)
         for (peer, (token, _)) in tokens.sorted(by: { $0.key < $1.key }) {

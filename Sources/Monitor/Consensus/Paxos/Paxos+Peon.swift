@@ -176,7 +176,8 @@ extension Paxos {
         counters.stores += 1
         counters.stored.add(transaction)
         let started = environment.monotonicTime
-        write(transaction, sync: false) { [self, committing] in
+        // A leader's store must be complete by itself, also with the values that it learns in recovery.
+        write(transaction, sync: monitor.isLeader) { [self, committing] in
             counters.storeLatency.add(environment.monotonicTime - started)
             isCommitted(newLast, committing)
             done(true)

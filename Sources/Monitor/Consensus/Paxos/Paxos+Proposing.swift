@@ -70,7 +70,7 @@ extension Paxos {
         counters.begun.add(transaction)
         environment.log(10, .paxos, "begin for \(version) \(value.readableBytes) bytes")
         if monitor.quorum.count == 1 {
-            commit(version, with: transaction, started: started, sync: true)
+            commit(version, with: transaction, started: started)
             return
         }
         for peer in monitor.quorum.sorted() where peer != monitor.rank {
@@ -81,7 +81,8 @@ extension Paxos {
         }
         promise(lease)
         acceptTimer = monitor.schedule(after: monitor.tunables.acceptTimeout) { [self] in acceptTimedOut() }
-        write(transaction, sync: true) { [self] in
+        // The sync of the commit makes this durable, before anybody relies on it.
+        write(transaction, sync: false) { [self] in
             counters.beginLatency.add(environment.monotonicTime - started)
             acceptedBy.insert(monitor.rank)
             commitIfAccepted(started: started)
@@ -147,17 +148,15 @@ extension Paxos {
         else { return }
         cancel(&acceptTimer)
         roundIsAcknowledged(until: roundEnd)
-        commit(lastCommitted + 1, with: StoreTransaction(), started: started, sync: false)
+        commit(lastCommitted + 1, with: StoreTransaction(), started: started)
     }
 
     private var hasAcceptedMinority: Bool {
         monitor.hasFault(.commitWithMinority) && acceptedBy.contains(monitor.rank)
     }
 
-    /// Applies the value and marks it as committed (`commit_start`).
-    private func commit(
-        _ version: UInt64, with accepted: StoreTransaction, started: Duration, sync: Bool
-    ) {
+    /// Applies the value and marks it as committed, in one durable write (`commit_start`).
+    private func commit(_ version: UInt64, with accepted: StoreTransaction, started: Duration) {
         var transaction = accepted
         transaction.put(Self.prefix, "last_committed", version: version)
         var committing = CommittedChanges()
@@ -172,8 +171,8 @@ extension Paxos {
         state = state == .updatingPrevious ? .writingPrevious : .writing
         counters.commits += 1
         counters.committed.add(transaction)
-        announceCommit(version)
-        write(transaction, sync: sync) { [self, committing] in
+        if monitor.hasFault(.readWhileWriting) { announceCommit(version) }
+        write(transaction, sync: !monitor.hasFault(.skipCommitSync)) { [self, committing] in
             isCommitted(version, committing)
             committed(version, started: started)
         }
@@ -187,20 +186,21 @@ extension Paxos {
         changes.merge(news)
     }
 
-    /// Lets the peons apply the value and answer their clients while the leader does the same. It is on every member's disk, so
-    /// it stays whatever becomes of the leader's write. Until that is done, the leader answers no reads (``isReadable(_:)``).
+    /// Lets the peons apply the value and reply to their clients. The commit must be durable in the leader's store.
     private func announceCommit(_ version: UInt64) {
         guard monitor.quorum.count > 1 else { return }
         var message = message(.commit)
         message.values[version] = newValue
+        message.lastCommitted = version
         message.pn = acceptedPN
         for peer in monitor.quorum.sorted() where peer != monitor.rank { monitor.send(message, toRank: peer) }
-        resumeLeases()
     }
 
     private func committed(_ version: UInt64, started: Duration) {
-        newValue = ByteBuffer()
         state = .refresh
+        announceCommit(version)
+        if monitor.quorum.count > 1 { resumeLeases() }
+        newValue = ByteBuffer()
         guard let mustBootstrap = showServices() else { return }
         counters.commitLatency.add(environment.monotonicTime - started)
         for finisher in committingFinishers.takeAll() { finisher(.ready) }
@@ -224,7 +224,9 @@ extension Paxos {
         changes = CommittedChanges()
         let began = environment.monotonicTime
         defer { counters.refreshLatency.add(environment.monotonicTime - began) }
-        return monitor.refreshServices(news)
+        guard let mustBootstrap = monitor.refreshServices(news) else { return nil }
+        monitor.scrub.versionCommitted()
+        return mustBootstrap
     }
 
     /// Ends a round, and goes on with the changes that have come meanwhile (`finish_round`).
@@ -282,8 +284,7 @@ extension Paxos {
     func message(_ operation: MMonPaxos.Op) -> MMonPaxos {
         var message = MMonPaxos(op: operation)
         message.epoch = monitor.electionEpoch
-        // Peons know of a commit that the leader is still writing.
-        message.lastCommitted = isWriting ? lastCommitted + 1 : lastCommitted
+        message.lastCommitted = lastCommitted
         message.firstCommitted = firstCommitted
         message.sentTimestamp = environment.now
         if monitor.isLeader, let lease { message.leaseLength = UInt64(clamping: lease.nanosecondCount) }

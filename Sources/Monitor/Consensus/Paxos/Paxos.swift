@@ -14,10 +14,10 @@ import NIOCore
 ///
 /// Differences from Ceph, which peers cannot notice:
 /// - With a quorum of one, a value, its commit and its changes are one durable write.
-/// - The leader sends `begin` while its own write is under way, and counts its own acceptance only when that
-///   is durable.
-/// - In a larger quorum, a committed value is on all members' disks already. So applying it need not be
-///   synced: the next accept's sync covers it. And the peons are told to apply it before the leader has.
+/// - The leader does not sync its own acceptance. It commits once all peons have accepted durably, and the sync of
+///   that commit covers its acceptance. Nobody learns of the commit before that sync, so the leader's store alone
+///   holds every acknowledged change.
+/// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power loss.
 public final class Paxos {
     /// `Paxos::STATE_*`
     public enum State: String, Sendable {
@@ -178,8 +178,6 @@ public final class Paxos {
     public func isReadable(_ version: UInt64 = 0) -> Bool {
         guard version <= lastCommitted, lastCommitted > 0, monitor.isInQuorum else { return false }
         guard state == .active || state == .updating || state == .writing else { return false }
-        // Peons may have answered from the value that the leader is still writing.
-        if state == .writing, monitor.quorum.count > 1, !monitor.hasFault(.readWhileWriting) { return false }
         return isLeaseValid
     }
 

@@ -23,7 +23,7 @@ public final class AuthService: ServiceState, PaxosService {
     var usedPendingKeys: CephMap<AuthEntityName, CryptoKey> = [:]
     /// `--use-mon-keyring`: whether the monitors' key in that file counts, whatever the cluster's keys say.
     public var prefersKeyring = false
-    private var globalIDs = GlobalIDAllocator()
+    private var globalIDs = GlobalIDSource()
     private var waitingForGlobalIDs: [(UInt64?) -> Void] = []
     private var pendingMaxGlobalID: UInt64 = 0
     /// `auth_*` and `ms_*_mode`, as the daemon's options have them.
@@ -68,6 +68,7 @@ public final class AuthService: ServiceState, PaxosService {
             if next == 1 { forgetInitialKeyring() }
         }
         globalIDs.maximum = state.maxGlobalID
+        if monitor.hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
         forgetReplacedKeys()
         onKeysChanged?(keyServer)
         monitor.keysChanged()
@@ -174,6 +175,12 @@ public final class AuthService: ServiceState, PaxosService {
     }
 
     public func onActive() {
+        // A monitor alone gets here while it still commits what its last process had accepted.
+        guard paxos.state != .writingPrevious else {
+            return paxos.waitForActive { [self] reason in if reason == .ready { onActive() } }
+        }
+        settleGlobalIDs()
+        if monitor.isPeon, !waitingForGlobalIDs.isEmpty { askForGlobalIDs() }
         guard monitor.isLeader else { return }
         tick()
     }
@@ -243,10 +250,10 @@ public final class AuthService: ServiceState, PaxosService {
     }
 
     private func takeGlobalID() -> UInt64? {
-        globalIDs.monitors = monitor.monmap.count
-        globalIDs.rank = monitor.rank
-        return globalIDs.next()
+        globalIDs.next(rank: monitor.rank, of: monitor.monmap.count)
     }
+
+    private func settleGlobalIDs() { globalIDs.settle(rank: monitor.rank, of: monitor.monmap.count) }
 
     private func grantWaitingGlobalIDs() {
         while !waitingForGlobalIDs.isEmpty, let id = takeGlobalID() { waitingForGlobalIDs.removeFirst()(id) }

@@ -9,6 +9,7 @@ extension HealthService {
     func checkMember() -> Bool {
         let rank = Int32(clamping: monitor.rank)
         var next = HealthCheckMap()
+        checkRepairs(&next)
         checkDisk(&next)
         checkOptions(&next)
         checkFormerAddresses(&next)
@@ -99,6 +100,7 @@ extension HealthService {
         checkMessenger(&next)
         monitor.service(OSDMapService.self).checkStoreAge(&next)
         checkPlaces(&next)
+        checkScrub(&next)
         let gone = quorumChecks.checks.keys.filter { !monitor.quorum.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
         guard next != leaderChecks else { return !gone.isEmpty }

@@ -1,0 +1,44 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The checksums of consecutive keys of a store, computed as Ceph's monitor computes them.
+struct ScrubPart {
+    /// A prefix and a key.
+    typealias Position = Pair<String, String>
+
+    /// Prefixes that a sync copies, but whose contents may differ between intact stores.
+    static let unscrubbed: Set<String> = [
+        Paxos.prefix, "monitor_store", "pgmap", "pgmap_meta", "pgmap_pg", "pgmap_osd",
+    ]
+
+    private(set) var result = ScrubResult()
+    /// The last key that was read.
+    private(set) var end: Position
+    /// Whether the store has fewer keys than were requested.
+    let isLast: Bool
+
+    /// Reads up to `count` keys after `start`; all remaining keys if `count` is not positive.
+    init(after start: Position, count: Int32, prefixes: Set<String>, in store: any KeyValueReader) throws {
+        end = start
+        var left = count > 0 ? Int(count) : Int.max
+        let cursor = try store.makeCursor()
+        let isFirst = start.first.isEmpty || start.second.isEmpty
+        try isFirst ? cursor.seekToFirst() : cursor.seek(StoreKey(start.first, start.second).combined + [0])
+        while cursor.isValid, left > 0 {
+            let key = StoreKey(combined: cursor.rawKey)
+            guard prefixes.contains(key.prefix) else {
+                try cursor.seek(StoreKey.range(of: key.prefix).to)
+                continue
+            }
+            result.prefixKeys[key.prefix] = (result.prefixKeys[key.prefix] ?? 0) + 1
+            result.prefixCRC[key.prefix] = CRC32C.checksum(
+                ByteBuffer(bytes: cursor.rawValue), seed: result.prefixCRC[key.prefix] ?? 0)
+            end = Position(key.prefix, key.key)
+            left -= 1
+            try cursor.next()
+        }
+        isLast = left > 0
+    }
+}

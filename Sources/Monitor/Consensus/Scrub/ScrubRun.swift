@@ -1,0 +1,65 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// The progress of one scrub on the leader: the current part, and the members' results for it.
+struct ScrubRun {
+    private(set) var tally: ScrubTally
+    /// The current part begins after this key.
+    private(set) var position = ScrubPart.Position("", "")
+    /// When the last part was completed.
+    private(set) var lastProgress: Duration
+    /// The leader's own reading of the current part; nil until the part is requested.
+    private var attempt: (version: UInt64, part: ScrubPart)?
+    private var results: [Int: ScrubResult] = [:]
+    /// Whether the current part has shown a mismatch once. A mismatch counts only if a second reading confirms it.
+    private var isSuspect = false
+
+    init(majority: Int, at now: Duration) {
+        tally = ScrubTally(majority: majority)
+        lastProgress = now
+    }
+
+    var needsRequest: Bool { attempt == nil }
+
+    mutating func requested(_ part: ScrubPart, at version: UInt64, by rank: Int) {
+        attempt = (version, part)
+        results = [rank: part.result]
+    }
+
+    /// Forgets the requests, so that the current part is requested again.
+    mutating func repeatPart() { (attempt, results) = (nil, [:]) }
+
+    /// Takes a peon's result, unless it is a late reply for an earlier version or part.
+    mutating func take(_ reply: MMonScrub, from rank: Int) {
+        guard reply.version == attempt?.version else { return }
+        let (start, end) = (
+            StoreKey(position.first, position.second), StoreKey(reply.key.first, reply.key.second)
+        )
+        guard reply.result.prefixKeys.isEmpty || StoreKey.precedes(start, end) else { return }
+        results[rank] = reply.result
+    }
+
+    enum Step {
+        case waiting
+        /// The part is to be read again.
+        case unconfirmed
+        case compared([Int: ScrubResult], isLast: Bool)
+    }
+
+    /// Moves on to the next part once all members have replied.
+    mutating func step(in quorum: Set<Int>, at now: Duration) -> Step {
+        guard let attempt, quorum.isSubset(of: results.keys) else { return .waiting }
+        // A member that scrubs further prefixes has read other keys, so its result says nothing about this part.
+        let comparable = results.filter { ScrubPart.unscrubbed.isDisjoint(with: $0.value.prefixKeys.keys) }
+        repeatPart()
+        guard isSuspect || Set(comparable.values).count == 1 else {
+            isSuspect = true
+            return .unconfirmed
+        }
+        tally.add(comparable)
+        (position, lastProgress, isSuspect) = (attempt.part.end, now, false)
+        return .compared(comparable, isLast: attempt.part.isLast)
+    }
+}

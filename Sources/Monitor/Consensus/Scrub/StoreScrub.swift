@@ -1,0 +1,227 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// Compares the stores of the quorum's members, one part at a time.
+///
+/// All members must read a part at the same Paxos version. The leader therefore sends its request between two
+/// commits, and a peon holds the request until it has applied that version. A part without replies is requested
+/// again. A scrub that cannot finish is reported in the cluster log and in health.
+///
+/// The leader tells an outlier to repair itself by sending it a `result`, which Ceph's peons ignore.
+final class StoreScrub {
+    /// How soon a new leader repeats a scrub that was interrupted or found a mismatch.
+    private static let repeatDelay = Duration.seconds(10)
+    /// Lets the cluster log commit its lines before an outlier, which may be the leader, leaves the quorum.
+    private static let verdictDelay = Duration.seconds(2)
+
+    private unowned let monitor: Monitor
+    private var run: ScrubRun?
+    /// On a peon: the leader's request, until its version is applied here.
+    private var heldRequest: MMonScrub?
+    private var partTimer: TimerID?
+    private var nextScrub: TimerID?
+    private var verdictTimer: TimerID?
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    var isRunning: Bool { run != nil }
+    var record: ScrubRecord { ScrubRecord(in: monitor.environment.store) }
+
+    // MARK: Starting and stopping
+
+    /// Plans a new leader's first scrub. The interval counts from the last scrub, so elections do not postpone it.
+    func schedule() {
+        let (record, interval) = (record, monitor.tunables.scrubInterval)
+        if record.isUnfinished || !record.mismatches.isEmpty { return schedule(after: Self.repeatDelay) }
+        guard interval > .zero else { return }
+        schedule(after: max(interval - (age(of: record) ?? .zero), min(interval, Self.repeatDelay)))
+    }
+
+    /// The time since a scrub last finished; nil if none has.
+    func age(of record: ScrubRecord) -> Duration? {
+        guard !record.finished.isZero else { return nil }
+        return .seconds(max(Int64(monitor.environment.now.seconds) - Int64(record.finished.seconds), 0))
+    }
+
+    private func schedule(after delay: Duration) {
+        monitor.paxos.cancel(&nextScrub)
+        nextScrub = monitor.schedule(after: delay) { [self] in
+            nextScrub = nil
+            if monitor.isLeader, !isRunning { begin() }
+        }
+    }
+
+    /// Starts a scrub on the leader.
+    /// - Throws: ``CommandError`` if one is running.
+    func start() throws {
+        guard !isRunning else { throw CommandError(.busy, "scrub in progress") }
+        begin()
+    }
+
+    private func begin() {
+        var record = record
+        record.isUnfinished = true
+        commit(record)
+        run = ScrubRun(majority: monitor.monmap.majority, at: monitor.environment.monotonicTime)
+        beginPart()
+    }
+
+    /// Called when the monitor leaves the quorum. The next leader finds the unfinished scrub in the record.
+    func stop() {
+        if isRunning {
+            monitor.environment.log(0, .mon, "scrub interrupted; the next leader starts it again")
+        }
+        for timer in [partTimer, nextScrub, verdictTimer] {
+            if let timer { monitor.environment.cancel(timer) }
+        }
+        (partTimer, nextScrub, verdictTimer, run, heldRequest) = (nil, nil, nil, nil, nil)
+    }
+
+    private func end() {
+        run = nil
+        monitor.paxos.cancel(&partTimer)
+        if monitor.tunables.scrubInterval > .zero { schedule(after: monitor.tunables.scrubInterval) }
+    }
+
+    private func commit(_ record: ScrubRecord) {
+        monitor.paxos.queue(record.transaction) { _ in }
+        monitor.paxos.triggerPropose()
+    }
+
+    // MARK: Reading at one version
+
+    /// Continues a part that waited for a commit.
+    func versionCommitted() {
+        guard heldRequest.map({ $0.version <= monitor.paxos.lastCommitted }) ?? (run?.needsRequest == true)
+        else {
+            return
+        }
+        // Services write some keys outside Paxos after a commit, and an empty write completes after those. As a
+        // write of Paxos, it also keeps a peon from applying the next commit first.
+        monitor.paxos.write(StoreTransaction(), sync: false) { [self] in
+            do {
+                try monitor.isLeader ? requestPart() : answerHeldRequest()
+                monitor.paxos.handleHeldMessages()
+            } catch {
+                monitor.fail("cannot scrub the store: \(error)")
+            }
+        }
+    }
+
+    private func read(after position: ScrubPart.Position, count: Int32) throws -> ScrubPart {
+        let prefixes = Set(monitor.sync.targets).subtracting(ScrubPart.unscrubbed)
+        return try ScrubPart(after: position, count: count, prefixes: prefixes, in: monitor.environment.store)
+    }
+
+    func handle(_ message: MMonScrub, from peer: Int) {
+        let isFromLeader = monitor.isPeon && peer == monitor.leader
+        switch message.op {
+        case .scrub where isFromLeader:
+            heldRequest = message
+            versionCommitted()
+        case .result where isFromLeader: monitor.storeHasDiverged()
+        case .result where monitor.isLeader:
+            run?.take(message, from: peer)
+            compare()
+        default: break
+        }
+    }
+
+    private func answerHeldRequest() throws {
+        guard let request = heldRequest, request.version <= monitor.paxos.lastCommitted else { return }
+        heldRequest = nil
+        guard request.version == monitor.paxos.lastCommitted else { return }
+        let part = try read(after: request.key, count: request.keyCount)
+        monitor.send(
+            MMonScrub(
+                op: .result, version: request.version, result: part.result, keyCount: request.keyCount,
+                key: part.end), toRank: monitor.leader)
+    }
+
+    // MARK: The leader
+
+    private func beginPart() {
+        monitor.paxos.cancel(&partTimer)
+        partTimer = monitor.schedule(after: min(monitor.tunables.scrubTimeout / 3, .seconds(5))) { [self] in
+            partTimer = nil
+            partTimedOut()
+        }
+        versionCommitted()
+    }
+
+    private func partTimedOut() {
+        guard let run else { return }
+        guard monitor.environment.monotonicTime - run.lastProgress >= monitor.tunables.scrubTimeout else {
+            self.run?.repeatPart()
+            return beginPart()
+        }
+        monitor.clusterLog(
+            .warn,
+            "scrub did not finish: a monitor has not replied within mon_scrub_timeout, after key "
+                + "\(run.position.first)/\(run.position.second)")
+        end()
+    }
+
+    private func requestPart() throws {
+        // During a commit's write, the store may be one version ahead of the peons.
+        let isAlone = monitor.quorum.count == 1
+        guard let position = run?.position, run?.needsRequest == true, isAlone || !monitor.paxos.isWriting
+        else {
+            return
+        }
+        var count = Int32(clamping: monitor.tunables.scrubMaxKeys)
+        var part = try read(after: position, count: count)
+        // Ceph's monitors take a key with an empty name for the start of the store, so no part may end at one.
+        while part.end.second.isEmpty, !part.isLast, count < .max {
+            count += 1
+            part = try read(after: position, count: count)
+        }
+        let request = MMonScrub(
+            op: .scrub, version: monitor.paxos.lastCommitted, keyCount: count, key: position)
+        run?.requested(part, at: request.version, by: monitor.rank)
+        for peer in monitor.quorum.sorted() where peer != monitor.rank { monitor.send(request, toRank: peer) }
+        compare()
+    }
+
+    private func compare() {
+        switch run?.step(in: monitor.quorum, at: monitor.environment.monotonicTime) {
+        case .waiting, nil: break
+        case .unconfirmed: beginPart()
+        case .compared(let results, let isLast):
+            log(results)
+            if isLast { finish() } else { beginPart() }
+        }
+    }
+
+    private func log(_ results: [Int: ScrubResult]) {
+        guard let own = results[monitor.rank] else { return }
+        let different = results.filter { $0.value != own }.sorted { $0.key < $1.key }
+        for (rank, found) in different {
+            monitor.clusterLog(.error, "scrub mismatch")
+            monitor.clusterLog(.error, " mon.\(monitor.rank) \(own)")
+            monitor.clusterLog(.error, " mon.\(rank) \(found)")
+        }
+        guard different.isEmpty else { return }
+        monitor.clusterLog(.debug, "scrub ok on \(results.keys.sorted().commaSeparated): \(own)")
+    }
+
+    private func finish() {
+        guard let tally = run?.tally else { return }
+        end()
+        var record = record
+        (record.finished, record.isUnfinished) = (monitor.environment.now, false)
+        record.mismatches = tally.outliers.sorted().compactMap { monitor.monmap.name(ofRank: $0) }
+        commit(record)
+        let outliers = tally.repairable(in: monitor.quorum)
+        guard !outliers.isEmpty, verdictTimer == nil else { return }
+        verdictTimer = monitor.schedule(after: Self.verdictDelay) { [self] in
+            verdictTimer = nil
+            for peer in outliers.sorted() where peer != monitor.rank {
+                monitor.send(MMonScrub(op: .result, version: monitor.paxos.lastCommitted), toRank: peer)
+            }
+            if outliers.contains(monitor.rank) { monitor.storeHasDiverged() }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+import Monitor
+import MonitorStore
+
+/// The store that one run of the daemon works on: the monitor's own, or the copy that is to replace it.
+final class DaemonStore {
+    /// What the run before this one has handed over.
+    enum Handover {
+        case none
+        /// The store turned out to be corrupt, for this reason.
+        case corrupt(String)
+        /// The store was replaced; this line goes to the cluster log.
+        case repaired(String)
+    }
+
+    let database: GuardedStore
+    /// Set if this run only copies a peer's store.
+    let repair: SelfRepair?
+    let handover: Handover
+    private let files: RepairFiles
+    private let name: String
+
+    init(_ configuration: DaemonConfiguration, after handover: Handover) throws {
+        (files, name) = (RepairFiles(directory: configuration.dataFolder), configuration.id)
+        self.handover = handover
+        do {
+            if case .corrupt(let cause) = handover { throw StoreError(.corruption, cause) }
+            (database, repair) = (try Self.open(configuration, files), nil)
+        } catch let error as StoreError where error.kind == .corruption {
+            let repair = try SelfRepair(of: configuration, cause: error.description)
+            (database, self.repair) = (repair.store, repair)
+        }
+    }
+
+    private static func open(_ configuration: DaemonConfiguration, _ files: RepairFiles) throws
+        -> GuardedStore
+    {
+        try files.finishReplacement()
+        var sequence: UInt64?
+        // Opening gives the better message for a store that is missing or in use.
+        if let directory = try? MonitorDirectory(path: files.directory),
+            (try? StoreHolder.find(of: directory.database)) == nil
+        {
+            if files.hasDiverged { throw divergence(files) }
+            sequence = try StoreVerification.run(on: directory, in: files.directory)
+        }
+        let database = try StoreTasks.open(configuration)
+        let witness = sequence.flatMap {
+            SyncWitness(in: files.directory, database: database.path, sequence: $0)
+        }
+        return GuardedStore(database, witness: witness)
+    }
+
+    private static func divergence(_ files: RepairFiles) -> StoreError {
+        StoreError(
+            .corruption,
+            "a scrub found that it differs from the stores of a majority "
+                + "(to use it anyway, remove \(files.divergedNote.path))")
+    }
+
+    /// Closes the store after the monitor has stopped.
+    /// - Parameter change: what the monitor asked for when it stopped.
+    /// - Returns: the start of the next run; nil if the process is to exit.
+    func close(for change: StoreChange?) async throws -> Handover? {
+        let corruption = database.corruption
+        if change == .diverged { try files.noteDivergence() }
+        guard repair != nil || change != nil || corruption != nil else { return nil }
+        guard await database.close() else {
+            throw UsageError(
+                "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
+        }
+        guard let repair else { return .corrupt((corruption ?? Self.divergence(files)).description) }
+        if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }
+        repair.abandon()
+        guard let corruption else { return nil }
+        throw UsageError("self-repair failed: the new copy is corrupt too: \(corruption); replace the disk")
+    }
+}

@@ -1,0 +1,134 @@
+import MonitorStore
+import NIOConcurrencyHelpers
+import NIOCore
+
+/// The daemon's database. It reports the first sign of corruption, even if the caller ignores the error.
+final class GuardedStore: DatabaseStore, Sendable {
+    private struct State {
+        var database: (any DatabaseStore)?
+        var witness: SyncWitness?
+        var corruption: StoreError?
+        var onCorruption: (@Sendable () -> Void)?
+    }
+
+    let path: String
+    let counters: StoreCounters
+    private let state: NIOLockedValueBox<UncheckedState>
+
+    /// The lock protects the witness.
+    private struct UncheckedState: @unchecked Sendable { var value: State }
+
+    init(_ database: any DatabaseStore, witness: SyncWitness?) {
+        (path, counters) = (database.path, database.counters)
+        state = NIOLockedValueBox(UncheckedState(value: State(database: database, witness: witness)))
+    }
+
+    /// The first error that showed corruption.
+    var corruption: StoreError? { state.withLockedValue { $0.value.corruption } }
+
+    /// - Parameter action: called once, on the thread that meets the corruption.
+    func onCorruption(_ action: @escaping @Sendable () -> Void) {
+        state.withLockedValue { $0.value.onCorruption = action }
+    }
+
+    /// Closes the database, so that its directory may be renamed.
+    /// - Returns: false if a cursor or a compaction still holds it open after ten seconds.
+    func close() async -> Bool {
+        weak let database: AnyObject? = state.withLockedValue { $0.value.database }
+        let released = state.withLockedValue { state in
+            defer { state.value = State(corruption: state.value.corruption) }
+            return state
+        }
+        _ = consume released
+        for _ in 0..<1000 where database != nil { try? await Task.sleep(for: .milliseconds(10)) }
+        return database == nil
+    }
+
+    func value(of key: StoreKey) throws -> ByteBuffer? { try reading { try database.value(of: key) } }
+
+    func makeCursor() throws -> any StoreCursor {
+        Cursor(try reading { try database.makeCursor() }, of: self)
+    }
+
+    func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64 {
+        try reading { try database.approximateSize(from: from, to: to) }
+    }
+
+    func property(_ name: String) -> String? { try? database.property(name) }
+
+    /// One thread at a time writes, so the witness counts in the order of the database.
+    func write(_ batch: borrowing WriteBatch, sync: Bool) throws {
+        do {
+            try database.write(batch, sync: sync)
+        } catch {
+            throw noted(error, isRead: false)
+        }
+        let count = batch.operations.count
+        state.withLockedValue { $0.value.witness }?.wrote(count, synced: sync)
+    }
+
+    func compact(from: [UInt8]?, to: [UInt8]?) throws {
+        do {
+            try database.compact(from: from, to: to)
+        } catch {
+            throw noted(error, isRead: false)
+        }
+    }
+
+    private var database: any DatabaseStore {
+        get throws {
+            guard let database = state.withLockedValue({ $0.value.database }) else {
+                throw StoreError(.inputOutput, "\(path) is closed")
+            }
+            return database
+        }
+    }
+
+    private func reading<Result>(_ body: () throws -> Result) throws -> Result {
+        do {
+            return try body()
+        } catch {
+            throw noted(error, isRead: true)
+        }
+    }
+
+    private func noted(_ error: any Error, isRead: Bool) -> any Error {
+        guard let error = error as? StoreError, isRead ? error.meansLostData : error.kind == .corruption
+        else {
+            return error
+        }
+        let action = state.withLockedValue { state in
+            guard state.value.corruption == nil else { return (@Sendable () -> Void)?.none }
+            state.value.corruption = error
+            return state.value.onCorruption
+        }
+        action?()
+        return error
+    }
+
+    private final class Cursor: StoreCursor {
+        private let cursor: any StoreCursor
+        private let store: GuardedStore
+
+        init(_ cursor: any StoreCursor, of store: GuardedStore) {
+            (self.cursor, self.store) = (cursor, store)
+        }
+
+        var isValid: Bool { cursor.isValid }
+        var rawKey: UnsafeRawBufferPointer { cursor.rawKey }
+        var rawValue: UnsafeRawBufferPointer { cursor.rawValue }
+        func seekToFirst() throws { try store.reading { try cursor.seekToFirst() } }
+        func seek(_ key: [UInt8]) throws { try store.reading { try cursor.seek(key) } }
+        func next() throws { try store.reading { try cursor.next() } }
+    }
+}
+
+extension StoreError {
+    /// Whether a failed read means that data is gone. A bad sector or a missing table does; a lack of memory,
+    /// descriptors or permissions does not. The engines report `errno` only as text.
+    var meansLostData: Bool {
+        kind == .corruption
+            || kind == .inputOutput
+                && ["Input/output error", "No such file"].contains { description.contains($0) }
+    }
+}

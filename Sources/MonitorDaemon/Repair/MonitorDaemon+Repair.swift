@@ -1,0 +1,54 @@
+import CephEncoding
+import CephTypes
+import Monitor
+import NIOCore
+import NIOPosix
+
+/// Connects a run of the daemon with self-repair.
+extension MonitorDaemon {
+    /// Must be called on the loop, before the monitor loads its store.
+    func prepareForRepair(_ monitor: Monitor, _ environment: DaemonEnvironment) {
+        let store = daemonStore.database
+        environment.isStoreCorrupt = { store.corruption != nil }
+        store.onCorruption { [ended] in ended.succeed(nil) }
+        environment.onRestart = { [weak self] change in
+            self?.storeChange = change
+            self?.requestEnd()
+        }
+        guard let repair = daemonStore.repair else { return }
+        log.note(
+            "the store is corrupt: \(repair.cause). Self-repair copies a new one as soon as the other monitors have "
+                + "a quorum. If they cannot form one, \(repair.advice)", level: -1)
+        monitor.rebuildStore(advice: repair.advice)
+    }
+
+    /// Must be called on the loop, once the monitor has started. Keeps the files current that a repair will need.
+    func keepRepairSettings(of monitor: Monitor) {
+        guard daemonStore.repair == nil else { return }
+        if case .repaired(let line) = daemonStore.handover {
+            monitor.turn { monitor.clusterLog(.warn, line) }
+        }
+        let files = RepairFiles(directory: configuration.dataFolder)
+        let saved = NIOLoopBoundBox<RepairFiles.Settings?>(nil, eventLoop: loop)
+        loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop, log] _ in
+            guard let settings = self?.repairSettings, settings != saved.value else {
+                return loop.makeSucceededVoidFuture()
+            }
+            saved.value = settings
+            return NIOThreadPool.singleton.runIfActive(eventLoop: loop) { try files.save(settings) }.recover {
+                log.note("cannot save the monmap for self-repair in \(files.directory): \($0)", level: -1)
+            }
+        }
+    }
+
+    private var repairSettings: RepairFiles.Settings? {
+        // During a full sync, the options from the cluster's configuration are not known.
+        guard let monitor, monitor.hasEverJoined, monitor.monmap.epoch > 0, monitor.paxos.lastCommitted > 0
+        else {
+            return nil
+        }
+        return RepairFiles.Settings(
+            monMap: CephEncoder.encode(monitor.monmap, level: monitor.level),
+            isEnabled: monitor.options.bool("mon_self_repair"))
+    }
+}

@@ -1,0 +1,114 @@
+import CephEncoding
+import CephTypes
+import FoundationEssentials
+import Glibc
+import Monitor
+import MonitorStore
+import NIOCore
+
+/// The files and directories of self-repair in a monitor's data directory.
+///
+/// | name | contents |
+/// | --- | --- |
+/// | `monmap_copy` | the monmap, for finding peers without the store |
+/// | `self_repair_off` | exists while the cluster's configuration turns `mon_self_repair` off |
+/// | `store_diverged` | exists while `store.db` is the store that a scrub found wrong |
+/// | `store.db.incoming` | the copy of a peer's store, until it is complete |
+/// | `store.db.corrupt-N` | a store that was replaced |
+struct RepairFiles: Sendable {
+    private static let keptPrefix = "store.db.corrupt-"
+
+    let directory: String
+
+    var database: String { "\(directory)/store.db" }
+    var incoming: String { "\(database).incoming" }
+    var divergedNote: CheckedFile { CheckedFile(path: "\(directory)/store_diverged") }
+    private var monMapCopy: CheckedFile { CheckedFile(path: "\(directory)/monmap_copy") }
+    private var offNote: CheckedFile { CheckedFile(path: "\(directory)/self_repair_off") }
+
+    // MARK: What a repair needs from the store
+
+    /// The parts of the store that a repair cannot read from it.
+    struct Settings: Equatable, Sendable {
+        let monMap: ByteBuffer
+        let isEnabled: Bool
+    }
+
+    func save(_ settings: Settings) throws {
+        if monMapCopy.read() != settings.monMap { try monMapCopy.write(settings.monMap) }
+        if settings.isEnabled { offNote.remove() } else if !isTurnedOff { try offNote.write(ByteBuffer()) }
+    }
+
+    var isTurnedOff: Bool { access(offNote.path, F_OK) == 0 }
+
+    /// The saved monmap; without one, the newest monmap that can be salvaged from the corrupt store.
+    func monMap() -> MonMap? {
+        if let saved = monMapCopy.read(), let map = try? CephDecoder.decode(MonMap.self, from: saved) {
+            return map
+        }
+        var newest: MonMap?
+        guard let cursor = try? SalvagedStore(path: database).makeCursor() else { return nil }
+        var moved: Void? = try? cursor.seekToFirst()
+        while moved != nil, cursor.isValid {
+            let key = StoreKey(combined: cursor.rawKey)
+            if key.prefix == "monmap", let epoch = UInt32(key.key), epoch > newest?.epoch ?? 0 {
+                newest =
+                    (try? CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: cursor.rawValue))) ?? newest
+            }
+            moved = try? cursor.next()
+        }
+        return newest
+    }
+
+    // MARK: Scrub verdicts
+
+    var hasDiverged: Bool { StoreGeneration(ofDatabase: database)?.number(in: divergedNote.read()) != nil }
+
+    /// Checksums cannot show this fault, so a later process would not find it again.
+    func noteDivergence() throws {
+        if let generation = StoreGeneration(ofDatabase: database) {
+            try divergedNote.write(generation.note(1))
+        }
+    }
+
+    // MARK: Replacing the store
+
+    /// The paths of the replaced stores, oldest first.
+    var keptStores: [String] { keptNumbers.sorted().map(keptPath) }
+
+    private func keptPath(_ number: UInt16) -> String { "\(directory)/\(Self.keptPrefix)\(number)" }
+
+    private var keptNumbers: [UInt16] {
+        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [])
+            .filter { $0.hasPrefix(Self.keptPrefix) }.compactMap {
+                UInt16($0.dropFirst(Self.keptPrefix.count))
+            }
+    }
+
+    /// Puts the complete copy in the place of the corrupt store. Neither may be open.
+    /// - Returns: where the corrupt store is kept.
+    func replaceStore() throws -> String {
+        let kept = keptPath((keptNumbers.max() ?? 0) &+ 1)
+        try move(database, to: kept)
+        try move(incoming, to: database)
+        divergedNote.remove()
+        return kept
+    }
+
+    /// Completes a replacement that a crash interrupted between its two renames. If the copy is incomplete after all,
+    /// it stays where it is.
+    func finishReplacement() throws {
+        guard access(database, F_OK) != 0, let copy = try? SnapshotStore(path: incoming),
+            try copy.value(of: StoreKey("mon_sync", "in_sync")) == nil, try copy.contains(prefix: "paxos")
+        else { return }
+        try move(incoming, to: database)
+    }
+
+    private func move(_ path: String, to new: String) throws {
+        guard rename(path, new) == 0 else {
+            throw StoreError(
+                .inputOutput, "cannot rename \(path) to \(new): \(String(cString: strerror(errno)))")
+        }
+        try MonitorDirectory.sync(path: directory)
+    }
+}

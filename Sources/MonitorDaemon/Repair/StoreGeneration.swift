@@ -1,0 +1,31 @@
+import Glibc
+import NIOCore
+
+/// Identifies the time from one opening of a database for writing to the next.
+///
+/// Both engines replace CURRENT whenever they open a database, and so do all repair tools. A note about one
+/// generation therefore expires as soon as the operator, or Ceph's monitor, has replaced or opened the store.
+struct StoreGeneration {
+    private var bytes = ByteBuffer()
+
+    init?(ofDatabase path: String) {
+        var status = stat()
+        guard stat("\(path)/CURRENT", &status) == 0 else { return nil }
+        bytes.writeMultipleIntegers(
+            UInt64(status.st_ino), Int64(status.st_mtim.tv_sec), Int64(status.st_mtim.tv_nsec),
+            endianness: .little)
+    }
+
+    /// A note that holds for this generation.
+    func note(_ number: UInt64) -> ByteBuffer {
+        var note = bytes
+        note.writeInteger(number, endianness: .little)
+        return note
+    }
+
+    /// The number in a note; nil if the note is about another generation.
+    func number(in note: ByteBuffer?) -> UInt64? {
+        guard var note, note.readSlice(length: bytes.readableBytes) == bytes else { return nil }
+        return note.readInteger(endianness: .little)
+    }
+}

@@ -1,0 +1,124 @@
+import FoundationEssentials
+import Glibc
+import Monitor
+import NIOConcurrencyHelpers
+
+/// The process of a running monitor: its log, signals and pid file.
+///
+/// Usually the daemon runs once. Self-repair takes two more runs, one to copy a store and one on that copy. They stay
+/// in this process, so supervisors see no exit, and the configuration need not be readable without privileges.
+final class DaemonProcess: Sendable {
+    private struct State {
+        /// Weak, because signal handlers are released on another thread, perhaps during exit. They must not be the ones
+        /// that close the store while RocksDB's library is being unloaded.
+        weak var daemon: MonitorDaemon?
+        var isStopping = false
+        var isAnnounced = false
+    }
+
+    private let configuration: DaemonConfiguration
+    private let log: FileLog
+    private let crashes: CrashReports?
+    private let state = NIOLockedValueBox(State())
+
+    init(_ job: Launcher.Job) {
+        configuration = job.configuration
+        log = FileLog(configuration)
+        for note in job.notes { log.note(note) }
+        log.note(
+            "\(MonitorVersion.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
+        )
+        crashes = CrashReports(configuration)
+        crashes?.watch(log: log.path)
+    }
+
+    /// - Returns: the process's exit status.
+    func serve() async throws -> Int32 {
+        var signals: Signals?
+        defer {
+            signals?.stop()
+            if state.withLockedValue({ $0.isAnnounced }), !pidFile.isEmpty { unlink(pidFile) }
+        }
+        var handover = DaemonStore.Handover.none
+        do {
+            while true {
+                let daemon = try MonitorDaemon(configuration, log, after: handover)
+                state.withLockedValue { $0.daemon = daemon }
+                signals = signals ?? handleSignals()
+                let outcome = try await run(daemon)
+                let next = try await daemon.daemonStore.close(for: daemon.storeChange)
+                guard let next else { return finish(try outcome.get()) }
+                if state.withLockedValue({ $0.isStopping }) { return finish(nil) }
+                handover = next
+            }
+        } catch {
+            // Operators look into the log first.
+            log.writeToFileOnly("\(error)")
+            throw error
+        }
+    }
+
+    /// Runs a daemon until it has stopped.
+    /// - Returns: the reason of a failed monitor, nil for a clean stop, or the error that kept it from running.
+    private func run(_ daemon: MonitorDaemon) async throws -> Result<String?, any Error> {
+        do {
+            try await daemon.start()
+            try announce()
+        } catch {
+            daemon.requestEnd()
+            try? await daemon.stop()
+            return .failure(error)
+        }
+        if state.withLockedValue({ $0.isStopping }) { daemon.requestEnd() }
+        let outcome: Result<String?, any Error>
+        do {
+            outcome = .success(try await daemon.waitUntilEnd())
+        } catch {
+            log.note("*** \(error) ***", level: -1)
+            outcome = .failure(error)
+        }
+        try await daemon.stop()
+        return outcome
+    }
+
+    private var pidFile: String { configuration.path("pid_file") }
+
+    private func announce() throws {
+        guard !state.withLockedValue({ $0.isAnnounced }) else { return }
+        if !pidFile.isEmpty {
+            try Files.write("\(ProcessInfo.processInfo.processIdentifier)\n", toPublic: pidFile)
+        }
+        state.withLockedValue { $0.isAnnounced = true }
+        Background.tellReady()
+    }
+
+    private func finish(_ failure: String?) -> Int32 {
+        if let failure {
+            log.note("*** \(failure) ***")
+            log.dumpRecent()
+            do {
+                try crashes?.write(failure, at: SystemTime.now)
+            } catch {
+                log.note("cannot write a report for 'ceph crash': \(error)")
+            }
+        }
+        log.note("shutdown complete")
+        return failure == nil ? 0 : 1
+    }
+
+    private func handleSignals() -> Signals {
+        Signals(
+            end: { [log, state] name in
+                log.note("received  signal: \(name)", level: -1)
+                let daemon = state.withLockedValue { state in
+                    state.isStopping = true
+                    return state.daemon
+                }
+                daemon?.requestEnd()
+            },
+            reopen: { [log] in
+                log.note("received  signal: Hangup", level: -1)
+                log.reopen()
+            })
+    }
+}

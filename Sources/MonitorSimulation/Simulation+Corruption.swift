@@ -1,0 +1,81 @@
+import CephTypes
+import Monitor
+import MonitorStore
+import NIOCore
+
+/// What is wrong with a host's store. Checksums reveal each of these, so a read fails and never returns wrong bytes.
+enum StoreCorruption {
+    /// A bit has flipped in the value of this key.
+    case flippedBit(StoreKey)
+    /// Every read fails.
+    case unreadable
+    /// A power loss has kept later writes and lost earlier ones. Only the check of the log at start sees that.
+    case holeInLog
+}
+
+/// Corrupt stores, and the daemon's part in self-repair.
+extension Simulation {
+    /// Corrupts a store, unless the intact stores would no longer be a majority.
+    func corrupt(_ host: SimulatedHost, by fault: PlannedFault) {
+        // Changes of membership may shrink the cluster to three monitors.
+        let size = plan.events.contains { $0.kind == .membership } ? min(hosts.count, 3) : hosts.count
+        guard host.process?.monitor.hasEverJoined == true, !host.hasLostStore,
+            hosts.count(where: \.hasLostStore) < (size - 1) / 2
+        else { return }
+        switch fault.kind {
+        case .bitFlip:
+            let keys = host.disk.keys
+            corrupt(host, .flippedBit(keys[Int(fault.amount) % keys.count]))
+            // A compaction or a scrub reads the block sooner or later.
+            if let process = host.process {
+                process.wake(at: now + fault.span) { process.noticeCorruption() }
+            }
+        case .readError: corrupt(host, .unreadable)
+        default:
+            corrupt(host, .holeInLog)
+            restartAfter[host.index] = fault.span
+            crash(host)
+        }
+    }
+
+    func corrupt(_ host: SimulatedHost, _ corruption: StoreCorruption) {
+        host.savedMonMap = host.process?.monitor.monmap ?? (try? MonMap.stored(in: host.disk))
+        host.corruption = corruption
+    }
+
+    /// Before a start, as in the daemon: a corrupt store is put aside, and the monitor gets an empty one for the copy.
+    func prepareRepair(of host: SimulatedHost) {
+        guard host.hasLostStore, let monmap = host.savedMonMap else { return }
+        if host.corruption != nil { (host.keptStore, host.corruption) = (host.disk.copy(), nil) }
+        host.isRebuilding = true
+        judge.forgetNumbers(of: host)
+        host.disk.wipe()
+        host.disk.apply(Monitor.storeToRebuild(monmap), sync: true)
+    }
+}
+
+/// A corrupt store as a running monitor sees it.
+final class CorruptStore: KeyValueReader {
+    private let disk: SimulatedDisk
+    private let corruption: StoreCorruption
+    private let onError: () -> Void
+
+    init(_ disk: SimulatedDisk, _ corruption: StoreCorruption, onError: @escaping () -> Void) {
+        (self.disk, self.corruption, self.onError) = (disk, corruption, onError)
+    }
+
+    func value(of key: StoreKey) throws -> ByteBuffer? {
+        if case .flippedBit(let corrupt) = corruption, corrupt != key { return disk.value(of: key) }
+        throw failure()
+    }
+
+    /// A walk may pass any block, so it fails at once.
+    func makeCursor() throws -> any StoreCursor { throw failure() }
+
+    func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 { 0 }
+
+    private func failure() -> StoreError {
+        onError()
+        return StoreError(.corruption, "block checksum mismatch")
+    }
+}
