@@ -93,6 +93,8 @@ final class DirectClient: Dispatcher {
 
     var hasEnded: Bool { state.withLockedValue { $0.hasEnded } }
 
+    var globalID: UInt64 { auth.globalID }
+
     /// What came that is no answer to ``command(_:of:within:)``, since this was last asked.
     func takeAnswers() -> [any CephMessage] {
         state.withLockedValue { state in

@@ -1,0 +1,97 @@
+import Foundation
+import MonitorStore
+import SeededRandom
+import TestSupport
+import Testing
+
+/// One, two or all three monitors lose power while clients write. `POWER_LOSSES` sets the number for each engine.
+@Suite(
+    .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
+    .enabled(if: LoopDisk.isPossible, "loop devices need root"), .serialized)
+struct PowerLossTests {
+    private static let names = ["a", "b", "c"]
+    private static let rounds = ProcessInfo.processInfo.environment["POWER_LOSSES"].flatMap { Int($0) } ?? 4
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `a power loss costs no acknowledged write, and no global id is issued twice`(engine: String)
+        async throws
+    {
+        let fsid = UUID().uuidString.lowercased()
+        let cluster = try OwnCluster(
+            Self.names, engine: engine, options: OwnCluster.busyStoreOptions, fsid: fsid)
+        let ledger = try KeyLedger(of: cluster, fsid: fsid)
+        for name in Self.names { cluster.stop(name) }
+        let disks = try Dictionary(
+            uniqueKeysWithValues: Self.names.map { ($0, try LoopDisk(replacing: cluster.dataFolder($0))) })
+        defer { for name in Self.names { cluster.kill(name) } }
+        for name in Self.names { try cluster.start(name) }
+        var random = SeededRandom(seed: 1)
+        var writes = 0
+        for round in 1...Self.rounds {
+            try cluster.waitForQuorum()
+            let victims = Array(Self.names.shuffled(using: &random).prefix(min(round % 4 + 1, 3)))
+            writes += try await underLoad(ledger, round: round, for: Int.random(in: 20...250, using: &random))
+            {
+                try cutPower(of: victims, cluster, disks)
+                // The others go on, so that the victim has to sync.
+                if victims.count == 1 { usleep(400_000) }
+                // The survivor would hold its client's last write until the timeout.
+                for name in Self.names where victims.count == 2 { cluster.kill(name) }
+            }
+            if victims.count == 3 { try expectOneCompleteStore(of: cluster, ledger, round: round) }
+            for name in Self.names where cluster.processID(name) == nil { try cluster.start(name) }
+            if round % 3 == 0 {
+                // During recovery or a sync.
+                usleep(UInt32.random(in: 50_000...600_000, using: &random))
+                try cutPower(of: victims, cluster, disks)
+                for name in victims { try cluster.start(name) }
+            }
+            try await ledger.verify(via: victims[0], "round \(round), after \(victims) lost power")
+            #expect(try Self.names.flatMap(cluster.corruptStores) == [], "round \(round)")
+        }
+        print(
+            "\(engine): \(Self.rounds) rounds, \(writes) acknowledged writes, \(ledger.clientCount) global ids"
+        )
+    }
+
+    /// Runs `event` while a client writes through each monitor, some milliseconds after the first acknowledgement.
+    /// - Returns: the number of acknowledged writes.
+    private func underLoad(
+        _ ledger: KeyLedger, round: Int, for milliseconds: Int, _ event: () throws -> Void
+    ) async throws -> Int {
+        // A write that was not acknowledged must be settled before its key is used again.
+        let prefix = "power/\(round % 3)"
+        var timeout = Patience(60)
+        while await ledger.write(["\(prefix)/first"], via: "a") == 0 {
+            try #require(timeout.isOver() == false, "round \(round): the quorum accepts no write")
+            try await Task.sleep(for: .milliseconds(50))
+        }
+        let writers = Self.names.map { name in
+            Task { await ledger.write((0..<5000).map { "\(prefix)/\(name)\($0 % 8)" }, via: name) }
+        }
+        try await Task.sleep(for: .milliseconds(milliseconds))
+        try event()
+        var count = 1
+        for writer in writers { writer.cancel() }
+        for writer in writers { count += await writer.value }
+        return count
+    }
+
+    private func cutPower(of victims: [String], _ cluster: OwnCluster, _ disks: [String: LoopDisk]) throws {
+        for process in victims.compactMap(cluster.processID) { kill(process, SIGSTOP) }
+        for name in victims { try disks[name]?.cutPower() }
+        for name in victims { cluster.kill(name) }
+        for name in victims { try disks[name]?.restorePower() }
+    }
+
+    /// The leader's store must be complete for Ceph's monitor and tools, which do not finish a round of Paxos.
+    private func expectOneCompleteStore(of cluster: OwnCluster, _ ledger: KeyLedger, round: Int) throws {
+        let missing = try Self.names.map { name in
+            let store = try SnapshotStore(path: "\(cluster.dataFolder(name))/store.db")
+            return try ledger.acknowledged.filter {
+                try store.value(of: StoreKey("mon_config_key", $0)) != $1
+            }.count
+        }
+        #expect(missing.contains(0), "round \(round): each store lacks acknowledged writes: \(missing)")
+    }
+}

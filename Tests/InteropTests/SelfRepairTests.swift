@@ -1,0 +1,176 @@
+import Foundation
+import SeededRandom
+import TestSupport
+import Testing
+
+/// Real monitors on corrupt stores. `CORRUPTIONS` sets the number of random corruptions for each engine.
+@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+struct SelfRepairTests {
+    private static let names = ["a", "b", "c"]
+    private static let rounds = ProcessInfo.processInfo.environment["CORRUPTIONS"].flatMap { Int($0) } ?? 4
+
+    /// A cluster whose stores have tables and a write-ahead log.
+    private func makeCluster(
+        _ names: [String] = names, engine: String, originals: Set<String> = []
+    ) async throws -> (OwnCluster, KeyLedger) {
+        let fsid = UUID().uuidString.lowercased()
+        let cluster = try OwnCluster(
+            names, originals: originals, engine: engine, options: OwnCluster.busyStoreOptions, fsid: fsid)
+        try cluster.waitForQuorum()
+        let ledger = try KeyLedger(of: cluster, fsid: fsid)
+        var timeout = Patience(60)
+        while await ledger.write((0..<40).map { "old/\($0)" }, via: names[0]) < 40 {
+            try #require(timeout.isOver() == false)
+        }
+        return (cluster, ledger)
+    }
+
+    private func files(of name: String, _ cluster: OwnCluster, endingIn suffixes: String...) throws
+        -> [String]
+    {
+        let database = "\(cluster.dataFolder(name))/store.db"
+        return try FileManager.default.contentsOfDirectory(atPath: database).sorted()
+            .filter { suffixes.contains(where: $0.hasSuffix) }.map { "\(database)/\($0)" }
+    }
+
+    private func corruptTables(of name: String, _ cluster: OwnCluster) throws {
+        let tables = try files(of: name, cluster, endingIn: ".ldb", ".sst")
+        try #require(!tables.isEmpty)
+        for table in tables { try FileCorruption(.flippedBit, of: table, at: 100).apply() }
+    }
+
+    private func errors(of name: String, _ cluster: OwnCluster) throws -> String {
+        try String(contentsOfFile: "\(cluster.folder.path)/\(name).err", encoding: .utf8)
+    }
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `a monitor with any corrupt file gives no wrong answer, and rejoins by itself`(engine: String)
+        async throws
+    {
+        let (cluster, ledger) = try await makeCluster(engine: engine)
+        var random = SeededRandom(seed: 1)
+        var (repairs, slowest) = (0, 0.0)
+        for round in 1...Self.rounds {
+            let victim = Self.names[round % 3]
+            await ledger.write((0..<3).map { "new/\(round % 4)/\($0)" }, via: victim)
+            let isRunning = round % 2 == 0
+            if !isRunning { cluster.kill(victim) }
+            let corruption = try FileCorruption(in: cluster.dataFolder(victim), using: &random)
+            try corruption.apply()
+            let context = "round \(round), \(corruption)"
+            if isRunning {
+                _ = await ledger.read(via: victim, within: .seconds(5), context)
+                cluster.kill(victim)
+            }
+            try cluster.start(victim)
+            let seconds = try? cluster.waitForQuorum(limit: 30)
+            slowest = max(slowest, try #require(seconds, "\(context): \(cluster.log(victim).suffix(2000))"))
+            try await ledger.verify(via: victim, context)
+            for path in try cluster.corruptStores(victim) {
+                repairs += 1
+                try FileManager.default.removeItem(atPath: path)
+            }
+        }
+        #expect(try cluster.waitForEqualStores() > 40)
+        print("\(engine): \(Self.rounds) corruptions, \(repairs) repairs, back within \(slowest) s")
+    }
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `two corrupt stores of three give no wrong answer and lose nothing`(engine: String) async throws {
+        let (cluster, ledger) = try await makeCluster(engine: engine)
+        var random = SeededRandom(seed: 2)
+        for round in 1...max(Self.rounds / 10, 1) {
+            // Only the victims have the newest keys, and the third monitor is the first to reply.
+            cluster.kill("c")
+            try cluster.waitForQuorum(of: ["a", "b"])
+            await ledger.write((0..<3).map { "new/\(round % 4)/\($0)" }, via: "a")
+            var context = "round \(round)"
+            for name in ["a", "b"] { cluster.kill(name) }
+            for name in ["a", "b"] {
+                _ = try cluster.folder.copy(of: cluster.dataFolder(name), as: "intact.\(name)")
+                let corruption = try FileCorruption(in: cluster.dataFolder(name), using: &random)
+                try corruption.apply()
+                context += ", \(corruption)"
+            }
+            for name in Self.names.reversed() { try cluster.start(name) }
+            _ = try? cluster.waitForQuorum(limit: 2)
+            for name in Self.names { _ = await ledger.read(via: name, within: .milliseconds(500), context) }
+            for name in Self.names { cluster.kill(name) }
+            for name in ["a", "b"] {
+                try FileManager.default.removeItem(atPath: cluster.dataFolder(name))
+                try FileManager.default.moveItem(
+                    atPath: "\(cluster.folder.path)/intact.\(name)", toPath: cluster.dataFolder(name))
+            }
+            for name in Self.names { try cluster.start(name) }
+            try cluster.waitForQuorum()
+            try await ledger.verify(via: "c", context)
+        }
+    }
+
+    @Test
+    func `a running monitor replaces its store from Ceph's monitors, and warns until the old one is removed`()
+        async throws
+    {
+        let (cluster, ledger) = try await makeCluster(engine: "leveldb", originals: ["b", "c"])
+        try #require(try cluster.ceph("mon", "scrub").status == 0)
+        try cluster.wait(["config-key", "ls"]) { _ in cluster.log("a").contains("scrub ok on 0,1,2") }
+        #expect(!cluster.log("a").contains("scrub mismatch"))
+        let process = cluster.processID("a")
+        try corruptTables(of: "a", cluster)
+        _ = try? AdminClient.ask("compact", at: cluster.socket("a"))
+        try cluster.wait(["health", "detail"], limit: 120) { $0.contains("store.db.corrupt-1") }
+        try await ledger.verify(via: "a", "after the repair")
+        #expect(cluster.processID("a") == process && cluster.exitStatus("a", limit: 0.1) == nil)
+        for path in try cluster.corruptStores("a") { try FileManager.default.removeItem(atPath: path) }
+        try cluster.wait(["health", "detail"]) {
+            $0.contains("HEALTH_") && !$0.contains("MON_STORE_REPAIRED")
+        }
+    }
+
+    @Test func `without a quorum or with the option off nothing changes, and --force-sync still repairs`()
+        async throws
+    {
+        let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
+        try #require(try cluster.ceph("config", "set", "mon", "mon_self_repair", "false").status == 0)
+        try cluster.wait(["fsid"]) { _ in access("\(cluster.dataFolder("c"))/self_repair_off", F_OK) == 0 }
+        for name in ["b", "c"] { cluster.stop(name) }
+        try corruptTables(of: "c", cluster)
+        let before = try FileState.all(below: "\(cluster.dataFolder("c"))/store.db")
+
+        try cluster.start("c")
+        #expect(cluster.exitStatus("c", limit: 60) == 1)
+        #expect(try errors(of: "c", cluster).contains("mon_self_repair is off"))
+
+        try cluster.start("c", "--force-sync", "--yes-i-really-mean-it")
+        var timeout = Patience(60)
+        while cluster.status("c") == nil, !timeout.isOver() { usleep(50_000) }
+        sleep(1)
+        #expect(cluster.status("c")?["state"] as? String == "probing")
+        #expect(cluster.log("c").contains("monstore-tool \(cluster.dataFolder("c")) repair"))
+        #expect(try FileState.all(below: "\(cluster.dataFolder("c"))/store.db") == before)
+
+        try cluster.start("b")
+        try cluster.waitForQuorum()
+        try await ledger.verify(via: "c", "after --force-sync")
+        #expect(try cluster.corruptStores("c").count == 1)
+    }
+
+    @Test(arguments: zip(["leveldb", "rocksdb"], [FileCorruption.Kind.truncation, .flippedBit]))
+    func `a single monitor whose log has lost synced writes exits, and changes nothing`(
+        engine: String, kind: FileCorruption.Kind
+    ) async throws {
+        let (cluster, ledger) = try await makeCluster(["a"], engine: engine)
+        cluster.stop("a")
+        try cluster.start("a")
+        try cluster.waitForQuorum()
+        try #require(await ledger.write(["new/1", "new/2"], via: "a") == 2)
+        cluster.kill("a")
+        try FileCorruption(kind, of: #require(try files(of: "a", cluster, endingIn: ".log").last), at: 10)
+            .apply()
+        let before = try FileState.all(below: "\(cluster.dataFolder("a"))/store.db")
+        try cluster.start("a")
+        #expect(cluster.exitStatus("a", limit: 60) == 1)
+        #expect(try errors(of: "a", cluster).contains("monstore-tool \(cluster.dataFolder("a")) repair"))
+        #expect(try FileState.all(below: "\(cluster.dataFolder("a"))/store.db") == before)
+    }
+}
