@@ -12,8 +12,6 @@ public final class DatabaseSnapshot: Sendable {
     public let lastSequence: UInt64
     /// The number that the MANIFEST gives to the next file.
     package let nextFileNumber: UInt64
-    /// Set if changes are missing between intact logs. Reading tolerates that; a replay would hide it for good.
-    package let logGap: DatabaseReaderError?
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
     /// Which library wrote the store last.
@@ -60,7 +58,6 @@ public final class DatabaseSnapshot: Sendable {
         let (store, logContents) = try Self.read(opener, folder)
         memTable = logContents.table
         logs = logContents.files
-        logGap = logContents.gap(after: store.version.lastSequence, in: folder)
         zeroFilledTails = logContents.zeroFilledTails
         tables = store.tables
         levels = store.tables.map { $0.map(DatabaseTableInfo.init) }
@@ -94,6 +91,7 @@ public final class DatabaseSnapshot: Sendable {
             if isOverwritten { continue }
             let logs = try result.get()
             guard let table = try ForgottenTables.first(beside: store, logs, in: folder) else {
+                try logs.requireStart(after: store.version.lastSequence, in: folder)
                 return (store, logs)
             }
             // A writer may have made it meanwhile: then the next try finds it in the MANIFEST.

@@ -6,6 +6,7 @@ struct LogContents {
     /// One log, as far as the ones beside it are concerned.
     private struct Part {
         let name: String
+        let size: Int
         /// Of the first batch; nil where there is none.
         let firstSequence: UInt64?
         let lastSequence: UInt64?
@@ -20,8 +21,6 @@ struct LogContents {
     private(set) var firstSequence: UInt64?
     /// The logs whose last record ends in zeros, with the offset of that record.
     private(set) var zeroFilledTails: [String: Int] = [:]
-    /// Set if a log ends with a complete record, but the next log does not continue there.
-    private(set) var gap: DatabaseReaderError?
 
     /// Reads the newest log first: a log is final once a newer one exists, so that whatever is
     /// found in the newest, nothing before it is missed in the others.
@@ -41,10 +40,6 @@ struct LogContents {
             try table.reserve(size, for: log.file.displayName)
             let part = try read(log, size: size)
             try Self.requireNoGap(part, following)
-            if let last = part.lastSequence, let next = following?.firstSequence, next > last + 1 {
-                gap = DatabaseReaderError(
-                    .corruption, file: part.name, reason: "\(next - last - 1) changes are missing at its end")
-            }
             if part.isZeroFilled { zeroFilledTails[log.name] = part.cutOff }
             if part.firstSequence != nil { following = part }
             files.insert(DatabaseFileInfo(name: log.name, size: UInt64(size)), at: 0)
@@ -53,11 +48,11 @@ struct LogContents {
         table.sort()
     }
 
-    /// Reports changes that are neither in a table nor in a log, though newer ones are.
+    /// The logs must continue where the tables end. Otherwise a log was deleted or emptied.
     /// - Parameter flushed: the last sequence number that the MANIFEST knows.
-    func gap(after flushed: UInt64, in folder: Folder) -> DatabaseReaderError? {
-        guard let firstSequence, firstSequence > flushed &+ 1 else { return gap }
-        return DatabaseReaderError(
+    func requireStart(after flushed: UInt64, in folder: Folder) throws {
+        guard let firstSequence, firstSequence > flushed &+ 1 else { return }
+        throw DatabaseReaderError(
             .corruption, file: folder.displayName,
             reason: "\(firstSequence - flushed - 1) changes are missing before the oldest write-ahead log")
     }
@@ -67,7 +62,7 @@ struct LogContents {
         let file = LogFile(log.file, number: log.number, limit: size)
         try file.forEachRecord { try replay.apply($0, at: $1) }
         return Part(
-            name: log.file.displayName, firstSequence: replay.firstSequence,
+            name: log.file.displayName, size: size, firstSequence: replay.firstSequence,
             lastSequence: replay.lastSequence,
             cutOff: file.cutOff, isZeroFilled: file.isZeroFilled)
     }
@@ -75,11 +70,11 @@ struct LogContents {
     /// A record that a crash cut off was not acknowledged, and the next log continues with its sequence number.
     /// If the next log begins with a later one, changes are missing.
     private static func requireNoGap(_ part: Part, _ following: Part?) throws {
-        guard let cutOff = part.cutOff, let last = part.lastSequence, let next = following?.firstSequence,
-            next > last + 1
-        else { return }
+        guard let last = part.lastSequence, let next = following?.firstSequence, next > last + 1 else {
+            return
+        }
         throw DatabaseReaderError(
-            .corruption, file: part.name, offset: cutOff,
+            .corruption, file: part.name, offset: part.cutOff ?? part.size,
             reason:
                 "the log is cut off here, and \(following?.name ?? "the next one") goes on with later changes: "
                 + "\(next - last - 1) between them are missing")

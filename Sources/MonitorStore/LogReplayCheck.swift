@@ -17,9 +17,7 @@ package struct LogReplayCheck {
     /// - Throws: ``StoreError`` of the kind `corruption` if a replay would lose writes.
     package static func run(on path: String) throws -> LogReplayCheck? {
         do {
-            let check = LogReplayCheck(path: path, snapshot: try SnapshotStore(path: path))
-            if let gap = check.snapshot.snapshot.logGap { throw StoreError(gap) }
-            return check
+            return LogReplayCheck(path: path, snapshot: try SnapshotStore(path: path))
         } catch let error as StoreError where error.kind == .notAStore || error.kind == .unsupported {
             return nil
         }

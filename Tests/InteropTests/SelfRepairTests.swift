@@ -11,11 +11,12 @@ struct SelfRepairTests {
 
     /// A cluster whose stores have tables and a write-ahead log.
     private func makeCluster(
-        _ names: [String] = names, engine: String, originals: Set<String> = []
+        _ names: [String] = names, engine: String, originals: Set<String> = [], root: CephRoot? = nil
     ) async throws -> (OwnCluster, KeyLedger) {
         let fsid = UUID().uuidString.lowercased()
         let cluster = try OwnCluster(
-            names, originals: originals, engine: engine, options: OwnCluster.busyStoreOptions, fsid: fsid)
+            names, originals: originals, root: root, engine: engine, options: OwnCluster.busyStoreOptions,
+            fsid: fsid)
         try cluster.waitForQuorum()
         let ledger = try KeyLedger(of: cluster, fsid: fsid)
         var timeout = Patience(60)
@@ -107,14 +108,33 @@ struct SelfRepairTests {
         }
     }
 
-    @Test
-    func `a running monitor replaces its store from Ceph's monitors, and warns until the old one is removed`()
-        async throws
-    {
-        let (cluster, ledger) = try await makeCluster(engine: "leveldb", originals: ["b", "c"])
+    /// Runs a scrub while a client writes, and expects it to reach the last key without a mismatch.
+    private func scrub(_ cluster: OwnCluster, _ ledger: KeyLedger) async throws {
+        let writer = Task { await ledger.write((0..<5000).map { "busy/\($0 % 5)" }, via: "a") }
         try #require(try cluster.ceph("mon", "scrub").status == 0)
-        try cluster.wait(["config-key", "ls"]) { _ in cluster.log("a").contains("scrub ok on 0,1,2") }
-        #expect(!cluster.log("a").contains("scrub mismatch"))
+        try cluster.wait(["fsid"]) { _ in
+            cluster.log("a").split(separator: "\n").contains {
+                $0.contains("scrub ok on 0,1,2") && $0.contains("osdmap")
+            }
+        }
+        writer.cancel()
+        _ = await writer.value
+        #expect(cluster.log("a").contains("scrub mismatch") == false)
+    }
+
+    @Test(arguments: [nil] + CephRoot.all)
+    func `a scrub that Ceph's monitor leads finds no mismatch`(root: CephRoot?) async throws {
+        let (cluster, ledger) = try await makeCluster(engine: "rocksdb", originals: ["a"], root: root)
+        try await scrub(cluster, ledger)
+    }
+
+    @Test(arguments: [nil] + CephRoot.all)
+    func `a running monitor replaces its store from Ceph's monitors, and warns until the old one is removed`(
+        root: CephRoot?
+    ) async throws {
+        let (cluster, ledger) = try await makeCluster(
+            engine: root == nil ? "leveldb" : "rocksdb", originals: ["b", "c"], root: root)
+        try await scrub(cluster, ledger)
         let process = cluster.processID("a")
         try corruptTables(of: "a", cluster)
         _ = try? AdminClient.ask("compact", at: cluster.socket("a"))

@@ -85,6 +85,18 @@ import Testing
         #expect(try FileState.all(below: path) == before)
     }
 
+    @Test(arguments: StoreEngine.allCases)
+    func `a log that does not continue the tables is corrupt for readers too`(engine: StoreEngine) throws {
+        try fill(engine, intoTable: false)
+        // The first record has a header of 7 bytes, which ends with the record's length and type.
+        try change(file(endingIn: ".log")) { bytes in
+            let size = 7 + Int(bytes[4]) + Int(bytes[5]) << 8
+            bytes = Data(bytes[size..<size * 3])
+        }
+        expectCorruption { _ = try SnapshotStore(path: path) }
+        expectCorruption { _ = try engine.open(path) }
+    }
+
     @Test(arguments: StoreEngine.allCases, [false, true])
     func `a torn last record is dropped, whether the file ends within it or is filled with zeros`(
         engine: StoreEngine, isZeroFilled: Bool

@@ -38,17 +38,16 @@ final class SelfRepair {
     private static func monMap(
         for configuration: DaemonConfiguration, _ files: RepairFiles, refusal: (String) -> UsageError
     ) throws -> MonMap {
-        if !configuration.commandLine.forceSync {
-            let options = configuration.options
-            guard options.isSet("mon_self_repair") ? options.bool("mon_self_repair") : !files.isTurnedOff
-            else {
-                throw refusal("mon_self_repair is off")
-            }
-            guard files.keptStores.count < mostKeptStores else {
-                throw refusal(
-                    "the store was replaced \(mostKeptStores) times already; check the disk, then remove "
-                        + files.keptStores.joined(separator: ", "))
-            }
+        let options = configuration.options
+        let isEnabled =
+            options.isSet("mon_self_repair") ? options.bool("mon_self_repair") : !files.isTurnedOff
+        guard isEnabled || configuration.commandLine.forceSync else {
+            throw refusal("mon_self_repair is off")
+        }
+        guard files.keptStores.count < mostKeptStores else {
+            throw refusal(
+                "the store was replaced \(mostKeptStores) times already; check the disk, then remove "
+                    + files.keptStores.joined(separator: ", "))
         }
         guard let monmap = files.monMap() else { throw refusal("no monmap can be read") }
         guard monmap.count > monmap.majority else {
