@@ -125,7 +125,7 @@ struct MistakeTests {
         let late = try Program.run(Program.built("monctl"), ["-c", conf, "osd ls", "-f", "json"])
         #expect(late.text == "[]\n", "\(late.errorText)")
         let help = try Program.run(Program.built("monctl"), ["help", "osd", "pool", "create"])
-        #expect(help.text.contains("create pool"), "\(help.errorText)")
+        #expect(help.text.contains("erasure-coded pool"), "\(help.errorText)")
     }
 
     @Test func `who looks at a store wrongly reads where it is`() throws {

@@ -84,8 +84,8 @@ final class ScriptedMonitor: Dispatcher {
     }
 
     private static let descriptions = """
-        {"cmd000":{"sig":["status"],"help":"show cluster status","module":"mon","perm":"r","flags":0},
-        "cmd001":{"sig":["fsid"],"help":"show cluster FSID","module":"mon","perm":"r","flags":0}}
+        {"cmd000":{"sig":["status"],"help":"print the status","module":"mon","perm":"r","flags":0},
+        "cmd001":{"sig":["fsid"],"help":"print the fsid","module":"mon","perm":"r","flags":0}}
         """
 
     private func authenticate(_ auth: MAuth, _ connection: Connection) -> MAuthReply {

@@ -6,7 +6,8 @@ import Testing
 
 @testable import Monitor
 
-/// The table of commands, beside those of real monitors of 16.2.15, 18.2.7 and 20.2.4 (`get_command_descriptions`).
+/// The command table, compared with `get_command_descriptions` of Ceph 16.2.15, 18.2.7 and 20.2.4. The help texts are
+/// blank in the fixtures and are not compared.
 @Suite struct CommandTableTests {
     /// The descriptions as they are written, without their numbers.
     private func descriptions(_ text: String) -> [String] {
@@ -19,7 +20,7 @@ import Testing
         (CephRelease.pacific, "descriptions.json"), (.reef, "descriptions-reef.json"),
         (.tentacle, "descriptions-tentacle.json"),
     ])
-    func `get_command_descriptions is the real monitor's, to the letter`(level: CephRelease, file: String)
+    func `get_command_descriptions equals Ceph's except for the help`(level: CephRelease, file: String)
         throws
     {
         let text = String(decoding: try Fixtures.data("commands/\(file)"), as: UTF8.self)
@@ -27,12 +28,20 @@ import Testing
         #expect(real.count > 340)
         var formatter = CephFormatter(.json, level: level)
         CommandRegistry.ofMonitor[level].dump(to: &formatter, with: CommandTable.ofManagers[level])
-        let own = descriptions(formatter.text)
+        let own = descriptions(formatter.text.replacing(/"help":"[^"]*"/, with: #""help":"""#))
         for (own, wanted) in zip(own, real) where own != wanted {
             Issue.record("\(own) is not \(wanted)")
             break
         }
         #expect(own.count == real.count)
+    }
+
+    /// `ceph -h` omits commands without help.
+    @Test(arguments: [CephRelease.pacific, .quincy, .reef, .squid, .tentacle])
+    func `every command has one line of help`(level: CephRelease) {
+        let commands = CommandTable.all[level]
+        #expect(commands.count > 340)
+        #expect(commands.filter { !(10...100).contains($0.help.count) }.map(\.signature) == [])
     }
 
     /// `ceph` of 16.2 ends with an error over a field that it doesn't know, whatever its user asked for.

@@ -1,221 +1,214 @@
-// The form of the text is told in CommandTable.swift.
+// The table format is described in CommandTable.swift.
 extension CommandTable {
-    /// The manager's commands. A manager tells the monitors its own; these are used until then.
+    /// The manager's built-in commands, advertised until a manager reports its own list.
     static let managers = """
         !manager pg stat
-         pg r show placement group status.
+         pg r print a one-line summary of PG states, capacity and client I/O
         !manager pg getmap
-         pg r get binary pg map to -o/stdout
+         pg r write the encoded PG map to the output
         !manager pg dump dumpcontents:Choices*?,strings=all|summary|sum|delta|pools|osds|pgs|pgs_brief
-         pg r show human-readable versions of pg map (only 'all' valid with plain)
+         pg r print PG, pool and OSD statistics, or only the named sections
         !manager pg dump_json dumpcontents:Choices*?,strings=all|summary|sum|pools|osds|pgs
-         pg r show human-readable version of pg map in json only
+         pg r print the named sections of the PG statistics as JSON
         !manager pg dump_pools_json
-         pg r show pg pools info in json only
+         pg r print per-pool PG statistics as JSON
         !manager pg ls-by-pool poolstr:String states:String*?
-         pg r list pg with pool = [poolname]
+         pg r list the PGs of a pool, optionally only those in the given states
         !manager pg ls-by-primary osd:OsdName pool:Int? states:String*?
-         pg r list pg with primary = [osd]
+         pg r list the PGs whose primary is the given OSD
         !manager pg ls-by-osd osd:OsdName pool:Int? states:String*?
-         pg r list pg on osd [osd]
+         pg r list the PGs that are mapped to the given OSD
         !manager pg ls pool:Int? states:String*?
-         pg r list pg with specific pool, osd, state
+         pg r list PGs, optionally filtered by pool id and state
         !manager pg dump_stuck stuckops:Choices*?,strings=inactive|unclean|stale|undersized|degraded \
         threshold:Int?
-         pg r show information about stuck pgs
+         pg r list PGs that have been in a bad state for more than <threshold> seconds
         !manager pg debug debugop:Choices,strings=unfound_objects_exist|degraded_pgs_exist
-         pg r show debug info about pgs
+         pg r print TRUE or FALSE: whether any object is unfound, or any PG degraded
         !manager pg scrub pgid:Pgid
-         pg rw start scrub on <pgid>
+         pg rw ask a PG's primary to compare object metadata across its replicas
         !manager pg deep-scrub pgid:Pgid
-         pg rw start deep-scrub on <pgid>
+         pg rw ask a PG's primary to read and checksum all data on its replicas
         !manager pg repair pgid:Pgid
-         pg rw start repair on <pgid>
+         pg rw ask a PG's primary to scrub it and fix the inconsistencies found
         !manager pg force-recovery pgid:Pgid*
-         pg rw force recovery of <pgid> first
+         pg rw move PGs to the front of the recovery queue
         !manager pg force-backfill pgid:Pgid*
-         pg rw force backfill of <pgid> first
+         pg rw move PGs to the front of the backfill queue
         !manager pg cancel-force-recovery pgid:Pgid*
-         pg rw restore normal recovery priority of <pgid>
+         pg rw undo 'pg force-recovery'
         !manager pg cancel-force-backfill pgid:Pgid*
-         pg rw restore normal backfill priority of <pgid>
+         pg rw undo 'pg force-backfill'
         !manager osd perf
-         osd r print dump of OSD perf summary stats
+         osd r print the commit and apply latency of each OSD
         !manager osd df output_method:Choices?,strings=plain|tree filter_by:Choices?,strings=class|name \
         filter:String?
-         osd r show OSD utilization
+         osd r print capacity, usage and PG count per OSD, as a list or a CRUSH tree
         !manager osd blocked-by
-         osd r print histogram of which OSDs are blocking their peers
+         osd r list the OSDs that PGs are waiting for in order to peer
         !manager osd pool stats pool_name:Poolname?
-         osd r obtain stats from all pools, or from specified pool
+         osd r print client and recovery I/O rates per pool
         !manager osd pool scrub who:Poolname*
-         osd rw initiate scrub on pool <who>
+         osd rw schedule a scrub of every PG in the given pools
         !manager osd pool deep-scrub who:Poolname*
-         osd rw initiate deep-scrub on pool <who>
+         osd rw schedule a deep scrub of every PG in the given pools
         !manager osd pool repair who:Poolname*
-         osd rw initiate repair on pool <who>
+         osd rw schedule a repair of every PG in the given pools
         !manager osd pool force-recovery who:Poolname*
-         osd rw force recovery of specified pool <who> first
+         osd rw move the PGs of the given pools to the front of the recovery queue
         !manager osd pool force-backfill who:Poolname*
-         osd rw force backfill of specified pool <who> first
+         osd rw move the PGs of the given pools to the front of the backfill queue
         !manager osd pool cancel-force-recovery who:Poolname*
-         osd rw restore normal recovery priority of specified pool <who>
+         osd rw undo 'osd pool force-recovery'
         !manager osd pool cancel-force-backfill who:Poolname*
-         osd rw restore normal recovery priority of specified pool <who>
+         osd rw undo 'osd pool force-backfill'
         !manager osd reweight-by-utilization oload:Int? max_change:Float? max_osds:Int? \
         -reef:no_increasing:Choices?,strings=--no-increasing +reef:no_increasing:Bool?
-         osd rw reweight OSDs by utilization [overload-percentage-for-consideration, default 120]
+         osd rw lower the override weight of OSDs that are fuller than <oload> percent of the average
         !manager osd test-reweight-by-utilization oload:Int? max_change:Float? max_osds:Int? no_increasing:Bool?
-         osd r dry run of reweight OSDs by utilization [overload-percentage-for-consideration, default 120]
+         osd r print what 'osd reweight-by-utilization' would change
         !manager osd reweight-by-pg oload:Int? max_change:Float? max_osds:Int? pools:Poolname*?
-         osd rw reweight OSDs by PG distribution [overload-percentage-for-consideration, default 120]
+         osd rw lower the override weight of OSDs with over <oload> percent of the average PG count
         !manager osd test-reweight-by-pg oload:Int? max_change:Float? max_osds:Int? pools:Poolname*?
-         osd r dry run of reweight OSDs by PG distribution [overload-percentage-for-consideration, default 120]
+         osd r print what 'osd reweight-by-pg' would change
         !manager osd destroy id:OsdName force:Bool? yes_i_really_mean_it:Bool?
-         osd rw mark osd as being destroyed. Keeps the ID intact (allowing reuse), but removes cephx keys, \
-        config-key data and lockbox keys, rendering data permanently unreadable.
+         osd rw delete an OSD's keys for good, but keep its id and CRUSH entry for a replacement
         !manager osd purge id:OsdName force:Bool? yes_i_really_mean_it:Bool?
-         osd rw purge all osd data from the monitors including the OSD id and CRUSH position
+         osd rw delete an OSD for good: its keys, its CRUSH entry and its id
         !manager osd safe-to-destroy ids:String*
-         osd r check whether osd(s) can be safely destroyed without reducing data durability
+         osd r test that no PG still depends on data held by the given OSDs
         !manager osd ok-to-stop ids:String* max:Int?
-         osd r check whether osd(s) can be safely stopped without reducing immediate data availability
+         osd r test that all PGs stay active if the given OSDs stop
         +tentacle !manager osd ok-to-upgrade crush_bucket:String ceph_version:String max:Int?
-         osd r determine a safe number of osd(s) subject to a maximum(if specified) within the provided CRUSH \
-        bucket that can be safely upgraded without reducing immediate data availability
+         osd r find OSDs under a CRUSH bucket that still need an upgrade and can restart together
         !manager osd scrub who:String
-         osd rw initiate scrub on osd <who>, or use <all|any> to scrub all
+         osd rw schedule a scrub of the PGs of one OSD, or of every OSD with 'all'
         !manager osd deep-scrub who:String
-         osd rw initiate deep scrub on osd <who>, or use <all|any> to deep scrub all
+         osd rw schedule a deep scrub of the PGs of one OSD, or of every OSD with 'all'
         !manager osd repair who:String
-         osd rw initiate repair on osd <who>, or use <all|any> to repair all
+         osd rw schedule a repair of the PGs of one OSD, or of every OSD with 'all'
         !manager service dump
-         service r dump service map
+         service r print the service map: RGW, rbd-mirror and other registered daemons
         !manager service status
-         service r dump service state
+         service r print the last status that each registered service daemon reported
         !manager config show who:String key:String,req=False
-         mgr r Show running configuration
+         mgr r print the options in effect in a running daemon, or one of them
         !manager config show-with-defaults who:String
-         mgr r Show running configuration (including compiled-in defaults)
+         mgr r print every option of a running daemon, also those left at their default
         !manager device ls
-         mgr r Show devices
+         mgr r list the physical drives that daemons have reported
         !manager device info devid:String
-         mgr r Show information about a device
+         mgr r print the location, daemons and life expectancy of one drive
         !manager device ls-by-daemon who:String
-         mgr r Show devices associated with a daemon
+         mgr r list the drives that a daemon uses
         !manager device ls-by-host host:String
-         mgr r Show devices on a host
+         mgr r list the drives in a host
         !manager device set-life-expectancy devid:String from:String to:String,req=False
-         mgr rw Set predicted device life expectancy
+         mgr rw record the period in which a drive is expected to fail
         !manager device rm-life-expectancy devid:String
-         mgr rw Clear predicted device life expectancy
+         mgr rw forget the expected failure period of a drive
         """
 
     /// Commands of the monitors themselves, of keys, and of the whole cluster.
     static let cluster = """
         pg map pgid:Pgid
-         pg r show mapping of pg to osds
+         pg r print the up and acting OSD sets of a PG
         pg repeer pgid:Pgid
-         osd rw force a PG to repeer
+         osd rw restart peering for a PG by changing its acting set briefly
         osd last-stat-seq id:OsdName
-         osd r get the last pg stats sequence number reported for this osd
+         osd r print the sequence number of the latest statistics received from an OSD
         auth export entity:String?
-         auth rx write keyring for requested entity, or master keyring if none given
+         auth rx print a keyring with all entities, or with one
         auth get entity:String
-         auth rx write keyring file with requested key
+         auth rx print an entity's key and caps in keyring format
         auth get-key entity:String
-         auth rx display requested key
+         auth rx print only the secret key of an entity
         auth print-key entity:String
-         auth rx display requested key
+         auth rx same as 'auth get-key'
         auth print_key entity:String
-         auth rx display requested key
+         auth rx same as 'auth get-key'
         !deprecated auth list
-         auth rx list authentication state
+         auth rx deprecated; use 'auth ls'
         auth ls
-         auth rx list authentication state
+         auth rx list all entities with their keys and caps
         auth import
-         auth rwx auth import: read keyring file from -i <file>
+         auth rwx add or replace the entities in the keyring given with -i
         auth add entity:String caps:String*? +tentacle:key_type:String?,positional=false
-         auth rwx add auth info for <entity> from input file, or random key if no input is given, and/or any caps \
-        specified in the command
+         auth rwx create an entity with the given caps and a new key, or with the key given with -i
         +tentacle auth rotate entity:String key_type:String?,positional=false
-         auth rwx rotate entity key
+         auth rwx replace an entity's key with a new one and print it
         +tentacle auth dump-keys
-         auth rwx dump keys
+         auth rwx print the cipher and age of all keys (needs a format such as JSON)
         +tentacle auth wipe-rotating-service-keys
-         auth rwx wipe rotating keys
+         auth rwx replace all rotating service keys, which invalidates existing service tickets
         auth get-or-create-key entity:String caps:String*? +tentacle:key_type:String?,positional=false
-         auth rwx get, or add, key for <name> from system/caps pairs specified in the command.  If key already \
-        exists, any given caps must match the existing caps for that key.
+         auth rwx print an entity's secret key, creating the entity first if it does not exist
         auth get-or-create entity:String caps:String*? +tentacle:key_type:String?,positional=false
-         auth rwx add auth info for <entity> from input file, or random key if no input given, and/or any caps \
-        specified in the command
+         auth rwx print an entity's keyring, creating the entity first if it does not exist
         +reef auth get-or-create-pending entity:String
-         auth rwx generate and/or retrieve existing pending key (rotated into place on first use)
+         auth rwx print an entity's pending key, creating one if needed; first step of a key rotation
         +reef auth clear-pending entity:String
-         auth rwx clear pending key
+         auth rwx discard an entity's pending key
         +reef auth commit-pending entity:String
-         auth rwx rotate pending key into active position
+         auth rwx make an entity's pending key its active key
         fs authorize filesystem:String entity:String caps:String* +tentacle:key_type:String?,positional=false
-         auth rwx add auth for <entity> to access file system <filesystem> based on following directory and \
-        permissions pairs
+         auth rwx give a client access to CephFS paths; <caps> are pairs such as '/ rw'
         auth caps entity:String caps:String*
-         auth rwx update caps for <name> from caps specified in the command
+         auth rwx replace all caps of an entity
         !deprecated auth del entity:String
-         auth rwx delete all caps for <name>
+         auth rwx deprecated; use 'auth rm'
         auth rm entity:String
-         auth rwx remove all caps for <name>
+         auth rwx delete an entity with its key and caps
         !noforward !hidden compact
-         mon rw cause compaction of monitor's leveldb/rocksdb storage
-         +tentacle cause compaction of monitor's RocksDB storage
+         mon rw compact this monitor's store to reclaim disk space
         -reef !obsolete scrub
-         mon rw scrub the monitor stores
+         mon rw obsolete; use 'mon scrub'
         fsid
-         mon r show cluster FSID/UUID
+         mon r print the UUID that identifies this cluster
         log logtext:String*
-         mon rw log supplied text to the monitor log
+         mon rw append a message to the cluster log
         log last num:Int?,range=1 level:Choices?,strings=debug|info|sec|warn|error \
         channel:Choices?,strings=*|cluster|audit|cephadm
-         mon r print last few lines of the cluster log
+         mon r print recent cluster log entries, filtered by level and channel
         status
-         mon r show cluster status
+         mon r print an overview of health, daemons, capacity and I/O
         health detail:Choices?,strings=detail
-         mon r show cluster health
+         mon r print the cluster's health checks; 'detail' lists the affected items
         health mute code:String ttl:String? sticky:Bool?
-         mon w mute health alert
+         mon w silence a health check, optionally for <ttl>; --sticky keeps the mute after it clears
         health unmute code:String?
-         mon w unmute existing health alert mute(s)
+         mon w remove the mute of one health check, or of all
         time-sync-status
-         mon r show time sync status
+         mon r print the clock skew and latency of each monitor relative to the leader
         df detail:Choices?,strings=detail
-         mon r show cluster free space stats
+         mon r print raw capacity and per-pool usage
         report tags:String*?
-         mon r report full status of cluster, optional title tag strings
+         mon r print the cluster's maps, health and statistics as one JSON document
         features
-         mon r report of connected features
+         mon r count connected daemons and clients by release and feature bits
         quorum_status
-         mon r report status of monitor quorum
+         mon r print the quorum's members, its leader and the monmap
         mon ok-to-stop ids:String*
-         mon r check whether mon(s) can be safely stopped without reducing immediate availability
+         mon r test that the quorum survives if the given monitors stop
         mon ok-to-add-offline
-         mon r check whether adding a mon and not starting it would break quorum
+         mon r test that the quorum survives adding a monitor that is not running yet
         mon ok-to-rm id:String
-         mon r check whether removing the specified mon would break quorum
+         mon r test that the quorum survives removing the given monitor
         tell target:Name args:String*
-         mon rw send a command to a specific daemon
+         mon rw run an admin command in one daemon, or in all of a type with TYPE.*
         !noforward !hidden version
-         mon r show mon daemon version
+         mon r print this monitor's version
         node ls type:Choices?,strings=all|osd|mon|mds|mgr
-         mon r list all nodes in cluster [type]
+         mon r list daemons by host
         mon scrub
-         mon rw scrub the monitor stores
+         mon rw compare checksums of the stores of all monitors in the quorum
         mon metadata id:String?
-         mon r fetch metadata for mon <id>
+         mon r print host and version details of one monitor, or of all
         mon count-metadata property:String
-         mon r count mons by metadata field property
+         mon r count monitors by the value of one metadata property
         mon versions
-         mon r check running versions of monitors
+         mon r count monitors by version
         versions
-         mon r check running versions of ceph daemons
+         mon r count daemons of every type by version
         """
 }

@@ -1,82 +1,82 @@
-// The form of the text is told in CommandTable.swift.
+// The table format is described in CommandTable.swift.
 extension CommandTable {
-    /// Commands of metadata servers and file systems.
+    /// MDS and file system commands.
     static let fileSystems = """
         !hidden mds stat
-         mds r show MDS status
+         mds r print a one-line summary of MDS ranks and standbys
         -reef !obsolete mds dump epoch:Int?,range=0
-         mds r dump legacy MDS cluster info, optionally from epoch
+         mds r obsolete; use 'fs dump'
         +tentacle mds last-seen id:String,req=true
-         mds r fetch metadata for mds <id>
+         mds r print how long ago an MDS was last in the FSMap
         fs dump epoch:Int?,range=0
-         mds r dump all CephFS status, optionally from epoch
+         mds r print the FSMap, at the current or a given epoch
         -reef !obsolete mds getmap epoch:Int?,range=0
-         mds r get MDS map, optionally from epoch
+         mds r obsolete; use 'fs dump'
         mds metadata who:String?
-         mds r fetch metadata for mds <role>
+         mds r print host and version details of one MDS, or of all
         mds count-metadata property:String
-         mds r count MDSs by metadata field property
+         mds r count MDS daemons by the value of one metadata property
         mds versions
-         mds r check running versions of MDSs
+         mds r count MDS daemons by version
         -reef !obsolete mds tell who:String args:String*
-         mds rw send command to particular mds
+         mds rw obsolete; use 'tell mds.NAME'
         -reef !obsolete mds stop role:String
-         mds rw stop mds
+         mds rw obsolete; use 'fs set FS max_mds'
         -reef !obsolete mds deactivate role:String
-         mds rw clean up specified MDS rank (use with `set max_mds` to shrink cluster)
+         mds rw obsolete; use 'fs set FS max_mds'
         mds ok-to-stop ids:String*
-         mds r check whether stopping the specified MDS would reduce immediate availability
+         mds r test that all file systems stay available if the given MDS daemons stop
         -reef !obsolete mds set_max_mds maxmds:Int,range=0
-         mds rw set max MDS index
+         mds rw obsolete; use 'fs set FS max_mds'
         -reef !obsolete mds set var:Choices,strings=max_mds|max_file_size|inline_data|allow_new_snaps|\
         allow_multimds|allow_multimds_snaps|allow_dirfrags val:String yes_i_really_mean_it:Bool?
-         mds rw set mds parameter <var> to <val>
+         mds rw obsolete; use 'fs set'
         !hidden mds freeze role_or_gid:String val:String
-         mds rw freeze MDS yes/no
+         mds rw set whether an MDS is exempt from automatic replacement
         !hidden mds set_state gid:Int,range=0 state:Int,range=0|20
-         mds rw set mds state of <gid> to <numeric-state>
+         mds rw overwrite the state of an MDS in the FSMap (for testing)
         mds fail role_or_gid:String +reef:yes_i_really_mean_it:Bool?
-         mds rw Mark MDS failed: trigger a failover if a standby is available
+         mds rw remove an MDS from its rank and blocklist it, so that a standby can take over
         mds repaired role:String
-         mds rw mark a damaged MDS rank as no longer damaged
+         mds rw clear the damaged flag of a rank, so that an MDS may take it again
         mds rm gid:Int,range=0
-         mds rw remove nonactive mds
+         mds rw drop an MDS that holds no rank from the FSMap
         !hidden mds rmfailed role:String yes_i_really_mean_it:Bool?
-         mds rw remove failed rank
+         mds rw drop a rank from the set of failed ranks (can corrupt the file system)
         -reef !obsolete mds cluster_down
-         mds rw take MDS cluster down
+         mds rw obsolete; use 'fs set FS joinable false'
         -reef !obsolete mds cluster_up
-         mds rw bring MDS cluster up
+         mds rw obsolete; use 'fs set FS joinable true'
         !deprecated mds compat show
-         mds r show mds compatibility settings
+         mds r print the compat set that new file systems start with
         fs compat show fs_name:String
-         mds r show fs compatibility settings
+         mds r print the compat set of a file system
         !deprecated mds compat rm_compat feature:Int,range=0
-         mds rw remove compatible feature
+         mds rw drop a compat feature from the set that new file systems start with
         !deprecated mds compat rm_incompat feature:Int,range=0
-         mds rw remove incompatible feature
+         mds rw drop an incompat feature from the set that new file systems start with
         -reef !obsolete mds add_data_pool pool:String
-         mds rw add data pool <pool>
+         mds rw obsolete; use 'fs add_data_pool'
         -reef !obsolete mds rm_data_pool pool:String
-         mds rw remove data pool <pool>
+         mds rw obsolete; use 'fs rm_data_pool'
         -reef !obsolete mds remove_data_pool pool:String
-         mds rw remove data pool <pool>
+         mds rw obsolete; use 'fs rm_data_pool'
         -reef !obsolete mds newfs metadata:Int,range=0 data:Int,range=0 yes_i_really_mean_it:Bool?
-         mds rw make new filesystem using pools <metadata> and <data>
+         mds rw obsolete; use 'fs new'
         fs new fs_name:String,goodchars=[A-Za-z0-9-_.] metadata:String data:String force:Bool? \
         allow_dangerous_metadata_overlay:Bool? fscid:Int?,range=0 recover:Bool? \
         +tentacle:yes_i_really_really_mean_it:Bool? +tentacle:set:String*?
-         fs rw make new filesystem using named pools <metadata> and <data>
+         fs rw create a file system on an existing metadata pool and data pool
         fs fail fs_name:String +reef:yes_i_really_mean_it:Bool?
-         fs rw bring the file system down and all of its ranks
+         fs rw take a file system offline: fail all its ranks and let no MDS join
         fs rm fs_name:String yes_i_really_mean_it:Bool?
-         fs rw disable the named filesystem
+         fs rw delete a file system from the FSMap; its pools are kept
         fs reset fs_name:String yes_i_really_mean_it:Bool?
-         fs rw disaster recovery only: reset to a single-MDS map
+         fs rw reduce a file system's map to a single rank, as a step of disaster recovery
         fs ls
-         fs r list filesystems
+         fs r list file systems with their pools
         fs get fs_name:String
-         fs r get info about one filesystem
+         fs r print the MDSMap of one file system
         fs set fs_name:String -reef:var:Choices,strings=max_mds|max_file_size|allow_new_snaps|inline_data|\
         cluster_down|allow_dirfrags|balancer|standby_count_wanted|session_timeout|session_autoclose|\
         allow_standby_replay|down|joinable|min_compat_client \
@@ -84,85 +84,83 @@ extension CommandTable {
         balance_automate|balancer|cluster_down|down|inline_data|joinable|max_file_size|max_xattr_size|\
         min_compat_client|refuse_client_session|refuse_standby_for_another_fs|session_autoclose|session_timeout|\
         standby_count_wanted val:String yes_i_really_mean_it:Bool? yes_i_really_really_mean_it:Bool?
-         mds rw set fs parameter <var> to <val>
+         mds rw change a setting of a file system
         fs flag set flag_name:Choices,strings=enable_multiple val:String yes_i_really_mean_it:Bool?
-         fs rw Set a global CephFS flag
+         fs rw change a flag that applies to all file systems
         fs feature ls
-         mds r list available cephfs features to be set/unset
+         mds r list the CephFS client features by number and name
         +reef fs lsflags fs_name:String
-         fs r list the flags set on a ceph filesystem
+         fs r print which flags a file system has enabled
         fs compat fs_name:String subop:Choices,strings=rm_compat|rm_incompat|add_compat|add_incompat feature:Int \
         feature_str:String?
-         fs rw manipulate compat settings
+         fs rw add or drop a feature in the compat set of a file system
         fs required_client_features fs_name:String subop:Choices,strings=add|rm val:String
-         mds rw add/remove required features of clients
+         mds rw add or drop a feature that clients must have to mount a file system
         fs add_data_pool fs_name:String pool:String
-         mds rw add data pool <pool>
+         mds rw let a file system store file data in another pool
         fs rm_data_pool fs_name:String pool:String
-         mds rw remove data pool <pool>
+         mds rw detach an additional data pool from a file system
         !deprecated fs set_default fs_name:String
-         fs rw set the default to the named filesystem
+         fs rw deprecated; use 'fs set-default'
         fs set-default fs_name:String
-         fs rw set the default to the named filesystem
+         fs rw choose the file system for clients that mount without naming one
         fs mirror enable fs_name:String
-         mds rw enable mirroring for a ceph filesystem
+         mds rw allow snapshot mirroring of a file system
         fs mirror disable fs_name:String
-         mds rw disable mirroring for a ceph filesystem
+         mds rw turn off snapshot mirroring of a file system and forget its peers
         fs mirror peer_add fs_name:String uuid:String remote_cluster_spec:String remote_fs_name:String
-         mds rw add a mirror peer for a ceph filesystem
+         mds rw register a remote file system as a mirroring target
         fs mirror peer_remove fs_name:String uuid:String
-         mds rw remove a mirror peer for a ceph filesystem
+         mds rw unregister a mirroring target by its UUID
         +reef fs rename fs_name:String new_fs_name:String,goodchars=[A-Za-z0-9-_.] yes_i_really_mean_it:Bool?
-         mds rw rename a ceph file system
+         mds rw give a file system a new name; client caps must be updated afterwards
         +reef fs swap fs1_name:String fs1_id:Int,range=0 fs2_name:String fs2_id:Int,range=0 \
         swap_fscids:Choices,req=true,strings=yes|no yes_i_really_mean_it:Bool?
-         mds rw swap ceph file system names
+         mds rw exchange the names of two file systems, and optionally their ids
         """
 
     /// Commands of the monitor map.
     static let monitorMap = """
         mon dump epoch:Int?,range=0
-         mon r dump formatted monmap (optionally from epoch)
+         mon r print the monmap, at the current or a given epoch
         mon stat
-         mon r summarize monitor status
+         mon r print a one-line summary of the monmap, leader and quorum
         mon getmap epoch:Int?,range=0
-         mon r get monmap
+         mon r write the encoded monmap to the output
         mon add name:String addr:IPAddr location:String*?,goodchars=[A-Za-z0-9-_.=]
-         mon rw add new monitor named <name> at <addr>, possibly with CRUSH location <location>
+         mon rw add a monitor to the monmap, optionally with a CRUSH location
         mon rm name:String
-         mon rw remove monitor named <name>
+         mon rw remove a monitor from the monmap
         !deprecated mon remove name:String
-         mon rw remove monitor named <name>
+         mon rw deprecated; use 'mon rm'
         mon feature ls -reef:with_value:Choices?,strings=--with-value +reef:with_value:Bool?
-         mon r list available mon map features to be set/unset
+         mon r list the monitor features that are supported, and those set in the monmap
         mon feature set feature_name:String yes_i_really_mean_it:Bool?
-         mon rw set provided feature on mon map
+         mon rw enable a persistent feature in the monmap; cannot be undone
         mon set-rank name:String rank:Int
-         mon rw set the rank for the specified mon
+         mon rw move a monitor to another rank; lower ranks are preferred as leader
         mon set-addrs name:String addrs:String
-         mon rw set the addrs (IPs and ports) a specific monitor binds to
+         mon rw replace a monitor's addresses in the monmap
         mon set-weight name:String weight:Int,range=0|65535
-         mon rw set the weight for the specified mon
+         mon rw change how likely clients are to pick a monitor when they connect
         mon enable-msgr2
-         mon rw enable the msgr2 protocol on port 3300
+         mon rw add a v2 address on port 3300 to monitors that only have v1 on port 6789
         mon set election_strategy strategy:String
-         mon rw set the election strategy to use; choices classic, disallow, connectivity
+         mon rw choose how the leader is elected: classic, disallow or connectivity
         mon add disallowed_leader name:String
-         mon rw prevent the named mon from being a leader
+         mon rw bar a monitor from becoming leader
         mon rm disallowed_leader name:String
-         mon rw allow the named mon to be a leader again
+         mon rw let a barred monitor become leader again
         mon set_location name:String args:String*,goodchars=[A-Za-z0-9-_.=]
-         mon rw specify location <args> for the monitor <name>, using CRUSH bucket names
+         mon rw record a monitor's CRUSH location, as TYPE=NAME pairs
         +tentacle mon set name:Choices,strings=auth_service_cipher|auth_allowed_ciphers|auth_preferred_cipher \
         value:String
-         mon rw set mon configuration
+         mon rw choose the cephx ciphers that are allowed, preferred, or used for service keys
         mon enable_stretch_mode tiebreaker_mon:String new_crush_rule:String dividing_bucket:String
-         mon rw enable stretch mode, changing the peering rules and failure handling on all pools with \
-        <tiebreaker_mon> as the tiebreaker and setting <dividing_bucket> locations as the units for stretching \
-        across
+         mon rw turn the cluster into a two-site stretch cluster with a tiebreaker monitor
         +tentacle mon disable_stretch_mode crush_rule:String? yes_i_really_mean_it:Bool?
-         mon rw disable stretch mode, reverting to normal peering rules
+         mon rw leave stretch mode, and move all pools to the given or the default CRUSH rule
         mon set_new_tiebreaker name:String yes_i_really_mean_it:Bool?
-         mon rw switch the stretch tiebreaker to be the named mon
+         mon rw replace the tiebreaker monitor of a stretch cluster
         """
 }

@@ -1,192 +1,189 @@
-// The form of the text is told in CommandTable.swift.
+// The table format is described in CommandTable.swift.
 extension CommandTable {
-    /// Commands of CRUSH, of the OSD map's flags and limits, and of single placements.
+    /// Commands for CRUSH and for the osdmap's flags and limits.
     static let placement = """
         osd stat
-         osd r print summary of OSD map
+         osd r print how many OSDs exist, are up and are in
         osd dump epoch:Int?,range=0
-         osd r print summary of OSD map
+         osd r print the osdmap, at the current or a given epoch
         osd info id:OsdName?
-         osd r print osd's {id} information (instead of all osds from map)
+         osd r print the osdmap entry of one OSD, or of all
         osd tree epoch:Int?,range=0 states:Choices*?,strings=up|down|in|out|destroyed
-         osd r print OSD tree
+         osd r print the CRUSH hierarchy with the state and weight of each OSD
         osd tree-from epoch:Int?,range=0 bucket:String states:Choices*?,strings=up|down|in|out|destroyed
-         osd r print OSD tree in bucket
+         osd r like 'osd tree', but only the part under one bucket
         osd ls epoch:Int?,range=0
-         osd r show all OSD ids
+         osd r list the ids of all OSDs
         osd getmap epoch:Int?,range=0
-         osd r get OSD map
+         osd r write the encoded osdmap to the output
         osd getcrushmap epoch:Int?,range=0
-         osd r get CRUSH map
+         osd r write the encoded CRUSH map to the output
         osd getmaxosd
-         osd r show largest OSD id
+         osd r print max_osd, the number of OSD id slots in the osdmap
         osd ls-tree epoch:Int?,range=0 name:String,req=true
-         osd r show OSD ids under bucket <name> in the CRUSH map
+         osd r list the ids of the OSDs under a CRUSH bucket
         osd find id:OsdName
-         osd r find osd <id> in the CRUSH map and show its location
+         osd r print the addresses, host and CRUSH location of an OSD
         osd metadata id:OsdName?
-         osd r fetch metadata for osd {id} (default all)
+         osd r print host, device and version details of one OSD, or of all
         osd count-metadata property:String
-         osd r count OSDs by metadata field property
+         osd r count OSDs by the value of one metadata property
         osd versions
-         osd r check running versions of OSDs
+         osd r count OSDs by version
         osd numa-status
-         osd r show NUMA status of OSDs
+         osd r print the NUMA nodes of each OSD's network, storage and CPU affinity
         osd map pool:Poolname object:Objectname nspace:String?
-         osd r find pg for <object> in <pool> with [namespace]
+         osd r print the PG and the OSDs that an object name maps to
         !deprecated osd lspools
-         osd r list pools
+         osd r list pool ids and names
         !deprecated osd crush rule list
-         osd r list crush rules
+         osd r deprecated; use 'osd crush rule ls'
         osd crush rule ls
-         osd r list crush rules
+         osd r list the names of all CRUSH rules
         osd crush rule ls-by-class class:String,goodchars=[A-Za-z0-9-_.]
-         osd r list all crush rules that reference the same <class>
+         osd r list the CRUSH rules that use a device class
         osd crush rule dump name:String?,goodchars=[A-Za-z0-9-_.]
-         osd r dump crush rule <name> (default all)
+         osd r print the steps of one CRUSH rule, or of all
         osd crush dump
-         osd r dump crush map
+         osd r print the whole CRUSH map: devices, buckets, rules and tunables
         osd setcrushmap prior_version:Int?
-         osd rw set crush map from input file
+         osd rw replace the CRUSH map with the compiled map given with -i
         osd crush set prior_version:Int?
-         osd rw set crush map from input file
+         osd rw same as 'osd setcrushmap'
         osd crush add-bucket name:String,goodchars=[A-Za-z0-9-_.] type:String \
         args:String*?,goodchars=[A-Za-z0-9-_.=]
-         osd rw add no-parent (probably root) crush bucket <name> of type <type> to location <args>
+         osd rw create an empty CRUSH bucket, optionally at a location (TYPE=NAME pairs)
         osd crush rename-bucket srcname:String,goodchars=[A-Za-z0-9-_.] dstname:String,goodchars=[A-Za-z0-9-_.]
-         osd rw rename bucket <srcname> to <dstname>
+         osd rw give a CRUSH bucket a new name
         osd crush set id:OsdName weight:Float,range=0.0 args:String*,goodchars=[A-Za-z0-9-_.=]
-         osd rw update crushmap position and weight for <name> to <weight> with location <args>
+         osd rw change the CRUSH weight and location of an OSD
         osd crush add id:OsdName weight:Float,range=0.0 args:String*,goodchars=[A-Za-z0-9-_.=]
-         osd rw add or update crushmap position and weight for <name> with <weight> and location <args>
+         osd rw insert an OSD into the CRUSH map at a location (TYPE=NAME pairs)
         osd crush set-all-straw-buckets-to-straw2
-         osd rw convert all CRUSH current straw buckets to use the straw2 algorithm
+         osd rw switch every straw bucket to the straw2 algorithm; may move some data
         osd crush class create -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
         +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
-         osd rw create crush device class <class>
+         osd rw define a device class without assigning any OSD to it
         osd crush class rm -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
         +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
-         osd rw remove crush device class <class>
+         osd rw delete a device class that no rule or erasure code profile uses
         osd crush set-device-class -tentacle:class:String +tentacle:class:String,goodchars=[A-Za-z0-9-_.] \
         ids:String*
-         osd rw set the <class> of the osd(s) <id> [<id>...],or use <all|any> to set all.
+         osd rw assign a device class to OSDs that have none
         osd crush rm-device-class ids:String*
-         osd rw remove class of the osd(s) <id> [<id>...],or use <all|any> to remove all.
+         osd rw clear the device class of the given OSDs
         osd crush class rename srcname:String,goodchars=[A-Za-z0-9-_] dstname:String,goodchars=[A-Za-z0-9-_]
-         osd rw rename crush device class <srcname> to <dstname>
+         osd rw give a device class a new name
         osd crush create-or-move id:OsdName weight:Float,range=0.0 args:String*,goodchars=[A-Za-z0-9-_.=]
-         osd rw create entry or move existing entry for <name> <weight> at/to location <args>
+         osd rw place an OSD at a CRUSH location; <weight> applies only if it is new
         osd crush move name:String,goodchars=[A-Za-z0-9-_.] args:String*,goodchars=[A-Za-z0-9-_.=]
-         osd rw move existing entry for <name> to location <args>
+         osd rw move a CRUSH bucket or OSD to another location (TYPE=NAME pairs)
         osd crush swap-bucket source:String,goodchars=[A-Za-z0-9-_.] dest:String,goodchars=[A-Za-z0-9-_.] \
         yes_i_really_mean_it:Bool?
-         osd rw swap existing bucket contents from (orphan) bucket <source> and <target>
+         osd rw exchange the children of two CRUSH buckets
         osd crush link name:String args:String*,goodchars=[A-Za-z0-9-_.=]
-         osd rw link existing entry for <name> under location <args>
+         osd rw add a bucket at another CRUSH location, keeping its present ones
         osd crush rm name:String,goodchars=[A-Za-z0-9-_.] ancestor:String?,goodchars=[A-Za-z0-9-_.]
-         osd rw remove <name> from crush map (everywhere, or just at <ancestor>)
+         osd rw delete an OSD or empty bucket from the CRUSH map, or only from under <ancestor>
         !deprecated osd crush remove name:String,goodchars=[A-Za-z0-9-_.] \
         ancestor:String?,goodchars=[A-Za-z0-9-_.]
-         osd rw remove <name> from crush map (everywhere, or just at <ancestor>)
+         osd rw deprecated; use 'osd crush rm'
         osd crush unlink name:String,goodchars=[A-Za-z0-9-_.] ancestor:String?,goodchars=[A-Za-z0-9-_.]
-         osd rw unlink <name> from crush map (everywhere, or just at <ancestor>)
+         osd rw detach an item from all its parents, or only under <ancestor>; buckets are kept
         osd crush reweight-all
-         osd rw recalculate the weights for the tree to ensure they sum correctly
+         osd rw recompute each bucket's weight as the sum of its children
         osd crush reweight name:String,goodchars=[A-Za-z0-9-_.] weight:Float,range=0.0
-         osd rw change <name>'s weight to <weight> in crush map
+         osd rw change the CRUSH weight of one OSD
         osd crush reweight-subtree name:String,goodchars=[A-Za-z0-9-_.] weight:Float,range=0.0
-         osd rw change all leaf items beneath <name> to <weight> in crush map
+         osd rw give every OSD under a bucket the same CRUSH weight
         osd crush tunables profile:Choices,strings=legacy|argonaut|bobtail|firefly|hammer|jewel|optimal|default
-         osd rw set crush tunables values to <profile>
+         osd rw apply a profile of CRUSH tunables; may move a lot of data
         osd crush set-tunable tunable:Choices,strings=straw_calc_version value:Int
-         osd rw set crush tunable <tunable> to <value>
+         osd rw change a single CRUSH tunable
         osd crush get-tunable tunable:Choices,strings=straw_calc_version
-         osd r get crush tunable <tunable>
+         osd r print a single CRUSH tunable
         osd crush show-tunables
-         osd r show current crush tunables
+         osd r print all CRUSH tunables and the client release that they require
         osd crush rule create-simple name:String,goodchars=[A-Za-z0-9-_.] root:String,goodchars=[A-Za-z0-9-_.] \
         type:String,goodchars=[A-Za-z0-9-_.] mode:Choices?,strings=firstn|indep
-         osd rw create crush rule <name> to start from <root>, replicate across buckets of type <type>, using a \
-        choose mode of <firstn|indep> (default firstn; indep best for erasure pools)
+         osd rw create a rule that picks OSDs under <root>, one per bucket of <type>
         osd crush rule create-replicated name:String,goodchars=[A-Za-z0-9-_.] \
         root:String,goodchars=[A-Za-z0-9-_.] type:String,goodchars=[A-Za-z0-9-_.] \
         class:String?,goodchars=[A-Za-z0-9-_.]
-         osd rw create crush rule <name> for replicated pool to start from <root>, replicate across buckets of \
-        type <type>, use devices of type <class> (ssd or hdd)
+         osd rw create a replication rule with failure domain <type>, optionally for one device class
         osd crush rule create-erasure name:String,goodchars=[A-Za-z0-9-_.] \
         profile:String?,goodchars=[A-Za-z0-9-_.=]
-         osd rw create crush rule <name> for erasure coded pool created with <profile> (default default)
+         osd rw create a rule that fits an erasure code profile
         osd crush rule rm name:String,goodchars=[A-Za-z0-9-_.]
-         osd rw remove crush rule <name>
+         osd rw delete a CRUSH rule that no pool uses
         osd crush rule rename srcname:String,goodchars=[A-Za-z0-9-_.] dstname:String,goodchars=[A-Za-z0-9-_.]
-         osd rw rename crush rule <srcname> to <dstname>
+         osd rw give a CRUSH rule a new name
         osd crush tree -reef:shadow:Choices?,strings=--show-shadow +reef:show_shadow:Bool?
-         osd r dump crush buckets and items in a tree view
+         osd r print the CRUSH hierarchy with weights, optionally with the per-class shadow trees
         osd crush ls node:String,goodchars=[A-Za-z0-9-_.]
-         osd r list items beneath a node in the CRUSH tree
+         osd r list the direct children of a CRUSH bucket
         osd crush class ls
-         osd r list all crush device classes
+         osd r list the names of the device classes
         osd crush class ls-osd -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
         +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
-         osd r list all osds belonging to the specific <class>
+         osd r list the ids of the OSDs in a device class
         osd crush get-device-class ids:String*
-         osd r get classes of specified osd(s) <id> [<id>...]
+         osd r print the device class of each given OSD
         osd crush weight-set ls
-         osd r list crush weight sets
+         osd r list the pools that have a weight set, and the compat set if it exists
         osd crush weight-set dump
-         osd r dump crush weight sets
+         osd r print the weights in all weight sets
         osd crush weight-set create-compat
-         osd rw create a default backward-compatible weight-set
+         osd rw create the weight set that all pools share and that old clients understand
         osd crush weight-set create pool:Poolname mode:Choices,strings=flat|positional
-         osd rw create a weight-set for a given pool
+         osd rw give a pool its own weight set, with one weight per item or per replica position
         osd crush weight-set rm pool:Poolname
-         osd rw remove the weight-set for a given pool
+         osd rw delete a pool's own weight set
         osd crush weight-set rm-compat
-         osd rw remove the backward-compatible weight-set
+         osd rw delete the weight set that all pools share
         osd crush weight-set reweight pool:Poolname item:String weight:Float*,range=0.0
-         osd rw set weight for an item (bucket or osd) in a pool's weight-set
+         osd rw change an item's weights in a pool's own weight set
         osd crush weight-set reweight-compat item:String weight:Float*,range=0.0
-         osd rw set weight for an item (bucket or osd) in the backward-compatible weight-set
+         osd rw change an item's weight in the weight set that all pools share
         osd setmaxosd newmax:Int,range=0
-         osd rw set new maximum osd value
+         osd rw change max_osd, the number of OSD id slots in the osdmap
         osd set-full-ratio ratio:Float,range=0.0|1.0
-         osd rw set usage ratio at which OSDs are marked full
+         osd rw choose how full an OSD may get before client writes stop
         osd set-backfillfull-ratio ratio:Float,range=0.0|1.0
-         osd rw set usage ratio at which OSDs are marked too full to backfill
+         osd rw choose how full an OSD may get before it refuses backfill
         osd set-nearfull-ratio ratio:Float,range=0.0|1.0
-         osd rw set usage ratio at which OSDs are marked near-full
+         osd rw choose how full an OSD may get before a health warning is raised
         osd get-require-min-compat-client
-         osd r get the minimum client version we will maintain compatibility with
+         osd r print the oldest client release that the cluster must keep supporting
         osd set-require-min-compat-client version:String yes_i_really_mean_it:Bool?
-         osd rw set the minimum client version we will maintain compatibility with
+         osd rw declare the oldest client release to support, which permits newer map features
         osd pause
-         osd rw pause osd
+         osd rw block all client reads and writes
         osd unpause
-         osd rw unpause osd
+         osd rw resume client reads and writes after 'osd pause'
         osd erasure-code-profile set name:String,goodchars=[A-Za-z0-9-_.] profile:String*? force:Bool? \
         +reef:yes_i_really_mean_it:Bool?
-         osd rw create erasure code profile <name> with [<key[=value]> ...] pairs. Add a --force at the end to \
-        override an existing profile (VERY DANGEROUS)
+         osd rw define an erasure code profile from KEY=VALUE pairs; --force overwrites one
         osd erasure-code-profile get name:String,goodchars=[A-Za-z0-9-_.]
-         osd r get erasure code profile <name>
+         osd r print the settings of an erasure code profile
         osd erasure-code-profile rm name:String,goodchars=[A-Za-z0-9-_.]
-         osd rw remove erasure code profile <name>
+         osd rw delete an erasure code profile that no pool uses
         osd erasure-code-profile ls
-         osd r list all erasure code profiles
+         osd r list the names of the erasure code profiles
         osd set key:Choices,strings=full|pause|noup|nodown|noout|noin|nobackfill|norebalance|norecover|noscrub|\
         nodeep-scrub|notieragent|nosnaptrim|pglog_hardlimit|+reef:noautoscale yes_i_really_mean_it:Bool?
-         osd rw set <key>
+         osd rw turn on a cluster-wide osdmap flag
         osd unset key:Choices,strings=full|pause|noup|nodown|noout|noin|nobackfill|norebalance|norecover|noscrub|\
         nodeep-scrub|notieragent|nosnaptrim|+reef:noautoscale
-         osd rw unset <key>
+         osd rw turn off a cluster-wide osdmap flag
         osd require-osd-release release:Choices,strings=-reef:luminous|-reef:mimic|-reef:nautilus|octopus|pacific|\
         +reef:quincy|+reef:reef|+tentacle:squid|+tentacle:tentacle yes_i_really_mean_it:Bool?
-         osd rw set the minimum allowed OSD release to participate in the cluster
+         osd rw refuse OSDs older than <release> and enable its features; last step of an upgrade
         osd down ids:String* definitely_dead:Bool?
-         osd rw set osd(s) <id> [<id>...] down, or use <any|all> to set all osds down
+         osd rw mark OSDs down; those still running will boot again
         osd stop ids:String*
-         osd rw stop the corresponding osd daemons and mark them as down
+         osd rw mark OSDs down and make their daemons exit
         osd out ids:String*
-         osd rw set osd(s) <id> [<id>...] out, or use <any|all> to set all osds out
+         osd rw mark OSDs out, so that their data moves to other OSDs
         """
 }

@@ -1,118 +1,107 @@
-// The form of the text is told in CommandTable.swift.
+// The table format is described in CommandTable.swift.
 extension CommandTable {
     /// Commands of OSDs, pools and cache tiers.
     static let osds = """
         osd in ids:String*
-         osd rw set osd(s) <id> [<id>...] in, can use <any|all> to automatically set all previously out osds in
+         osd rw mark OSDs in, so that data is placed on them again
         !deprecated osd rm ids:String*
-         osd rw remove osd(s) <id> [<id>...], or use <any|all> to remove all osds
+         osd rw delete down OSDs from the osdmap only; see 'osd purge'
         !deprecated osd add-noup ids:String*
-         osd rw mark osd(s) <id> [<id>...] as noup, or use <all|any> to mark all osds as noup
+         osd rw deprecated; use 'osd set-group noup'
         !deprecated osd add-nodown ids:String*
-         osd rw mark osd(s) <id> [<id>...] as nodown, or use <all|any> to mark all osds as nodown
+         osd rw deprecated; use 'osd set-group nodown'
         !deprecated osd add-noin ids:String*
-         osd rw mark osd(s) <id> [<id>...] as noin, or use <all|any> to mark all osds as noin
+         osd rw deprecated; use 'osd set-group noin'
         !deprecated osd add-noout ids:String*
-         osd rw mark osd(s) <id> [<id>...] as noout, or use <all|any> to mark all osds as noout
+         osd rw deprecated; use 'osd set-group noout'
         !deprecated osd rm-noup ids:String*
-         osd rw allow osd(s) <id> [<id>...] to be marked up (if they are currently marked as noup), can use \
-        <all|any> to automatically filter out all noup osds
+         osd rw deprecated; use 'osd unset-group noup'
         !deprecated osd rm-nodown ids:String*
-         osd rw allow osd(s) <id> [<id>...] to be marked down (if they are currently marked as nodown), can use \
-        <all|any> to automatically filter out all nodown osds
+         osd rw deprecated; use 'osd unset-group nodown'
         !deprecated osd rm-noin ids:String*
-         osd rw allow osd(s) <id> [<id>...] to be marked in (if they are currently marked as noin), can use \
-        <all|any> to automatically filter out all noin osds
+         osd rw deprecated; use 'osd unset-group noin'
         !deprecated osd rm-noout ids:String*
-         osd rw allow osd(s) <id> [<id>...] to be marked out (if they are currently marked as noout), can use \
-        <all|any> to automatically filter out all noout osds
+         osd rw deprecated; use 'osd unset-group noout'
         osd set-group flags:String who:String*
-         osd rw set <flags> for batch osds or crush nodes, <flags> must be a comma-separated subset of \
-        {noup,nodown,noin,noout}
+         osd rw turn on noup, nodown, noin or noout for OSDs, CRUSH buckets or device classes
         osd unset-group flags:String who:String*
-         osd rw unset <flags> for batch osds or crush nodes, <flags> must be a comma-separated subset of \
-        {noup,nodown,noin,noout}
+         osd rw turn off noup, nodown, noin or noout for OSDs, CRUSH buckets or device classes
         osd reweight id:OsdName weight:Float,range=0.0|1.0
-         osd rw reweight osd to 0.0 < <weight> < 1.0
+         osd rw change an OSD's override weight, from 0 (out) to 1 (full CRUSH weight)
         osd reweightn weights:String
-         osd rw reweight osds with {<id>: <weight>,...}
+         osd rw change several override weights at once, from a JSON object of ids and weights
         osd force-create-pg pgid:Pgid yes_i_really_mean_it:Bool?
-         osd rw force creation of pg <pgid>
+         osd rw recreate a lost PG as empty, giving up its data
         osd pg-temp pgid:Pgid id:OsdName*?
-         osd rw set pg_temp mapping pgid:[<id> [<id>...]] (developers only)
-         +reef set pg_temp mapping <pgid>:[<id> [<id>...]] (developers only)
+         osd rw override the acting set of a PG temporarily (for testing)
         osd pg-upmap pgid:Pgid id:OsdName*
-         osd rw set pg_upmap mapping <pgid>:[<id> [<id>...]] (developers only)
+         osd rw pin a PG to an explicit list of OSDs instead of the CRUSH result
         osd rm-pg-upmap pgid:Pgid
-         osd rw clear pg_upmap mapping for <pgid> (developers only)
+         osd rw undo 'osd pg-upmap' for a PG
         osd pg-upmap-items pgid:Pgid id:OsdName*
-         osd rw set pg_upmap_items mapping <pgid>:{<id> to <id>, [...]} (developers only)
+         osd rw substitute OSDs in the CRUSH result of a PG; the ids are FROM TO pairs
         osd rm-pg-upmap-items pgid:Pgid
-         osd rw clear pg_upmap_items mapping for <pgid> (developers only)
+         osd rw undo 'osd pg-upmap-items' for a PG
         +reef osd pg-upmap-primary pgid:Pgid id:OsdName
-         osd rw set pg primary osd <pgid>:<id> (id (osd) must be part of pgid)
+         osd rw choose which of a PG's OSDs is its primary, to balance reads
         +reef osd rm-pg-upmap-primary pgid:Pgid
-         osd rw clear pg primary setting for <pgid>
+         osd rw undo 'osd pg-upmap-primary' for a PG
         +reef osd rm-pg-upmap-primary-all
-         osd rw clear all pg primary entries (developers only)
+         osd rw undo 'osd pg-upmap-primary' for every PG
         osd primary-temp pgid:Pgid id:OsdName
-         osd rw set primary_temp mapping pgid:<id>|-1 (developers only)
-         +reef set primary_temp mapping pgid:<id> (developers only)
+         osd rw override the acting primary of a PG temporarily (for testing)
         +reef osd rm-primary-temp pgid:Pgid
-         osd rw clear primary_temp mapping pgid (developers only)
+         osd rw undo 'osd primary-temp' for a PG
         osd primary-affinity id:OsdName weight:Float,range=0.0|1.0
-         osd rw adjust osd primary-affinity from 0.0 <= <weight> <= 1.0
+         osd rw change how likely an OSD is to be chosen as primary, from 0 to 1
         !hidden osd destroy-actual id:OsdName yes_i_really_mean_it:Bool?
-         osd rw mark osd as being destroyed. Keeps the ID intact (allowing reuse), but removes cephx keys, \
-        config-key data and lockbox keys, rendering data permanently unreadable.
+         osd rw carry out 'osd destroy' without the manager's safety check
         osd purge-new id:OsdName yes_i_really_mean_it:Bool?
-         osd rw purge all traces of an OSD that was partially created but never started
+         osd rw roll back 'osd new' for an OSD that has never booted
         !hidden osd purge-actual id:OsdName yes_i_really_mean_it:Bool?
-         osd rw purge all osd data from the monitors. Combines `osd destroy`, `osd rm`, and `osd crush rm`.
+         osd rw carry out 'osd purge' without the manager's safety check
         osd lost id:OsdName yes_i_really_mean_it:Bool?
-         osd rw mark osd as permanently lost. THIS DESTROYS DATA IF NO MORE REPLICAS EXIST, BE CAREFUL
+         osd rw stop waiting for a dead OSD; writes that only it holds are lost for good
         !deprecated osd create uuid:UUID? id:OsdName?
-         osd rw create new osd (with optional UUID and ID)
+         osd rw allocate an OSD id without keys; see 'osd new'
         osd new uuid:UUID,req=true id:OsdName?
-         osd rw Create a new OSD. If supplied, the `id` to be replaced needs to exist and have been previously \
-        destroyed. Reads secrets from JSON file via `-i <file>` (see man page).
+         osd rw allocate an OSD id, or reuse a destroyed one, with the secrets given as JSON with -i
         osd blocklist range:String?,goodchars=[range] blocklistop:Choices,strings=add|rm addr:EntityAddr \
         expire:Float?,range=0.0
-         osd rw add (optionally until <expire> seconds from now) or remove <addr> from blocklist
+         osd rw fence a client address or CIDR range off the OSDs for <expire> seconds, or lift that
         osd blocklist ls
-         osd r show blocklisted clients
+         osd r list blocklisted addresses and when each entry expires
         osd blocklist clear
-         osd rw clear all blocklisted clients
+         osd rw delete every entry of the blocklist
         !deprecated osd blacklist blacklistop:Choices,strings=add|rm addr:EntityAddr expire:Float?,range=0.0
-         osd rw add (optionally until <expire> seconds from now) or remove <addr> from blacklist
+         osd rw deprecated; use 'osd blocklist'
         !deprecated osd blacklist ls
-         osd r show blacklisted clients
+         osd r deprecated; use 'osd blocklist ls'
         !deprecated osd blacklist clear
-         osd rw clear all blacklisted clients
+         osd rw deprecated; use 'osd blocklist clear'
         osd pool mksnap pool:Poolname snap:String
-         osd rw make snapshot <snap> in <pool>
+         osd rw take a snapshot of a whole pool
         osd pool rmsnap pool:Poolname snap:String
-         osd rw remove snapshot <snap> from <pool>
+         osd rw delete a pool snapshot
         +reef osd pool force-remove-snap pool:Poolname lower_snapid_bound:Int?,range=0 \
         upper_snapid_bound:Int?,range=0 dry_run:Bool?
-         osd rw Forces removal of snapshots in the range [lower_snapid_bound, upper_snapid_bound) on pool <pool> \
-        in order to cause OSDs to re-trim them.
+         osd rw mark a range of snapshot ids as removed again, so that OSDs trim leaked clones
         osd pool ls detail:Choices?,strings=detail
-         osd r list pools
+         osd r list pool names; 'detail' adds their settings
         osd pool create pool:Poolname pg_num:Int?,range=0 pgp_num:Int?,range=0 \
         pool_type:Choices?,strings=replicated|erasure erasure_code_profile:String?,goodchars=[A-Za-z0-9-_.] \
         rule:String? expected_num_objects:Int?,range=0 size:Int?,range=0 pg_num_min:Int?,range=0 \
         pg_num_max:Int?,range=0 autoscale_mode:Choices?,strings=on|off|warn bulk:Bool? \
         target_size_bytes:Int?,range=0 target_size_ratio:Float?,range=0.0 +reef:yes_i_really_mean_it:Bool?
-         osd rw create pool
+         osd rw create a replicated or erasure-coded pool
         !deprecated osd pool delete pool:Poolname pool2:Poolname? yes_i_really_really_mean_it:Bool? \
         yes_i_really_really_mean_it_not_faking:Bool?
-         osd rw delete pool
+         osd rw deprecated; use 'osd pool rm'
         osd pool rm pool:Poolname pool2:Poolname? yes_i_really_really_mean_it:Bool? \
         yes_i_really_really_mean_it_not_faking:Bool?
-         osd rw remove pool
+         osd rw delete a pool and all its data; give the name twice, and set mon_allow_pool_delete
         osd pool rename srcpool:Poolname destpool:Poolname +reef:yes_i_really_mean_it:Bool?
-         osd rw rename <srcpool> to <destpool>
+         osd rw give a pool a new name
         osd pool get pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|crush_rule|hashpspool|\
         nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|hit_set_period|\
         hit_set_count|hit_set_fpp|use_gmt_hitset|target_max_objects|target_max_bytes|cache_target_dirty_ratio|\
@@ -124,7 +113,7 @@ extension CommandTable {
         csum_max_block|allow_ec_overwrites|fingerprint_algorithm|pg_autoscale_mode|pg_autoscale_bias|pg_num_min|\
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
         +reef:eio|bulk|+tentacle:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations
-         osd r get pool parameter <var>
+         osd r print one setting of a pool, or 'all'
         osd pool set pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|pgp_num_actual|crush_rule|\
         hashpspool|nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|\
         hit_set_period|hit_set_count|hit_set_fpp|use_gmt_hitset|target_max_bytes|target_max_objects|\
@@ -137,63 +126,59 @@ extension CommandTable {
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
         +reef:eio|bulk|+tentacle:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations \
         val:String yes_i_really_mean_it:Bool?
-         osd rw set pool parameter <var> to <val>
+         osd rw change a setting of a pool
         osd pool set-quota pool:Poolname field:Choices,strings=max_objects|max_bytes val:String
-         osd rw set object or byte limit on pool
+         osd rw limit the objects or bytes in a pool; 0 removes the limit
         osd pool get-quota pool:Poolname
-         osd r obtain object or byte limits for pool
+         osd r print a pool's quotas and current usage
         osd pool application enable pool:Poolname app:String,goodchars=[A-Za-z0-9-_.] yes_i_really_mean_it:Bool?
-         osd rw enable use of an application <app> [cephfs,rbd,rgw] on pool <poolname>
+         osd rw tag a pool with the application that uses it, such as rbd, rgw or cephfs
         osd pool application disable pool:Poolname app:String yes_i_really_mean_it:Bool?
-         osd rw disables use of an application <app> on pool <poolname>
+         osd rw remove an application tag and its metadata from a pool
         osd pool application set pool:Poolname app:String key:String,goodchars=[A-Za-z0-9-_.] \
         value:String,goodchars=[A-Za-z0-9-_.=]
-         osd rw sets application <app> metadata key <key> to <value> on pool <poolname>
+         osd rw store a key and value under an application tag of a pool
         osd pool application rm pool:Poolname app:String key:String
-         osd rw removes application <app> metadata key <key> on pool <poolname>
+         osd rw delete a key under an application tag of a pool
         osd pool application get pool:Poolname,req=fasle app:String? key:String?
-         osd r get value of key <key> of application <app> on pool <poolname>
+         osd r print application tags and their metadata, by pool, application or key
         +tentacle osd pool stretch show pool:Poolname
-         osd r show all the stretch related information for the pool
+         osd r print the stretch settings of a pool
         +tentacle osd pool stretch set pool:Poolname peering_crush_bucket_count:Int,range=0 \
         peering_crush_bucket_target:Int,range=0 peering_crush_bucket_barrier:String crush_rule:String \
         size:Int,range=0 min_size:Int,range=0 yes_i_really_mean_it:Bool?
-         osd rw make the pool stretched across the specified number of CRUSH buckets
+         osd rw require a pool's PGs to span several CRUSH buckets before they go active
         +tentacle osd pool stretch unset pool:Poolname crush_rule:String size:Int,range=0 min_size:Int,range=0
-         osd rw unset the stretch mode for the pool
+         osd rw make a stretch pool an ordinary pool with the given rule and sizes
         +tentacle osd pool availability-status
-         osd r obtain availability stats from all pools
+         osd r print uptime, downtime and an availability score for each pool
         +tentacle osd pool clear-availability-status pool:Poolname
-         osd r clear a pool's existing availability stats
+         osd r restart the availability statistics of a pool from zero
         osd utilization
-         osd r get basic pg distribution stats
+         osd r print how evenly PGs are spread over the OSDs
         osd force_healthy_stretch_mode yes_i_really_mean_it:Bool?
-         osd rw force a healthy stretch mode, requiring the full number of CRUSH buckets to peer and letting all \
-        non-tiebreaker monitors be elected leader\u{20}
+         osd rw end stretch mode recovery now, so that PGs need both sites again (dangerous)
         osd force_recovery_stretch_mode yes_i_really_mean_it:Bool?
-         osd rw try and force a recovery stretch mode, increasing the pool size to its non-failure value if \
-        currently degraded and all monitor buckets are up
+         osd rw move a degraded stretch cluster into recovery now (dangerous)
         +reef osd set-allow-crimson yes_i_really_mean_it:Bool?
-         osd rw Allow crimson-osds to boot and join the cluster.  Note, crimson-osd is not yet considered stable \
-        and may crash or cause data loss -- should be avoided outside of testing and development.  This setting \
-        is irrevocable
+         osd rw permit experimental Crimson OSDs and pools; cannot be undone
         osd tier add pool:Poolname tierpool:Poolname -reef:force_nonempty:Choices?,strings=--force-nonempty \
         +reef:force_nonempty:Bool?
-         osd rw add the tier <tierpool> (the second one) to base pool <pool> (the first one)
+         osd rw attach <tierpool> to the base pool <pool> as a cache tier
         osd tier rm pool:Poolname tierpool:Poolname
-         osd rw remove the tier <tierpool> (the second one) from base pool <pool> (the first one)
+         osd rw detach the cache tier <tierpool> from the base pool <pool>
         !deprecated osd tier remove pool:Poolname tierpool:Poolname
-         osd rw remove the tier <tierpool> (the second one) from base pool <pool> (the first one)
+         osd rw deprecated; use 'osd tier rm'
         osd tier cache-mode pool:Poolname mode:Choices,strings=writeback|proxy|readproxy|readonly|none \
         yes_i_really_mean_it:Bool?
-         osd rw specify the caching mode for cache tier <pool>
+         osd rw choose how a cache tier handles reads and writes
         osd tier set-overlay pool:Poolname overlaypool:Poolname
-         osd rw set the overlay pool for base pool <pool> to be <overlaypool>
+         osd rw redirect the client I/O of a base pool to its cache tier
         osd tier rm-overlay pool:Poolname
-         osd rw remove the overlay pool for base pool <pool>
+         osd rw send client I/O directly to a base pool again
         !deprecated osd tier remove-overlay pool:Poolname
-         osd rw remove the overlay pool for base pool <pool>
+         osd rw deprecated; use 'osd tier rm-overlay'
         osd tier add-cache pool:Poolname tierpool:Poolname size:Int,range=0
-         osd rw add a cache <tierpool> (the second one) of size <size> to existing pool <pool> (the first one)
+         osd rw attach a cache tier of <size> bytes and redirect client I/O to it, in one step
         """
 }

@@ -1,128 +1,128 @@
-// The form of the text is told in CommandTable.swift.
+// The table format is described in CommandTable.swift.
 extension CommandTable {
     /// Commands of configuration, managers and gateways.
     static let settings = """
         config-key get key:String
-         config-key r get <key>
+         config-key r print the value stored under a key
         config-key set key:String val:String?
-         config-key rw set <key> to value <val>
+         config-key rw store a value under a key, from <val> or the file given with -i
         !deprecated config-key put key:String val:String?
-         config-key rw put <key>, value <val>
+         config-key rw deprecated; use 'config-key set'
         !deprecated config-key del key:String
-         config-key rw delete <key>
+         config-key rw deprecated; use 'config-key rm'
         config-key rm key:String
-         config-key rw rm <key>
+         config-key rw delete a key and its value
         config-key exists key:String
-         config-key r check for <key>'s existence
+         config-key r test whether a key is stored; fails with ENOENT if it is not
         !deprecated config-key list
-         config-key r list keys
+         config-key r deprecated; use 'config-key ls'
         config-key ls
-         config-key r list keys
+         config-key r list all stored keys, without their values
         config-key dump key:String?
-         config-key r dump keys and values (with optional prefix)
+         config-key r print all keys with their values, or those that begin with <key>
         mgr stat
-         mgr r dump basic info about the mgr cluster state
+         mgr r print the active manager's name and availability, and the number of standbys
         mgr dump epoch:Int?,range=0
-         mgr r dump the latest MgrMap
+         mgr r print the mgrmap, at the current or a given epoch
         +reef mgr set var:Choices,strings=down val:String
-         mgr rw set mgr parameter <var> to <val>
+         mgr rw with 'down true', fail the active manager and promote no standby; 'false' resumes
         mgr fail who:String?
-         mgr rw treat the named manager daemon as failed
+         mgr rw drop the named or the active manager from the mgrmap, so that a standby takes over
         mgr module ls
-         mgr r list active mgr modules
+         mgr r list manager modules: always on, enabled and disabled
         mgr services
-         mgr r list service endpoints provided by mgr modules
+         mgr r print the URLs that manager modules serve
         mgr module enable module:String -reef:force:Choices?,strings=--force +reef:force:Bool?
-         mgr rw enable mgr module
+         mgr rw turn on a manager module; --force skips the check that all managers can run it
         mgr module disable module:String
-         mgr rw disable mgr module
+         mgr rw turn off a manager module
         +tentacle mgr module force disable module:String yes_i_really_mean_it:Bool?
-         mgr rw force disable a always-on mgr module
+         mgr rw turn off a manager module that is normally always on
         mgr metadata who:String?
-         mgr r dump metadata for all daemons or a specific daemon
+         mgr r print host and version details of one manager, or of all
         mgr count-metadata property:String
-         mgr r count ceph-mgr daemons by metadata field property
+         mgr r count managers by the value of one metadata property
         mgr versions
-         mgr r check running versions of ceph-mgr daemons
+         mgr r count managers by version
         config set who:String name:String value:String force:Bool?
-         config rw Set a configuration option for one or more entities
+         config rw store an option in the configuration database for <who>, e.g. global, osd or osd.3
         config rm who:String name:String
-         config rw Clear a configuration option for one or more entities
+         config rw delete an option of <who> from the configuration database
         config get who:String key:String,req=False
-         config r Show configuration option(s) for an entity
+         config r print the stored options that apply to <who>, or the value of one option
         config dump
-         mon r Show all configuration option(s)
+         mon r print the whole configuration database
         config help key:String
-         config r Describe a configuration option
+         config r print an option's purpose, type, default and limits
         config ls
-         config r List available configuration options
+         config r list the names of all known options
         config assimilate-conf
-         config rw Assimilate options from a conf, and return a new, minimal conf file
+         config rw import the ceph.conf given with -i, and print what has to stay in the file
         config log num:Int,req=False
-         config r Show recent history of config changes
+         config r print the latest <num> changes to the configuration database
         config reset num:Int,range=0
-         config rw Revert configuration to a historical version specified by <num>
+         config rw roll the configuration database back to version <num> of 'config log'
         config generate-minimal-conf
-         config r Generate a minimal ceph.conf file
+         config r print a ceph.conf with just enough to reach the monitors
         +tentacle nvme-gw create id:String pool:String group:String
-         mgr rw create nvmeof gateway id for (pool, group)
+         mgr rw register an NVMe-oF gateway in a gateway group
         +tentacle nvme-gw delete id:String pool:String group:String
-         mgr rw delete nvmeof gateway id for (pool, group)
+         mgr rw unregister an NVMe-oF gateway from its gateway group
         +tentacle nvme-gw show pool:String group:String
-         mon r  show nvmeof gateways within (pool, group)
+         mon r print the gateways of a group with their availability and ANA states
         +tentacle nvme-gw listeners pool:String group:String
-         mon r  show all nvmeof gateways listeners within (pool, group)
+         mon r print the listeners of each subsystem in a gateway group
         +tentacle nvme-gw enable id:String pool:String group:String
-         mgr rw administratively enables nvmeof gateway id for (pool, group)
+         mgr rw put an NVMe-oF gateway back into service after 'nvme-gw disable'
         +tentacle nvme-gw disable id:String pool:String group:String
-         mgr rw administratively disables nvmeof gateway id for (pool, group)
+         mgr rw take an NVMe-oF gateway out of service without unregistering it
         +tentacle nvme-gw set-location id:String pool:String group:String location:String
-         mgr rw set location for nvmeof gateway id for (pool, group)
+         mgr rw record the site of an NVMe-oF gateway, for location-aware failover
         +tentacle nvme-gw disaster-set pool:String group:String location:String
-         mgr rw  set location to Disaster state
+         mgr rw declare a site of a gateway group lost
         +tentacle nvme-gw disaster-clear pool:String group:String location:String
-         mgr rw  set location to clear Disaster state - failbacks allowed for recovered location
+         mgr rw declare a lost site of a gateway group usable again, which permits failback
         +tentacle nvme-gw set var:Choices,strings=beacon-diff val:String
-         mgr rw config nvme-gw
+         mgr rw turn incremental gateway beacons (beacon-diff) on or off
         """
 
     /// Commands that one monitor answers: on its admin socket, or with `ceph tell`.
     static let told = """
         !noforward !hidden injectargs injected_args:String*
-         mon rw inject config arguments into monitor
+         mon rw change options of this monitor until it restarts, given as --NAME=VALUE
         !noforward !hidden smart devid:String?
-         mon rw Query health metrics for underlying device
+         mon rw print SMART data of this monitor's drive; swift-ceph-mon reports none
         !noforward !hidden mon_status
-         mon r report status of monitors
+         mon r print this monitor's state, rank and monmap; works without a quorum
         !noforward !hidden heap heapcmd:Choices,strings=dump|start_profiler|stop_profiler|release|stats \
         value:String?
-         mon rw show heap usage info (available only if compiled with tcmalloc)
+         mon rw print allocator statistics (stats) or return free memory to the system (release)
         !noforward !hidden connection scores dump
-         mon rwx show the scores used in connectivity-based elections
+         mon rwx print the link scores that the connectivity election strategy uses
         !noforward !hidden connection scores reset
-         mon rwx reset the scores used in connectivity-based elections
+         mon rwx forget the link scores and start measuring again
         !noforward !hidden sync_force -reef:validate:Choices?,strings=--yes-i-really-mean-it \
         +reef:yes_i_really_mean_it:Bool?
-         mon rw force sync of and clear monitor store
+         mon rw discard this monitor's store at its next start and copy it from a peer
         !noforward !hidden add_bootstrap_peer_hint addr:IPAddr
-         mon rw add peer address as potential bootstrap peer for cluster bringup
+         mon rw give this monitor one more address to probe while it looks for a quorum
         !noforward !hidden add_bootstrap_peer_hintv addrv:String
-         mon rw add peer address vector as potential bootstrap peer for cluster bringup
+         mon rw like add_bootstrap_peer_hint, with a list of v1 and v2 addresses
         !noforward !hidden quorum enter
-         mon rw force monitor back into quorum
+         mon rw let this monitor take part in elections again after 'quorum exit'
         !noforward !hidden quorum exit
-         mon rw force monitor out of the quorum
+         mon rw make this monitor leave the quorum and stay out of elections
         !noforward !hidden ops
-         mon r show the ops currently in flight
+         mon r list the requests that this monitor is handling now
         !noforward !hidden sessions
-         mon r list existing sessions
+         mon r list the clients and daemons connected to this monitor
         !noforward !hidden dump_historic_ops
-         mon r show recent ops
+         mon r list recently completed requests with their timelines
         +tentacle !noforward !hidden dump_historic_ops_by_duration
-         mon r show recent ops sorted by duration
+         mon r list recently completed requests, slowest first
         !noforward !hidden dump_historic_slow_ops
-         mon r show recent slow ops
+         mon r list recently completed requests that exceeded the slow threshold
         +tentacle !noforward !hidden dump_ops_in_flight
-         mon r show the ops currently in flight
+         mon r same as 'ops'
         """
 }

@@ -7,11 +7,13 @@ import CephEncoding
 ///
 ///     [+RELEASE] [-RELEASE] [!FLAG]… WORDS [PARAMETER]…
 ///      MODULE PERMISSIONS HELP
-///      +RELEASE HELP
 ///
 /// `+reef` stands before what exists since 18, and `-reef` before what 18 no longer has: a whole command, a parameter
-/// or a choice (`+reef:eio`), and another help text. A parameter is `NAME:TYPE`, with `*` for a list and `?` if it may be
+/// or a choice (`+reef:eio`). A parameter is `NAME:TYPE`, with `*` for a list and `?` if it may be
 /// left out, and then further attributes of Ceph's grammar: `pg_num:Int?,range=0`.
+///
+/// Everything but the help must equal Ceph's. The help is written for this project and must not be empty, because
+/// `ceph -h` omits commands without help.
 public enum CommandTable {
     /// All commands of a level, those of managers first.
     public static let all = PerRelease { level in
@@ -32,7 +34,7 @@ public enum CommandTable {
                 exists = declared != nil
                 if let declared { commands.append(declared) }
             } else if exists {
-                describe(&commands[commands.endIndex - 1], line.dropFirst(), at: level)
+                describe(&commands[commands.endIndex - 1], line.dropFirst())
             }
         }
         return commands
@@ -60,19 +62,11 @@ public enum CommandTable {
             signature: signature, help: "", module: "", requiredPermissions: "", flags: flags)
     }
 
-    private static func describe(
-        _ command: inout CommandDescription, _ line: Substring, at level: CephRelease
-    ) {
-        if line.hasPrefix("+") {
-            let words = line.split(separator: " ", maxSplits: 1)
-            var release = words[0]
-            if release.takeReleases(at: level) { command.help = String(words[1]) }
-        } else {
-            let words = line.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-            command.module = String(words[0])
-            command.requiredPermissions = String(words[1])
-            command.help = String(words[2])
-        }
+    private static func describe(_ command: inout CommandDescription, _ line: Substring) {
+        let words = line.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
+        command.module = String(words[0])
+        command.requiredPermissions = String(words[1])
+        command.help = String(words[2])
     }
 
     /// A parameter in Ceph's grammar: `name=pg_num,type=CephInt,req=false,range=0`.
