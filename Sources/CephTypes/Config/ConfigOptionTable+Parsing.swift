@@ -155,7 +155,7 @@ extension ConfigOptionTable {
             let part = entry.prefix { $0 != ":" }
             var option = ConfigOption("debug_\(part)", type: .str, level: .advanced)
             option.flags = .runtime
-            option.summary = "Debug level for \(part)"
+            option.summary = "log verbosity of the \(part) subsystem"
             option.details = debugDetails
             option.defaultValue = .string(String(entry[part.endIndex...].dropFirst()))
             option.check = .debugLevel
@@ -164,9 +164,8 @@ extension ConfigOptionTable {
     }
 
     private static let debugDetails = """
-        The value takes the form 'N' or 'N/M' where N and M are values between 0 and 99.  N is the debug \
-        level to log (all values below this are included), and M is the level to gather and buffer in \
-        memory.  In the event of a crash, the most recent items <= M are dumped to the log file.
+        Give LOG or LOG/MEMORY, each from 0 to 99; higher is more verbose. Entries up to LOG are written to \
+        the log. Entries up to MEMORY are kept in memory, and written only by a crash or 'log dump'.
         """
 
     private static let debugLevels = """

@@ -61,33 +61,32 @@ public final class ConfigOptionTable: Sendable {
         gatewayServices, gatewayThreads, blockDevice, metadata, metadataBalancing, fileClient,
     ]
 
-    /// Options that this monitor has and Ceph has not: lists of all options leave them out.
+    /// Options that only swift-ceph-mon has. Lists of all options leave them out.
     static let own = parse(
         """
         mon_fast_failover bool advanced !runtime @mon =true
-         elect at once when nothing listens any more at the address of a lost monitor
-          When the connection to a monitor breaks and its host refuses a new one, no process is there, and \
-        nothing is left of its lease. Must be false where a firewall refuses connections in the name of \
-        living monitors.
+         call an election immediately when a lost monitor's host refuses connections
+          A refused connection shows that the monitor's process is gone, so there is no need to wait for its \
+        lease to expire. Set this to false if a firewall can reject connections to monitors that are running.
         mon_short_lease float advanced !runtime @mon &mon_lease <0 =1
-         length of a lease where all members of the quorum are monitors of this program (seconds)
-          A member that is silent for that long is replaced. Where it answers again soon, the length doubles for some \
-        minutes, up to mon_lease. 0 lets Ceph's timers decide everywhere.
+         lease duration in seconds when every quorum member runs swift-ceph-mon
+          A member that is silent for this long is dropped from the quorum. If it returns soon, the duration \
+        doubles for a few minutes, up to mon_lease. 0 always uses Ceph's timeouts.
         mon_old_address_grace secs advanced !runtime @mon =0
-         how long a monitor that moved still listens at its old address after somebody last came by it
-          Clients and daemons find the monitors by the old addresses in their ceph.conf until that is corrected; 'ceph \
-        health detail' names them. 0 closes the old address at once.
+         how long a moved monitor keeps listening on its old address after the last connection to it
+          Clients and daemons use the old addresses until their ceph.conf is updated; 'ceph health detail' \
+        lists them. 0 closes the old address immediately.
         mon_data_reserve size advanced !runtime @mon &mon_data_avail_warn =67108864
-         room that is kept aside on a disk that fills up, for compactions and deletions
-          The file appears in the monitor's data folder when less than mon_data_avail_warn of the disk is free, and no more \
-        than 32 times as much as it takes.
+         disk space reserved for compactions and deletions when the disk is nearly full
+          The reserve is a file in the data directory. It is created when free space is below \
+        mon_data_avail_warn and at most 32 times the size of the reserve.
         mon_self_repair bool advanced !runtime @mon =true
          replace a corrupt store with a copy from the other monitors
           The corrupt store is kept in the data directory. Without self-repair, a monitor with a corrupt store exits, \
         and one that only differs in a scrub keeps serving.
         mon_osd_map_may_be_old bool advanced @mon =false
-         go on from OSD maps that are older than what OSDs have seen
-          They come from a restored backup. OSDs delete all pools that such maps don't have, so without this option the \
-        OSD map stands still when that is noticed.
+         allow osdmap updates even if OSDs have seen newer epochs than the monitors have
+          This happens after a backup is restored. OSDs delete every pool that the restored osdmap lacks, so by \
+        default osdmap updates are frozen as soon as an OSD reports a newer epoch.
         """, at: .pacific)
 }

@@ -6,6 +6,7 @@ import Testing
 /// What Ceph's monitors answered, in `Tests/Fixtures/config`: `help-hashes.txt` has of every option of 16.2.15, in
 /// the order of `config ls`, its name and the hashes of `config help -f json` and `config help`. The files of 18.2.7 and
 /// 20.2.4 have what is different there (`-` for an option that is gone), and first the hash of `config ls`.
+/// Ceph's descriptions are not kept: the hashes and the `help-NAME` files are of replies with `desc` and `long_desc` blank.
 /// `values.json` has what `config set` made of values.
 enum ConfigFixtures {
     static func text(_ name: String, _ file: String = #filePath) throws -> String {
@@ -22,6 +23,13 @@ enum ConfigFixtures {
 
     static func json(_ option: ConfigOption) -> String {
         CephFormatter.format(option, as: .json, named: "option")
+    }
+
+    /// The replies to `config help -f json` and `config help`, with the descriptions blank.
+    static func helpWithoutProse(_ option: ConfigOption) -> [String] {
+        var option = option
+        (option.summary, option.details) = ("", "")
+        return [json(option), option.help]
     }
 
     struct Value: Decodable {
@@ -41,14 +49,14 @@ enum ConfigFixtures {
 }
 
 struct ConfigOptionTests {
-    @Test func `config help tells of every option what Ceph tells`() throws {
+    @Test func `config help gives Ceph's type, default and limits for every option`() throws {
         let lines = try ConfigFixtures.text("help-hashes.txt").split(separator: "\n")
         let table = ConfigOptionTable.at(.pacific)
         #expect(lines.count == 1808 && table.sorted.count == 1808)
         for line in lines {
             let words = line.split(separator: " ").map(String.init)
             let option = try #require(table.option(named: words[0]))
-            let hashes = [ConfigFixtures.json(option), option.help].map(ConfigFixtures.hash)
+            let hashes = ConfigFixtures.helpWithoutProse(option).map(ConfigFixtures.hash)
             #expect(
                 hashes == words.dropFirst().compactMap { UInt64($0, radix: 16) },
                 "\(ConfigFixtures.json(option))\n\(option.help)")
@@ -75,24 +83,32 @@ struct ConfigOptionTests {
     }
 
     @Test(arguments: [(CephRelease.reef, ["reef"]), (.tentacle, ["reef", "tentacle"])])
-    func `a newer level has its options, with its defaults and texts`(
+    func `a newer release has its own options and defaults`(
         level: CephRelease, releases: [String]
     ) throws {
         let real = try hashes(["help-hashes.txt"] + releases.map { "help-hashes-\($0).txt" })
         let table = ConfigOptionTable.at(level)
         #expect(Set(table.sorted.map(\.name)) == Set(real.options.keys))
         for option in table.sorted {
-            let hashes = [ConfigFixtures.json(option), option.help].map(ConfigFixtures.hash)
+            let hashes = ConfigFixtures.helpWithoutProse(option).map(ConfigFixtures.hash)
             #expect(hashes == real.options[option.name], "\(ConfigFixtures.json(option))\n\(option.help)")
         }
         #expect(ConfigFixtures.hash(table.listedNames.map { $0 + "\n" }.joined()) == real.order)
     }
 
     @Test(arguments: ["mon_lease", "log_max_recent", "rgw_crypt_vault_auth", "debug_mon"])
-    func `config help is Ceph's, byte for byte`(_ name: String) throws {
+    func `config help equals Ceph's except for the descriptions`(_ name: String) throws {
         let option = try #require(ConfigOptionTable.option(named: name))
-        #expect(try ConfigFixtures.json(option) == ConfigFixtures.text("help-\(name).json"))
-        #expect(try option.help == ConfigFixtures.text("help-\(name).txt"))
+        let recorded = try ["json", "txt"].map { try ConfigFixtures.text("help-\(name).\($0)") }
+        #expect(ConfigFixtures.helpWithoutProse(option) == recorded)
+    }
+
+    @Test func `config help prints the summary first and the details last`() {
+        var option = ConfigOption("color", type: .str, level: .basic)
+        (option.summary, option.details) = ("paint", "Any name will do.")
+        #expect(option.help.hasPrefix("color - paint\n  (str, basic)\n"))
+        #expect(option.help.hasSuffix("false\n\nAny name will do.\n"))
+        #expect(ConfigFixtures.json(option).contains(#""desc":"paint","long_desc":"Any name will do.""#))
     }
 
     @Test func `Values are taken, changed and refused as Ceph does`() throws {
