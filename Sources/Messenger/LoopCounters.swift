@@ -54,18 +54,18 @@ final class LoopCounters: Sendable {
                 unit: unit)
         }
         return [
-            counter("recv_messages", "Network received messages", .counter(receivedMessages.value)),
-            counter("send_messages", "Network sent messages", .counter(sentMessages.value)),
-            counter("recv_bytes", "Network received bytes", .counter(receivedBytes.value), unit: .bytes),
-            counter("send_bytes", "Network sent bytes", .counter(sentBytes.value), unit: .bytes),
-            counter("created_connections", "Created connection number", .counter(createdConnections.value)),
-            counter("active_connections", "Active connection number", .counter(activeConnections.value)),
-            counter("running_total_time", "The total time of thread running", .time(running)),
-            counter("running_send_time", "The total time of message sending", .time(sending.sum)),
-            counter("running_recv_time", "The total time of message receiving", .time(receiving.sum)),
-            counter("running_fast_dispatch_time", "The total time of fast dispatch", .time(.zero)),
-            counter("send_messages_queue_lat", "Network sent messages lat", queueing.value),
-            counter("handle_ack_lat", "Connection handle ack lat", acknowledgements.value),
+            counter("recv_messages", "Messages read by this thread", .counter(receivedMessages.value)),
+            counter("send_messages", "Messages written by this thread", .counter(sentMessages.value)),
+            counter("recv_bytes", "Bytes read from sockets", .counter(receivedBytes.value), unit: .bytes),
+            counter("send_bytes", "Bytes written to sockets", .counter(sentBytes.value), unit: .bytes),
+            counter("created_connections", "Sockets opened or accepted", .counter(createdConnections.value)),
+            counter("active_connections", "Connections with a session", .counter(activeConnections.value)),
+            counter("running_total_time", "CPU time of this thread", .time(running)),
+            counter("running_send_time", "Time spent writing messages", .time(sending.sum)),
+            counter("running_recv_time", "Time spent reading messages", .time(receiving.sum)),
+            counter("running_fast_dispatch_time", "Time in handlers on this thread (always 0)", .time(.zero)),
+            counter("send_messages_queue_lat", "Time that messages wait to be encoded", queueing.value),
+            counter("handle_ack_lat", "Time to process an acknowledgement", acknowledgements.value),
         ]
     }
 }

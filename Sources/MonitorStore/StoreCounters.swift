@@ -28,30 +28,30 @@ public final class StoreCounters: Sendable {
     private var levelDBCounters: [PerfCounter] {
         let transactions = writes.times + syncedWrites.times
         let own = [
-            PerfCounter("leveldb", "leveldb_get", "Gets", .counter(gets.times)),
-            PerfCounter("leveldb", "leveldb_transaction", "Transactions", .counter(transactions)),
+            PerfCounter("leveldb", "leveldb_get", "Key lookups", .counter(gets.times)),
+            PerfCounter("leveldb", "leveldb_transaction", "Write batches", .counter(transactions)),
         ]
-        return own + latencies(getLatency: "Get Latency", prefix: "leveldb_")
+        return own + latencies(prefix: "leveldb_")
             + compactions(prefix: "leveldb_")
     }
 
     private var rocksDBCounters: [PerfCounter] {
         let own = [
-            PerfCounter("rocksdb", "get", "Gets", .counter(gets.times)),
-            PerfCounter("rocksdb", "submit_transaction", "Submit transactions", .counter(writes.times)),
+            PerfCounter("rocksdb", "get", "Key lookups", .counter(gets.times)),
+            PerfCounter("rocksdb", "submit_transaction", "Unsynced write batches", .counter(writes.times)),
             PerfCounter(
-                "rocksdb", "submit_transaction_sync", "Submit transactions sync",
+                "rocksdb", "submit_transaction_sync", "Synced write batches",
                 .counter(syncedWrites.times)),
         ]
-        return own + latencies(getLatency: "Get latency", prefix: "") + compactions(prefix: "")
+        return own + latencies(prefix: "") + compactions(prefix: "")
     }
 
-    private func latencies(getLatency: String, prefix: String) -> [PerfCounter] {
+    private func latencies(prefix: String) -> [PerfCounter] {
         [
-            PerfCounter(engine.rawValue, prefix + "get_latency", getLatency, gets.value),
-            PerfCounter(engine.rawValue, prefix + "submit_latency", "Submit Latency", writes.value),
+            PerfCounter(engine.rawValue, prefix + "get_latency", "Time per key lookup", gets.value),
+            PerfCounter(engine.rawValue, prefix + "submit_latency", "Time per unsynced write", writes.value),
             PerfCounter(
-                engine.rawValue, prefix + "submit_sync_latency", "Submit Sync Latency", syncedWrites.value),
+                engine.rawValue, prefix + "submit_sync_latency", "Time per synced write", syncedWrites.value),
         ]
     }
 
@@ -60,12 +60,12 @@ public final class StoreCounters: Sendable {
             PerfCounter(engine.rawValue, prefix + name, description, value)
         }
         return [
-            counter("compact", "Compactions", .counter(compactions.value)),
-            counter("compact_range", "Compactions by range", .counter(rangeCompactions.value)),
+            counter("compact", "Compactions of the whole store", .counter(compactions.value)),
+            counter("compact_range", "Compactions of a key range", .counter(rangeCompactions.value)),
             counter(
-                "compact_queue_merge", "Mergings of ranges in compaction queue",
+                "compact_queue_merge", "Key ranges joined with a queued compaction",
                 .counter(mergedCompactions.value)),
-            counter("compact_queue_len", "Length of compaction queue", .gauge(queuedCompactions.value)),
+            counter("compact_queue_len", "Compactions waiting to run", .gauge(queuedCompactions.value)),
         ]
     }
 }

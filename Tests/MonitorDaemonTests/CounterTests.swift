@@ -8,7 +8,7 @@ import Testing
 
 @testable import MonitorDaemon
 
-/// `perf dump`, `perf schema` and `perf reset`, beside what Ceph's monitor 16.2.15 says.
+/// `perf dump`, `perf schema` and `perf reset`, compared with Ceph 16.2.15. The fixture has no descriptions.
 @Suite struct CounterTests {
     private static func number(_ dump: [String: Any], _ group: String, _ name: String) throws -> Int {
         try #require((dump[group] as? [String: Any])?[name] as? Int)
@@ -25,7 +25,10 @@ import Testing
                     as? [String: [String: [String: AnyHashable]]])
             let schema = try AdminTesting.answer(#"{"prefix":"perf schema"}"#, commands)
             for (group, counters) in original where group != "throttle-mon_daemon_bytes" {
-                #expect(schema[group] as? [String: [String: AnyHashable]] == counters, "\(group)")
+                let own = try #require(schema[group] as? [String: [String: AnyHashable]], "\(group)")
+                #expect(own.mapValues { $0.filter { $0.key != "description" } } == counters, "\(group)")
+                #expect(
+                    own.values.allSatisfy { ($0["description"] as? String)?.isEmpty == false }, "\(group)")
             }
             for (group, counters) in Dictionary(grouping: commands.counters.all, by: \.group) {
                 guard original[group] != nil else {

@@ -10,18 +10,20 @@ extension MessageThrottle {
         }
         let totals = totals
         return [
-            counter("val", "Currently available throttle", .gauge(UInt64(max(0, current.bytes)))),
-            counter("max", "Max value for throttle", .gauge(UInt64(max(0, maximumBytes)))),
-            counter("get_started", "Number of get calls, increased before wait", .counter(0)),
-            counter("get", "Gets", .counter(totals.taken)),
-            counter("get_sum", "Got data", .counter(totals.takenBytes)),
-            counter("get_or_fail_fail", "Get blocked during get_or_fail", .counter(totals.refused)),
-            counter("get_or_fail_success", "Successful get during get_or_fail", .counter(totals.taken)),
-            counter("take", "Takes", .counter(0)),
-            counter("take_sum", "Taken data", .counter(0)),
-            counter("put", "Puts", .counter(totals.given)),
-            counter("put_sum", "Put data", .counter(totals.givenBytes)),
-            counter("wait", "Waiting latency", .average(count: totals.woken, sum: totals.waited)),
+            counter("val", "Bytes reserved now", .gauge(UInt64(max(0, current.bytes)))),
+            counter("max", "Limit of reserved bytes", .gauge(UInt64(max(0, maximumBytes)))),
+            counter("get_started", "Blocking reservations (always 0)", .counter(0)),
+            counter("get", "Reservations granted", .counter(totals.taken)),
+            counter("get_sum", "Bytes reserved in total", .counter(totals.takenBytes)),
+            counter("get_or_fail_fail", "Reservations refused at the limit", .counter(totals.refused)),
+            counter("get_or_fail_success", "Non-blocking reservations granted", .counter(totals.taken)),
+            counter("take", "Reservations forced past the limit (always 0)", .counter(0)),
+            counter("take_sum", "Bytes forced past the limit (always 0)", .counter(0)),
+            counter("put", "Reservations released", .counter(totals.given)),
+            counter("put_sum", "Bytes released in total", .counter(totals.givenBytes)),
+            counter(
+                "wait", "Time spent waiting for a reservation",
+                .average(count: totals.woken, sum: totals.waited)),
         ]
     }
 }

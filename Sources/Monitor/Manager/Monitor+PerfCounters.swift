@@ -21,28 +21,28 @@ extension Monitor {
             states.reduce(0) { $0 + ($1.state.isSuperset(of: state) ? $1.count : 0) }
         }
         return [
-            gauge("num_mon", "Monitors", monmap.count),
-            gauge("num_mon_quorum", "Monitors in quorum", quorum.count),
-            gauge("num_osd", "OSDs", map.osdCount),
-            gauge("num_osd_up", "OSDs that are up", map.upOSDCount),
-            gauge("num_osd_in", "OSD in state \"in\" (they are in cluster)", map.inOSDCount),
-            gauge("osd_epoch", "Current epoch of OSD map", map.epoch),
-            gauge("osd_bytes", "Total capacity of cluster", space.total, unit: .bytes),
-            gauge("osd_bytes_used", "Used space", space.usedRaw, unit: .bytes),
-            gauge("osd_bytes_avail", "Available space", space.available, unit: .bytes),
-            gauge("num_pool", "Pools", digest.poolSum.count),
-            gauge("num_pg", "Placement groups", digest.numPG),
+            gauge("num_mon", "Monitors in the monmap", monmap.count),
+            gauge("num_mon_quorum", "Members of the quorum", quorum.count),
+            gauge("num_osd", "OSDs in the osdmap", map.osdCount),
+            gauge("num_osd_up", "OSDs marked up", map.upOSDCount),
+            gauge("num_osd_in", "OSDs marked in", map.inOSDCount),
+            gauge("osd_epoch", "Latest osdmap epoch", map.epoch),
+            gauge("osd_bytes", "Raw size of all OSDs", space.total, unit: .bytes),
+            gauge("osd_bytes_used", "Raw bytes in use on all OSDs", space.usedRaw, unit: .bytes),
+            gauge("osd_bytes_avail", "Raw bytes free on all OSDs", space.available, unit: .bytes),
+            gauge("num_pool", "Pools with statistics", digest.poolSum.count),
+            gauge("num_pg", "PGs in all pools", digest.numPG),
             gauge(
-                "num_pg_active_clean", "Placement groups in active+clean state", count([.active, .clean])),
-            gauge("num_pg_active", "Placement groups in active state", count(.active)),
-            gauge("num_pg_peering", "Placement groups in peering state", count(.peering)),
-            gauge("num_object", "Objects", objects.numObjects),
-            gauge("num_object_degraded", "Degraded (missing replicas) objects", objects.numObjectsDegraded),
+                "num_pg_active_clean", "PGs that are active and clean", count([.active, .clean])),
+            gauge("num_pg_active", "PGs that are active", count(.active)),
+            gauge("num_pg_peering", "PGs that are peering", count(.peering)),
+            gauge("num_object", "Objects in all pools", objects.numObjects),
+            gauge("num_object_degraded", "Object copies that are missing", objects.numObjectsDegraded),
             gauge(
-                "num_object_misplaced", "Misplaced (wrong location in the cluster) objects",
+                "num_object_misplaced", "Object copies that must move to another OSD",
                 objects.numObjectsMisplaced),
-            gauge("num_object_unfound", "Unfound objects", objects.numObjectsUnfound),
-            gauge("num_bytes", "Size of all objects", objects.numBytes, unit: .bytes),
+            gauge("num_object_unfound", "Objects with no reachable current copy", objects.numObjectsUnfound),
+            gauge("num_bytes", "Bytes stored, before replication", objects.numBytes, unit: .bytes),
         ]
     }
 
@@ -54,16 +54,22 @@ extension Monitor {
         }
         return [
             PerfCounter(
-                "mon", "num_sessions", "Open sessions", .gauge(UInt64(sessions.count)), nick: "sess"),
-            counter("session_add", "Created sessions", counters.sessionsAdded, "sadd", priority: 8),
-            counter("session_rm", "Removed sessions", counters.sessionsRemoved, "srm", priority: 8),
-            counter("session_trim", "Trimmed sessions", counters.sessionsTrimmed, "strm", priority: 5),
+                "mon", "num_sessions", "Client and daemon sessions now", .gauge(UInt64(sessions.count)),
+                nick: "sess"),
+            counter("session_add", "Sessions opened", counters.sessionsAdded, "sadd", priority: 8),
+            counter("session_rm", "Sessions closed", counters.sessionsRemoved, "srm", priority: 8),
             counter(
-                "num_elections", "Elections participated in", counters.electionsWon + counters.electionsLost,
+                "session_trim", "Sessions closed as stale", counters.sessionsTrimmed, "strm", priority: 5),
+            counter(
+                "num_elections", "Elections completed", counters.electionsWon + counters.electionsLost,
                 "ecnt", priority: 5),
-            counter("election_call", "Elections started", counters.electionsCalled, "estt", priority: 8),
-            counter("election_win", "Elections won", counters.electionsWon, "ewon", priority: 8),
-            counter("election_lose", "Elections lost", counters.electionsLost, "elst", priority: 8),
+            counter(
+                "election_call", "Elections called by this monitor", counters.electionsCalled, "estt",
+                priority: 8),
+            counter(
+                "election_win", "Elections that ended as leader", counters.electionsWon, "ewon", priority: 8),
+            counter(
+                "election_lose", "Elections that ended as peon", counters.electionsLost, "elst", priority: 8),
         ]
     }
 }

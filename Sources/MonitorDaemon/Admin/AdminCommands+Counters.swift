@@ -5,17 +5,19 @@ import Monitor
 /// Counters under Ceph's names (`perf …`; src/common/perf_counters.cc).
 extension AdminCommands {
     static let counterEntries: [Entry] = [
-        Entry("perf dump" + selection, "dump perfcounters value") { commands, call in
+        Entry("perf dump" + selection, "print perf counters: all, one group, or one counter") {
+            commands, call in
             try commands.dumpCounters(call) { $0.dumpValue(to: &$1) }
         },
-        Entry("perf schema", "dump perfcounters schema") { commands, call in
+        Entry("perf schema", "print the type, unit and meaning of each perf counter") { commands, call in
             try commands.dumpCounters(call) { $0.dumpSchema(to: &$1) }
         },
-        Entry("counter dump", "dump all labeled and non-labeled counters and their values") {
+        Entry("counter dump", "print perf counters in the format that ceph-exporter reads") {
             commands, call in
             commands.dumpLabeled(call) { $0.dumpValue(to: &$1) }
         },
-        Entry("counter schema", "dump all labeled and non-labeled counters schemas") { commands, call in
+        Entry("counter schema", "like 'perf schema', in the format that ceph-exporter reads") {
+            commands, call in
             commands.dumpLabeled(call) { $0.dumpSchema(to: &$1) }
         },
         // An old name of Ceph's, which is not in the help.
@@ -26,15 +28,17 @@ extension AdminCommands {
             try commands.dumpCounters(call) { $0.dumpSchema(to: &$1) }
         },
         // As in Ceph's monitor, no counter is a histogram, and the groups are empty.
-        Entry("perf histogram dump" + selection, "dump perf histogram values") { commands, call in
+        Entry("perf histogram dump" + selection, "print perf histograms; a monitor has none") {
+            commands, call in
             try commands.dumpCounters(call) { _, _ in }
         },
-        Entry("perf histogram schema", "dump perf histogram schema") { commands, call in
+        Entry("perf histogram schema", "print the axes of perf histograms; a monitor has none") {
+            commands, call in
             try commands.dumpCounters(call) { _, _ in }
         },
         Entry(
             "perf reset name=var,type=CephString",
-            "perf reset <name>: perf reset all or one perfcounter name"
+            "zero the perf counters of one group, or of 'all'"
         ) { commands, call in
             let name = try call.arguments.required("var")
             let isKnown = commands.counters.reset(name)

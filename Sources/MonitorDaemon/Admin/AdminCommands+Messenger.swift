@@ -1,7 +1,7 @@
 import CephTypes
 import Monitor
 
-/// Who is connected with this process.
+/// Commands that show the connections of this process.
 extension AdminCommands {
     static let messengerEntries: [Entry] = [
         Entry(
@@ -9,7 +9,7 @@ extension AdminCommands {
                 + "name=dumpcontents,type=CephChoices,"
                 + "strings=all|listen_sockets|connections|anon_conns|accepting_conns|deleted_conns,n=N,req=false "
                 + "name=tcp_info,type=CephBool,req=false",
-            "dump messenger status"
+            "list the messengers, or print the sockets and connections of one"
         ) { commands, call in
             guard let name = try call.arguments.string("msgr") else {
                 return call.formatted("status") {
@@ -18,7 +18,7 @@ extension AdminCommands {
             }
             guard let messenger = commands.messengers[name] else {
                 let known = commands.messengers.keys.sorted().joined(separator: ", ")
-                throw CommandError(.noEntry, "no messenger '\(name)'; there are \(known)")
+                throw CommandError(.noEntry, "no messenger '\(name)'; choose from: \(known)")
             }
             let parts = Set(try call.arguments.strings("dumpcontents"))
             let withTCP = try call.arguments.bool("tcp_info")

@@ -5,20 +5,20 @@ import Monitor
 /// Commands about the options of the running process (src/common/ceph_context.cc).
 extension AdminCommands {
     static let optionEntries: [Entry] = [
-        Entry("config show", "dump current config settings") { commands, call in
+        Entry("config show", "print the value in effect of every option") { commands, call in
             call.formatted("config show") { commands.options.show(to: &$0) }
         },
-        Entry("config diff", "dump diff of current config and default config") { commands, call in
+        Entry("config diff", "print the options that are not at their default, by source") { commands, call in
             call.formatted("config diff") { commands.options.diff(to: &$0) }
         },
         Entry(
             "config diff get name=var,type=CephString",
-            "dump diff get <field>: dump diff of current and default config setting <field>"
+            "same as 'config diff'; as in Ceph, <var> does not narrow the output"
         ) { commands, call in
             // Ceph accepts the name but shows all options.
             call.formatted("config diff get") { commands.options.diff(to: &$0) }
         },
-        Entry("config get name=var,type=CephString", "config get <field>: get the config value") {
+        Entry("config get name=var,type=CephString", "print the value in effect of one option") {
             commands, call in
             let name = try call.arguments.required("var")
             guard commands.options.table.option(named: name) != nil else {
@@ -29,7 +29,8 @@ extension AdminCommands {
             }
         },
         Entry(
-            "config help name=var,type=CephString,req=false", "get config setting schema and descriptions"
+            "config help name=var,type=CephString,req=false",
+            "print the purpose, type and default of one option, or of all"
         ) { commands, call in
             guard let name = try call.arguments.string("var") else {
                 return call.formatted("config help") {
@@ -43,13 +44,13 @@ extension AdminCommands {
         },
         Entry(
             "config set name=var,type=CephString name=val,type=CephString,n=N",
-            "config set <field> <val> [<val> ...]: set a config variable"
+            "override an option in this daemon until it restarts"
         ) { commands, call in
             let name = try call.arguments.required("var")
             let said = try commands.set(name, try call.arguments.strings("val").joined(separator: " "))
             return call.formatted("config set") { $0.string("success", said) }
         },
-        Entry("config unset name=var,type=CephString", "config unset <field>: unset a config variable") {
+        Entry("config unset name=var,type=CephString", "drop the runtime override of an option") {
             commands, call in
             var reply = call.formatted("config unset") { _ in }
             reply.status = try commands.unset(try call.arguments.required("var"))
@@ -57,7 +58,7 @@ extension AdminCommands {
         },
         Entry(
             "injectargs name=injected_args,type=CephString,n=N",
-            "inject configuration arguments into running daemon"
+            "change options of this monitor until it restarts, given as --NAME=VALUE"
         ) { commands, call in
             var reply = call.formatted("injectargs") { _ in }
             reply.status = try commands.inject(try call.arguments.strings("injected_args"))

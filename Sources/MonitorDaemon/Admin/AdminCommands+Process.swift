@@ -5,9 +5,9 @@ import Monitor
 /// Commands about the process.
 extension AdminCommands {
     static let processEntries: [Entry] = [
-        // The version of the socket's protocol, by which programs see that somebody is there.
+        // The version of the socket's protocol. Clients send this command as a liveness probe.
         Entry("0", "") { _, _ in CommandReply(text: "2") },
-        Entry("version", "get ceph version") { commands, call in
+        Entry("version", "print this monitor's version and release") { commands, call in
             let version = commands.monitor.version
             return call.formatted("version") { item in
                 item.string("version", version.short)
@@ -15,23 +15,23 @@ extension AdminCommands {
                 item.string("release_type", version.type)
             }
         },
-        Entry("git_version", "get git sha1") { commands, call in
+        Entry("git_version", "print the commit hash in this monitor's version") { commands, call in
             let version = commands.monitor.version
             return call.formatted("version") { $0.string("git_version", version.commit) }
         },
-        Entry("log flush", "flush log entries to log file") { _, call in
+        Entry("log flush", "no effect: log lines are written immediately") { _, call in
             // Lines are written at once, so there is nothing to flush.
             call.formatted("log flush") { _ in }
         },
-        Entry("log dump", "dump recent log entries to log file") { commands, call in
+        Entry("log dump", "write the recent in-memory log entries to the log file") { commands, call in
             commands.log.dumpRecent()
             return call.formatted("log dump") { _ in }
         },
-        Entry("log reopen", "reopen log file") { commands, call in
+        Entry("log reopen", "close the log file and open it again, after rotation") { commands, call in
             commands.log.reopen()
             return call.formatted("log reopen") { _ in }
         },
-        Entry("memory", "what this process takes of the host's memory") { _, call in
+        Entry("memory", "print the current and peak resident memory of this process") { _, call in
             let memory = ProcessMemory.current
             return call.formatted("memory") { item in
                 item.int("rss_bytes", memory.resident)
@@ -41,7 +41,7 @@ extension AdminCommands {
         Entry(
             "heap name=heapcmd,type=CephChoices,strings=dump|start_profiler|stop_profiler|release|stats"
                 + " name=value,type=CephString,req=false",
-            "show heap usage info (available only if compiled with tcmalloc)"
+            "print allocator statistics (stats) or return free memory to the system (release)"
         ) { commands, call in
             let name = "mon.\(commands.monitor.name)"
             switch try call.arguments.required("heapcmd") {
@@ -54,23 +54,23 @@ extension AdminCommands {
                     .notSupported, "could not issue heap profiler command -- this tcmalloc has no profiler")
             }
         },
-        Entry("smart name=devid,type=CephString,req=false", "Query health metrics for underlying device") {
-            // The device of the data folder is not determined.
+        Entry("smart name=devid,type=CephString,req=false", "print SMART data; swift-ceph-mon reports none") {
+            // The monitor does not look up the device of its data directory.
             _, call in call.formatted("smart") { _ in }
         },
-        Entry("sessions", "list existing sessions") { commands, call in
+        Entry("sessions", "list the clients and daemons connected to this monitor") { commands, call in
             call.list("sessions") { commands.dumpSessions(to: &$0) }
         },
         Entry(
             "add_bootstrap_peer_hint name=addr,type=CephIPAddr",
-            "add peer address as potential bootstrap peer for cluster bringup"
+            "give this monitor one more address to probe while it looks for a quorum"
         ) { commands, call in
             CommandReply(
                 text: try commands.monitor.addBootstrapHint(try call.arguments.required("addr")) + "\n")
         },
         Entry(
             "add_bootstrap_peer_hintv name=addrv,type=CephString",
-            "add peer address vector as potential bootstrap peer for cluster bringup"
+            "like add_bootstrap_peer_hint, with a list of v1 and v2 addresses"
         ) { commands, call in
             CommandReply(
                 text: try commands.monitor.addBootstrapHint(vector: try call.arguments.required("addrv"))

@@ -42,10 +42,11 @@ final class AdminCommands {
 
     private static let entries =
         [
-            Entry("help", "list available commands") { commands, call in
+            Entry("help", "list this daemon's admin commands") { commands, call in
                 call.formatted("help", commands.dumpHelp)
             },
-            Entry("get_command_descriptions", "list available commands") { commands, call in
+            Entry("get_command_descriptions", "print the signatures of this daemon's admin commands") {
+                commands, call in
                 call.formatted("command_descriptions", commands.dumpDescriptions)
             },
         ] + processEntries + counterEntries + messengerEntries + optionEntries + operationEntries

@@ -15,7 +15,7 @@ final class Metrics {
         self.network = network
     }
 
-    /// Anybody may ask, as often as they like: so the text is made anew a few times a second at most.
+    /// The metrics, cached for 200 ms because the endpoint is unauthenticated and has no rate limit.
     var recentText: String {
         let now = NIODeadline.now()
         if let made, now - made.time < .milliseconds(200) { return made.text }
@@ -41,16 +41,16 @@ final class Metrics {
             [" \(monitor.paxos.lastCommitted)"])
         let latency = monitor.paxos.counters.commitLatency
         add(
-            "paxos_commit_latency_seconds", "From the begin of a round until its value is readable.",
+            "paxos_commit_latency_seconds", "Time from proposal to readable commit.",
             "histogram",
             latency.buckets.map { "_bucket{le=\"\($0.bound)\"} \($0.count)" } + [
                 "_sum \(latency.total.sum.inSeconds)", "_count \(latency.total.count)",
             ])
         add(
-            "longest_turn_seconds", "The longest time lately that the monitor was busy with one thing.",
+            "longest_turn_seconds", "Longest recent time that the monitor spent handling a single event.",
             "gauge",
             [" \(monitor.longestTurn.inSeconds)"])
-        add("mon_num_connections", "Connections.", "gauge", [" \(network?.connectionCount ?? 0)"])
+        add("mon_num_connections", "Open connections.", "gauge", [" \(network?.connectionCount ?? 0)"])
         add("mon_election_epoch", "Epoch of the last election.", "gauge", [" \(monitor.electionEpoch)"])
         let scrub = monitor.lastScrub
         add(
@@ -70,7 +70,9 @@ final class Metrics {
             "\(counters.engine.rawValue)_bytes", "Size of the database.", "gauge",
             [" \(data.storeStats.bytesTotal)"])
         add("disk_bytes", "Size of the file system that the store is on.", "gauge", [" \(data.bytesTotal)"])
-        add("disk_available_bytes", "What is free there.", "gauge", [" \(data.bytesAvailable)"])
+        add(
+            "disk_available_bytes", "Free space in the file system that the store is on.", "gauge",
+            [" \(data.bytesAvailable)"])
         for counter in counters.all {
             let (name, help) = (Self.name(of: counter), counter.description + ".")
             switch counter.value {

@@ -108,48 +108,49 @@ extension PaxosCounters {
         }
         func sizes(_ name: String, _ what: String, _ keys: Size, _ bytes: Size) -> [PerfCounter] {
             [
-                PerfCounter("paxos", name + "_keys", "Keys in " + what, keys.value),
-                PerfCounter("paxos", name + "_bytes", "Data in " + what, bytes.value, unit: .bytes),
+                PerfCounter("paxos", name + "_keys", "Key count of " + what, keys.value),
+                PerfCounter("paxos", name + "_bytes", "Size of " + what, bytes.value, unit: .bytes),
             ]
         }
         func sizes(_ name: String, _ what: String, _ transactions: Transactions) -> [PerfCounter] {
             sizes(name, what, transactions.keys, transactions.bytes)
         }
         let roles = [
-            counter("start_leader", "Starts in leader role", startsAsLeader),
-            counter("start_peon", "Starts in peon role", startsAsPeon),
-            counter("restart", "Restarts", restarts),
-            counter("refresh", "Refreshes", refreshes),
-            latency("refresh", "Refresh latency", refreshLatency),
+            counter("start_leader", "Times that Paxos started as leader", startsAsLeader),
+            counter("start_peon", "Times that Paxos started as peon", startsAsPeon),
+            counter("restart", "Times that Paxos was reset for an election", restarts),
+            counter("refresh", "Reloads of service state after a commit", refreshes),
+            latency("refresh", "Time to reload service state", refreshLatency),
         ]
         let rounds =
-            [counter("begin", "Started and handled begins", begins)]
-            + sizes("begin", "transaction on begin", begun) + [
-                latency("begin", "Latency of begin operation", beginLatency),
-                counter("commit", "Commits", commits, nick: "cmt"),
-            ] + sizes("commit", "transaction on commit", committed) + [
-                latency("commit", "Commit latency", commitLatency.total, nick: "clat")
+            [counter("begin", "Proposals sent or received", begins)]
+            + sizes("begin", "proposed values", begun) + [
+                latency("begin", "Time to accept a proposal locally", beginLatency),
+                counter("commit", "Values committed", commits, nick: "cmt"),
+            ] + sizes("commit", "committed values", committed) + [
+                latency("commit", "Time from proposal to readable commit", commitLatency.total, nick: "clat")
             ]
         let collecting =
-            [counter("collect", "Peon collects", collects)]
-            + sizes("collect", "transaction on peon collect", collected) + [
-                latency("collect", "Peon collect latency", collectLatency),
+            [counter("collect", "Recovery requests answered as peon", collects)]
+            + sizes("collect", "writes during recovery as peon", collected) + [
+                latency("collect", "Time to answer a recovery request", collectLatency),
                 counter(
-                    "collect_uncommitted", "Uncommitted values in started and handled collects",
+                    "collect_uncommitted", "Uncommitted values found during recovery",
                     uncommittedValues),
-                counter("collect_timeout", "Collect timeouts", collectTimeouts),
-                counter("accept_timeout", "Accept timeouts", acceptTimeouts),
-                counter("lease_ack_timeout", "Lease acknowledgement timeouts", leaseAckTimeouts),
-                counter("lease_timeout", "Lease timeouts", leaseTimeouts),
+                counter("collect_timeout", "Recovery rounds that timed out", collectTimeouts),
+                counter("accept_timeout", "Proposals that were not accepted in time", acceptTimeouts),
+                counter(
+                    "lease_ack_timeout", "Leases that a peon did not acknowledge in time", leaseAckTimeouts),
+                counter("lease_timeout", "Leases that the leader did not renew in time", leaseTimeouts),
             ]
         let sharing =
-            [counter("store_state", "Store a shared state on disk", stores)]
-            + sizes("store_state", "transaction in stored state", stored) + [
-                latency("store_state", "Storing state latency", storeLatency),
-                counter("share_state", "Sharings of state", shares),
-            ] + sizes("share_state", "shared state", sharedKeys, sharedBytes) + [
-                counter("new_pn", "New proposal number queries", proposalNumbers),
-                latency("new_pn", "New proposal number getting latency", proposalNumberLatency),
+            [counter("store_state", "Batches of committed values stored from peers", stores)]
+            + sizes("store_state", "batches stored from peers", stored) + [
+                latency("store_state", "Time to store a batch from a peer", storeLatency),
+                counter("share_state", "Batches of committed values sent to peers", shares),
+            ] + sizes("share_state", "batches sent to peers", sharedKeys, sharedBytes) + [
+                counter("new_pn", "Proposal numbers generated", proposalNumbers),
+                latency("new_pn", "Time to generate a proposal number", proposalNumberLatency),
             ]
         return roles + rounds + collecting + sharing
     }
