@@ -130,10 +130,10 @@ extension ProbeAnswer {
 extension PeerReachability {
     fileprivate func absence(seenFromQuorum isInQuorum: Bool) -> String {
         switch self {
-        case .connected where isInQuorum: "runs, but is not in the quorum"
-        case .connected: "runs, and has not said whether it is in a quorum"
-        case .refused: "is not running: its host answers, the monitor does not"
-        case .unknown: "no answer: its host or the network is down"
+        case .connected where isInQuorum: "running, but not in the quorum"
+        case .connected: "running; quorum state unknown"
+        case .refused: "not running: its host refuses the connection"
+        case .unknown: "unreachable: its host or the network is down"
         }
     }
 }

@@ -42,15 +42,15 @@ struct StatusPageTests {
             usleep(300_000)
             seen = try monitors(port)
         }
-        #expect((seen.first?["absence"] as? String)?.hasPrefix("is not running") == true, "\(seen)")
+        #expect((seen.first?["absence"] as? String)?.hasPrefix("not running") == true, "\(seen)")
         #expect(seen.map { $0["leader"] as? Bool } == [false, true, false])
-        #expect(try shows("mon.b leads 2 of 3 monitors", port))
+        #expect(try shows("2 of 3 monitors in quorum, leader mon.b", port))
 
         cluster.kill("b")
         while try monitors(port).filter({ $0["silent"] as? Bool == true }).count < 2, Date() < deadline {
             usleep(300_000)
         }
-        #expect(try shows("2 of 3 monitors are needed, and mon.a and mon.b don't answer", port))
+        #expect(try shows("2 of 3 monitors are needed, and mon.a and mon.b are not responding", port))
     }
 
     /// Whether a browser shows a text, if there is one.

@@ -64,7 +64,9 @@ import Testing
             let written = try Data(contentsOf: URL(filePath: path))
             #expect(answer["path"] as? String == path && answer["len"] as? Int == written.count)
             #expect(try JSONSerialization.jsonObject(with: written) is [String: String])
-            #expect(Self.text(ask, commands).hasPrefix("ERROR: (5) Input/output error\noutput file \(path)"))
+            #expect(
+                Self.text(ask, commands).hasPrefix(
+                    "ERROR: (5) Input/output error\ncannot create output file \(path)"))
             #expect(try Data(contentsOf: URL(filePath: path)) == written)
             let plain = Self.text(#"{"prefix":"version","output-file":"\#(path)"}"#, commands)
             #expect(plain.hasPrefix("ERROR: (22) Invalid argument\nunsupported format for --output-file"))

@@ -22,7 +22,7 @@ final class AdminSocket: Sendable {
 
     /// - Parameter mode: `admin_socket_mode`, who may use the socket: three octal digits; nil: the owner, with everybody else
     ///   only looking.
-    /// - Throws: ``UsageError`` if another process listens there.
+    /// - Throws: ``UsageError`` if another process is listening on this socket.
     static func open(
         _ path: String, mode: mode_t? = nil, on loop: any EventLoop, commands: NIOLoopBound<AdminCommands>
     ) async throws -> AdminSocket {
@@ -31,7 +31,7 @@ final class AdminSocket: Sendable {
             let other = try? await ClientBootstrap(group: loop).connect(unixDomainSocketPath: path).get()
             guard other == nil else {
                 try? await other?.close()
-                throw UsageError("admin_socket \(path): another process listens there")
+                throw UsageError("admin_socket \(path): another process is listening on this socket")
             }
             unlink(path)
         }

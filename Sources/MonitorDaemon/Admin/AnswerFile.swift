@@ -21,7 +21,7 @@ struct AnswerFile {
         self.path = String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self)
         guard descriptor >= 0 else {
             let reason = String(cString: strerror(errno))
-            throw CommandError(.input, "output file \(self.path) could not be made: \(reason)")
+            throw CommandError(.input, "cannot create output file \(self.path): \(reason)")
         }
         close(descriptor)
     }

@@ -32,7 +32,7 @@ final class LivePage {
         if monitor.isInQuorum { lastQuorum = now }
     }
 
-    /// Anybody may ask, as often as they like: so it is made anew once a second at most.
+    /// The page's JSON, cached for a second because the endpoint is unauthenticated and has no rate limit.
     var data: [UInt8] {
         let now = NIODeadline.now()
         if let made, now - made.time < .seconds(1) { return made.data }
@@ -51,7 +51,7 @@ final class LivePage {
         return data
     }
 
-    /// Finds out why monitors are missing. The page has the answers the next time.
+    /// Probes the monitors that are out of the quorum. The results appear in the next refresh of the page.
     private func lookForAbsent(_ now: NIODeadline) {
         if let lastLook, now - lastLook < .seconds(2) { return }
         lastLook = now

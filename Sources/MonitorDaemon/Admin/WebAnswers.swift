@@ -10,7 +10,7 @@ final class WebAnswers {
     private let page: LivePage?
     private let audience: WebAudience
 
-    /// - Parameter page: nil where nobody shall see it.
+    /// - Parameter page: nil if the status page is disabled.
     init(_ monitor: Monitor, _ metrics: Metrics, page: LivePage?, audience: WebAudience) {
         self.monitor = monitor
         self.metrics = metrics
@@ -29,9 +29,9 @@ final class WebAnswers {
         case ("/page.json", let page?): WebAnswer(json: page.data)
         case ("/", nil):
             WebAnswer(
-                "the status page is for this host alone: --status-page shows it to others\n",
+                "the status page is served only to this host; start the monitor with --status-page\n",
                 status: .notFound)
-        default: WebAnswer("there are /, /metrics, /healthz and /readyz\n", status: .notFound)
+        default: WebAnswer("not found; try /, /metrics, /healthz or /readyz\n", status: .notFound)
         }
     }
 }

@@ -4,52 +4,53 @@ extension MonitorCommandLine {
     public static let usage = """
         usage: swift-ceph-mon -i ID [options]
 
-        Runs a Ceph monitor, in place of ceph-mon and with its options.
+        Runs a Ceph monitor. Replaces ceph-mon and accepts its options.
 
-        a new monitor:
-          --mkfs                   make its store, and end
-          --fsid UUID              the cluster's id
-          --release NAME           the Ceph release that the new cluster starts at. Without it, the newest whose
-                                   ceph-mon opens the store: pacific for LevelDB's, which is the default;
-                                   \(CephRelease.newest) for RocksDB's (--mon-keyvaluedb=rocksdb)
-          --monmap FILE            the cluster's monmap; without it, mon_host counts
-          --keyring FILE           the key of mon.; for --mkfs also the first keys of the cluster
-          --osdmap FILE            the first OSD map
-          --generate-keyring FILE  write a new cluster's keys, of mon. and client.admin, and end
+        creating a monitor:
+          --mkfs                   create the monitor's store and exit
+          --fsid UUID              the cluster's fsid
+          --release NAME           the Ceph release that a new cluster starts at. Default: the newest release
+                                   whose ceph-mon can open the store: pacific for LevelDB (the default engine),
+                                   \(CephRelease.newest) for RocksDB (--mon-keyvaluedb=rocksdb)
+          --monmap FILE            the initial monmap (default: built from mon_host)
+          --keyring FILE           keyring with the mon. key; with --mkfs, also the cluster's initial keys
+          --osdmap FILE            the initial osdmap
+          --generate-keyring FILE  write new mon. and client.admin keys to FILE and exit
 
         running:
-          -i ID, --id ID           which monitor: a for mon.a
-          -n mon.ID, --name mon.ID the same
-          -c FILE, --conf FILE     the configuration (CEPH_CONF, or /etc/ceph/CLUSTER.conf)
-          --cluster NAME           the CLUSTER in the names of files: ceph
-          --mon-data PATH          the monitor's data folder: /var/lib/ceph/mon/CLUSTER-ID
-          --public-addr ADDR       the address that others know it by, if the monmap doesn't have it yet
-          --public-bind-addr ADDR  the address where it listens, if that is another
-          --use-mon-keyring        take the key of mon. from the keyring in its folder, not from the cluster's keys
+          -i ID, --id ID           the monitor's id: a for mon.a
+          -n mon.ID, --name mon.ID the monitor's name, instead of --id
+          -c FILE, --conf FILE     configuration file (default: CEPH_CONF, or /etc/ceph/CLUSTER.conf)
+          --cluster NAME           the CLUSTER in default paths (default: ceph)
+          --mon-data PATH          data directory (default: /var/lib/ceph/mon/CLUSTER-ID)
+          --public-addr ADDR       address to advertise, if the monitor is not in the monmap yet
+          --public-bind-addr ADDR  address to listen on, if it differs from the advertised address
+          --use-mon-keyring        read the mon. key from the data directory, not from the auth database
           --set-crush-location TYPE=NAME
-                                   its site in a stretched cluster
+                                   the monitor's site in a stretch cluster
           --setuser USER, --setgroup GROUP
-                                   whom the process and its files belong to
+                                   run as this user and group, and create files owned by them
           --setuser-match-path PATH
-                                   only if PATH belongs to them
-          -f, --foreground         stay in the foreground
-          -d                       stay in the foreground, and log to standard error alone
+                                   switch user and group only if they own PATH
+          -f, --foreground         run in the foreground
+          -d                       run in the foreground and log only to stderr
           --log-json               write the log as JSON
-          --metrics-addr HOST:PORT serve /metrics, /healthz, /readyz and a status page there
-          --status-page            the page is there for other hosts too
+          --metrics-addr HOST:PORT serve /metrics, /healthz, /readyz and a status page on this address
+          --status-page            serve the status page to other hosts too, not only to this host
 
-        its store:
-          --compact                compact it first
+        store maintenance:
+          --compact                compact the store at startup
           --force-sync --yes-i-really-mean-it
-                                   throw it away, and copy another monitor's
-          --extract-monmap FILE    write its monmap to FILE, and end
-          --inject-monmap FILE     give it the monmap in FILE, and end
+                                   discard the store and sync it from another monitor
+          --extract-monmap FILE    write the store's monmap to FILE and exit
+          --inject-monmap FILE     replace the store's monmap with FILE and exit
 
-        its options:
-          --show-config            print all of them, and end
-          --show-config-value NAME print the value of one, and end
+        configuration:
+          --show-config            print all options and exit
+          --show-config-value NAME print the value of one option and exit
 
-        --OPTION=VALUE sets any of Ceph's options, --default-OPTION=VALUE its default. CEPH_ARGS has more arguments.
+        --OPTION=VALUE sets any Ceph option, and --default-OPTION=VALUE changes its default.
+        Further arguments are read from CEPH_ARGS.
 
         """
 }
