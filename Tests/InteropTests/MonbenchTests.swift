@@ -51,12 +51,12 @@ struct MonbenchTests {
             try await Login.parse([]).target(
                 cluster.configuration, within: 1, MultiThreadedEventLoopGroup.singleton)
         }
-        #expect(error?.description.contains("answers within 1 s") == true)
+        #expect(error?.description.contains("replied within 1 s") == true)
         withExtendedLifetime(cluster) {}
     }
 
     @Test(arguments: [
-        (["--failover", "pid", "--at-leader"], "so leave out --at-leader"),
+        (["--failover", "pid", "--at-leader"], "--at-leader cannot be used with --failover"),
         (["--failover", "pid", "--clients", "8"], "--clients has no effect with --failover"),
         (["--subscribers", "8"], "--subscribers has no effect without --failover"),
     ])

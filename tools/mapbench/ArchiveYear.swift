@@ -14,17 +14,17 @@ struct ArchiveYear: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "archive",
         abstract:
-            "Makes the archive that 'monctl follow' would have after a year of a cluster with this map.",
+            "Generates a year of 'monctl follow' archive for a cluster with this osdmap.",
         discussion: """
-            OSDs go out and come back, keys, options and pools change, and the manager reports every five seconds. Of days whose \
-            states are thinned out, reports are left out from the beginning.
+            OSDs go out and come back, keys, options and pools change, and the manager reports every five seconds. Reports \
+            are not generated for days that the archive would thin out.
             """)
 
     @Argument var path: String
-    @Argument(help: "the archive: a new folder") var archive: String
+    @Argument(help: "directory to create for the archive") var archive: String
     @Option var days = 365
-    @Option(help: "changes of the OSD map in a day") var epochs = 300
-    @Option(help: "seconds between two reports of the manager") var interval = 5
+    @Option(help: "osdmap epochs per day") var epochs = 300
+    @Option(help: "seconds between manager reports") var interval = 5
 
     func run() throws {
         let map = try MapBench.read(path)

@@ -9,13 +9,13 @@ import NIOCore
 /// What a large map costs a monitor.
 struct Ask: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Gives a monitor this map, and times its epochs and its long answers.",
-        discussion: "One monitor without disk and network: what is timed is its own work.")
+        abstract: "Loads this osdmap into a monitor and times new epochs and large replies.",
+        discussion: "The monitor runs without disk or network, so only its CPU work is timed.")
 
     @Argument var path: String
-    @Option(help: "groups that are not where CRUSH puts them") var upmaps = 14_000
+    @Option(help: "number of PGs with upmaps") var upmaps = 14_000
     @Option var rounds = 10
-    @Option(parsing: .upToNextOption, help: "long answers") var answers = [
+    @Option(parsing: .upToNextOption, help: "commands to time") var answers = [
         "osd dump", "osd tree", "status", "report",
     ]
 

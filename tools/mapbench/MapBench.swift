@@ -9,7 +9,7 @@ import NIOCore
 @main
 struct MapBench: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "mapbench", abstract: "Makes, reads, writes and maps a large OSD map.",
+        commandName: "mapbench", abstract: "Benchmarks operations on a large osdmap.",
         subcommands: [Make.self, Load.self, Rewrite.self, MapAll.self, Ask.self, ArchiveYear.self])
 
     // Without copies, because only the decoder and the encoder are measured.
@@ -46,12 +46,12 @@ struct MapBench: ParsableCommand {
 
     struct Make: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Writes a map as a cluster of this size has it.")
+            abstract: "Generates an osdmap for a cluster of the given size.")
 
         @Argument var path: String
         @Option var osds: Int32 = 10_000
         @Option var pools: Int64 = 100
-        @Option(help: "placement groups of each pool") var groups: UInt32 = 10_000
+        @Option(help: "PGs per pool") var groups: UInt32 = 10_000
 
         func run() throws {
             let cluster = LargeCluster(osds: osds, pools: pools, groups: groups)
@@ -60,7 +60,7 @@ struct MapBench: ParsableCommand {
     }
 
     struct Load: ParsableCommand {
-        static let configuration = CommandConfiguration(abstract: "Reads a map, and finds one group.")
+        static let configuration = CommandConfiguration(abstract: "Decodes an osdmap and maps one PG.")
 
         @Argument var path: String
 
@@ -71,7 +71,7 @@ struct MapBench: ParsableCommand {
 
     struct Rewrite: ParsableCommand {
         static let configuration = CommandConfiguration(
-            abstract: "Puts a CRUSH map into an OSD map as an incremental does, and writes it.")
+            abstract: "Applies a CRUSH map to an osdmap as an incremental does, and writes the result.")
 
         @Argument var path: String
         @Argument var crush: String
@@ -93,10 +93,10 @@ struct MapBench: ParsableCommand {
 
     struct MapAll: ParsableCommand {
         static let configuration = CommandConfiguration(
-            commandName: "map", abstract: "Finds every group, and counts the groups of each OSD.")
+            commandName: "map", abstract: "Maps every PG and counts the PGs per OSD.")
 
         @Argument var path: String
-        @Flag(help: "print each group's placement, as osdmaptool --test-map-pgs-dump-all does") var dump =
+        @Flag(help: "print each PG's mapping, as osdmaptool --test-map-pgs-dump-all does") var dump =
             false
 
         func run() throws {

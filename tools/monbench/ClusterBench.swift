@@ -14,13 +14,13 @@ struct ClusterOptions: ParsableArguments {
     @Option(help: "Commands in each run.")
     var commands: Int = 2000
 
-    @Option(help: "Let each run last that long, whatever --commands says.")
+    @Option(help: "Duration of each run in seconds; overrides --commands.")
     var seconds: Int?
 
-    @Option(help: "Clients that log in, get the OSD map and leave, over and over, during each run.")
+    @Option(help: "Extra clients that repeatedly connect, fetch the osdmap and disconnect.")
     var visitors = 0
 
-    @Option(help: "Bytes of each value.")
+    @Option(help: "Size of each value in bytes.")
     var valueSize: Int = 128
 
     @Option(help: "The kind of write: config-key or log.")
@@ -32,7 +32,7 @@ struct ClusterOptions: ParsableArguments {
     @Flag(help: "Connect all clients to the leader, so that no request is forwarded.")
     var atLeader = false
 
-    @Option(name: .shortAndLong, help: "plain, or json instead of a table and plots.")
+    @Option(name: .shortAndLong, help: "Output format: plain or json.")
     var format = BenchFormat.plain
 
     func validate() throws {
@@ -137,9 +137,9 @@ enum KeyCleanup {
 /// Any cluster, ours or Ceph's, over the network.
 struct ClusterBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "cluster", abstract: "Drives a cluster's monitors over the network, ours or Ceph's.",
+        commandName: "cluster", abstract: "Benchmarks running monitors (swift-ceph-mon or ceph-mon).",
         discussion: """
-            Writes keys below monbench/, and removes them at the end.
+            Writes config keys under monbench/, and removes them at the end.
 
               monbench cluster /etc/ceph/ceph.conf
               monbench cluster /etc/ceph/ceph.conf --clients 1,8,64 --commands 20000 --reads 50 -f json
@@ -153,11 +153,11 @@ struct ClusterBench: AsyncParsableCommand {
     @OptionGroup var options: ClusterOptions
 
     @Option(
-        help: "Kill (SIGKILL) the process of this pid file, the leader's, and see how long no write succeeds."
+        help: "The leader's pid file. Sends SIGKILL to the leader and measures the write outage."
     )
     var failover: String?
 
-    @Option(help: "Clients that follow the OSD map during --failover.")
+    @Option(help: "Clients subscribed to the osdmap during --failover.")
     var subscribers = 0
 
     func validate() throws {
@@ -165,7 +165,7 @@ struct ClusterBench: AsyncParsableCommand {
             throw ValidationError("--subscribers takes 0 to 10000")
         }
         guard failover == nil || !options.atLeader else {
-            throw ValidationError("--failover kills the leader, so leave out --at-leader")
+            throw ValidationError("--at-leader cannot be used with --failover, which kills the leader")
         }
     }
 
@@ -205,13 +205,13 @@ struct ClusterBench: AsyncParsableCommand {
 struct CompareBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare",
-        abstract: "Drives two clusters in turn and prints ratios (first over second).",
-        discussion: "  monbench compare ours/ceph.conf theirs/ceph.conf --clients 1,32"
+        abstract: "Benchmarks two clusters in turn and prints ratios (first over second).",
+        discussion: "  monbench compare first/ceph.conf second/ceph.conf --clients 1,32"
     )
 
     @Argument(help: "The first cluster's ceph.conf.")
     var first: String
-    @Argument(help: "The second's.")
+    @Argument(help: "The second cluster's ceph.conf.")
     var second: String
     @OptionGroup var options: ClusterOptions
 
@@ -241,7 +241,7 @@ enum Failover {
         let client = try await MonClient.connected(target, group)
         _ = try await client.command(#"{"prefix":"config-key set","key":"monbench/failover","val":"before"}"#)
         guard kill(pid, SIGKILL) == 0 else {
-            throw BenchError("process \(pid) cannot be killed: \(String(cString: strerror(errno)))")
+            throw BenchError("cannot kill process \(pid): \(String(cString: strerror(errno)))")
         }
         let began = ContinuousClock.now
         let reply = try await client.command(

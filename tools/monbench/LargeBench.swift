@@ -7,10 +7,10 @@ import NIOPosix
 struct LargeBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "large",
-        abstract: "Makes thousands of OSDs, and times what they cost the cluster's monitors.",
+        abstract: "Creates thousands of OSDs and measures the load on the monitors.",
         discussion: """
-            Long answers after a change, an epoch that many clients must hear of, and how long others wait meanwhile. \
-            Only for a cluster that was made for this: it must have no OSD yet, and keeps those that are made.
+            Times large replies, publishing an epoch to many clients, and other clients' latency meanwhile. \
+            Use a throwaway cluster: it must have no OSDs, and the new OSDs are not removed.
 
               monbench large test/ceph.conf --pid-file test/mon.a.pid -f json
             """)
@@ -20,19 +20,19 @@ struct LargeBench: AsyncParsableCommand {
 
     @OptionGroup var login: Login
 
-    @Option(help: "OSDs to make.")
+    @Option(help: "Number of OSDs to create.")
     var osds: Int32 = 10_000
 
-    @Option(help: "Clients that make them at the same time.")
+    @Option(help: "Concurrent clients that create OSDs.")
     var clients = 64
 
-    @Option(help: "Clients that wait for each new OSD map.")
+    @Option(help: "Clients subscribed to the osdmap.")
     var subscribers = 1000
 
-    @Option(help: "The leader's, for its memory and processor time.")
+    @Option(help: "The leader's pid file, to measure its memory and CPU time.")
     var pidFile: String?
 
-    @Option(name: .shortAndLong, help: "plain, or json.")
+    @Option(name: .shortAndLong, help: "Output format: plain or json.")
     var format = BenchFormat.plain
 
     func validate() throws {
@@ -49,7 +49,7 @@ struct LargeBench: AsyncParsableCommand {
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         var run = LargeRun(client: try await MonClient.connected(target, group), process: process)
         guard try await run.osdCount() == 0 else {
-            throw BenchError("the cluster has OSDs: this is for a cluster that was made for it")
+            throw BenchError("the cluster already has OSDs; run this benchmark on an empty test cluster")
         }
         var makers: [MonClient] = []
         for _ in 0..<clients { makers.append(try await MonClient.connected(target, group)) }

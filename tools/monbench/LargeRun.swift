@@ -37,7 +37,9 @@ struct LargeRun {
     private func statistics() async throws -> [String: Any] {
         let reply = try await Self.ask(client, #"{"prefix":"osd stat","format":"json"}"#)
         let object = try JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
-        guard let fields = object as? [String: Any] else { throw BenchError("osd stat is no object") }
+        guard let fields = object as? [String: Any] else {
+            throw BenchError("the reply to osd stat is not a JSON object")
+        }
         return fields
     }
 

@@ -5,10 +5,10 @@ import NIOCore
 
 /// As whom the clients of a run log in.
 struct Login: ParsableArguments {
-    @Option(help: "The entity whose key is used.")
+    @Option(help: "The cephx entity to authenticate as.")
     var name = "client.admin"
 
-    @Option(help: "The file that has its key, instead of the one that ceph.conf names.")
+    @Option(help: "Keyring file (default: the one in ceph.conf).")
     var keyring: String?
 
     /// The configuration in a file, once one of its monitors has accepted a client. The clients of a run would wait for ever.
@@ -28,7 +28,8 @@ struct Login: ParsableArguments {
             try await client.connect()
         } catch MonClientError.shutDown {
             throw BenchError(
-                "no monitor of \(file) answers within \(seconds) s: see that they run and have a quorum")
+                "no monitor in \(file) replied within \(seconds) s; check that they are running and have a quorum"
+            )
         }
         await client.shutdown()
         return target

@@ -9,9 +9,9 @@ struct LoginBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "logins",
         abstract:
-            "Times clients that log in one after the other, and all at once as after a network failure.",
+            "Times client authentication, one at a time and all at once as after a network failure.",
         discussion: """
-            Each connects, proves its key and gets the monmap. All stay until the last one is in.
+            Each client connects, authenticates, fetches the monmap, and stays until all have done so.
 
               monbench logins test/ceph.conf --clients 5000 --pid-file test/mon.a.pid
             """)
@@ -26,13 +26,13 @@ struct LoginBench: AsyncParsableCommand {
 
     /// Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
     @Option(
-        help: "Seconds after which a client gives up its first attempt, and connects again. librados has 3.")
+        help: "Timeout in seconds before a client abandons its first attempt and reconnects (librados: 3).")
     var patience = 60
 
-    @Option(help: "That of the cluster's only monitor, for its processor time.")
+    @Option(help: "Pid file of the cluster's only monitor, to measure its CPU time.")
     var pidFile: String?
 
-    @Option(name: .shortAndLong, help: "plain, or json.")
+    @Option(name: .shortAndLong, help: "Output format: plain or json.")
     var format = BenchFormat.plain
 
     func validate() throws {
@@ -61,7 +61,7 @@ struct LoginBench: AsyncParsableCommand {
         let needed = count + 100
         guard let limit = OpenFileLimit.raise(to: needed), limit < needed else { return }
         throw BenchError(
-            "\(count) clients need \(needed) open files, and \(limit) are allowed: raise `ulimit -Hn`")
+            "\(count) clients need \(needed) open files, but the limit is \(limit); raise `ulimit -Hn`")
     }
 }
 
@@ -97,7 +97,7 @@ private struct LoginRun {
                     waits.percentile(99), waits.maximum)
                 + (run.processorMilliseconds.map { String(format: " %15.3f", $0) } ?? "")
         }
-        let last = runs.contains { $0.processorMilliseconds != nil } ? "  processor time" : ""
+        let last = runs.contains { $0.processorMilliseconds != nil } ? "        CPU time" : ""
         let head = ["milliseconds", "", "          logins  per second    median       p99       max" + last]
         return (head + rows).joined(separator: "\n")
     }

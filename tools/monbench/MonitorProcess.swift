@@ -7,7 +7,7 @@ struct MonitorProcess {
     init(pidFile: String) throws {
         guard let text = try? String(contentsOfFile: pidFile, encoding: .utf8),
             let pid = pid_t(text.trimmingCharacters(in: .whitespacesAndNewlines)), pid > 1
-        else { throw BenchError("\(pidFile) is no file with a process id") }
+        else { throw BenchError("cannot read a pid from \(pidFile)") }
         self.pid = pid
     }
 

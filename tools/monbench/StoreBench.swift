@@ -14,32 +14,32 @@ struct StoreBench: ParsableCommand {
         commandName: "store",
         abstract: "Commits through Paxos, the services and a store in this process, without a network.",
         discussion: """
-            Each proposer gives 'config-key set' and waits for its answer before it gives the next. The floor \
-            is what the same disk takes to append and sync as many bytes, measured in the same run.
+            Each proposer sends 'config-key set' and waits for the reply before sending the next. The fsync \
+            floor is the time to append and sync the same number of bytes on the same disk.
 
               monbench store --folder /var/lib/ceph --proposers 1,32
               monbench store --engines leveldb,rocksdb -f json
             """)
 
-    @Option(help: "The folder for the store, which is removed afterwards.")
+    @Option(help: "Directory in which to create the temporary store.")
     var folder: String = FileManager.default.temporaryDirectory.path
 
     @Option(help: "Numbers of proposers, 1 to 64, with one run for each.")
     var proposers: String = "1,32"
 
-    @Option(help: "Bytes of each value.")
+    @Option(help: "Size of each value in bytes.")
     var valueSize: Int = 128
 
     @Option(help: "Commits in each run.")
     var commits: Int = 2000
 
-    @Option(help: "Engines of the store, one run for each: leveldb, rocksdb, or leveldb,rocksdb.")
+    @Option(help: "Store engines, one run for each: leveldb, rocksdb, or leveldb,rocksdb.")
     var engines: String = "leveldb"
 
-    @Flag(inversion: .prefixedNo, help: "Whether a commit is on the disk before it is answered.")
+    @Flag(inversion: .prefixedNo, help: "Sync each commit to disk before replying.")
     var sync = true
 
-    @Option(name: .shortAndLong, help: "plain, or json instead of a table and plots.")
+    @Option(name: .shortAndLong, help: "Output format: plain or json.")
     var format = BenchFormat.plain
 
     func validate() throws {
@@ -104,7 +104,7 @@ enum SyncFloor {
         let path = "\(folder)/floor"
         let descriptor = open(path, O_CREAT | O_WRONLY | O_APPEND | O_TRUNC, 0o600)
         guard descriptor >= 0 else {
-            throw BenchError("\(path) cannot be written: \(String(cString: strerror(errno)))")
+            throw BenchError("cannot write \(path): \(String(cString: strerror(errno)))")
         }
         defer {
             close(descriptor)
@@ -116,7 +116,7 @@ enum SyncFloor {
         for _ in 0..<max(count, 50) {
             let start = ContinuousClock.now
             guard write(descriptor, bytes, size) == size, fdatasync(descriptor) == 0 else {
-                throw BenchError("\(path) cannot be written: \(String(cString: strerror(errno)))")
+                throw BenchError("cannot write \(path): \(String(cString: strerror(errno)))")
             }
             result.record(ContinuousClock.now - start)
         }

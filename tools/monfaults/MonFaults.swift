@@ -6,28 +6,28 @@ import TestSupport
 struct MonFaults: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monfaults",
-        abstract: "Real clusters under random faults: is any acknowledged write lost?",
+        abstract: "Injects random faults into real clusters and checks for lost writes.",
         discussion: """
-            Each run makes a cluster of three monitors and some OSDs. Its seed chooses the pools, which monitors are this \
-            package's and which Ceph's, and what happens to them all while clients write. A run passes if every \
-            acknowledged write reads back, no read was stale, every placement group is clean, no OSD is marked lost \
-            at the end, and all took the monitors' maps for Ceph's own. Clusters have a network and processes of \
-            their own, so several can run side by side. Needs root.
+            Each run creates a cluster of three monitors and some OSDs. The seed chooses the pools, which monitors run \
+            swift-ceph-mon and which ceph-mon, and the faults injected while clients write. A run passes if every \
+            acknowledged write reads back, no read was stale, every PG is clean, no OSD is marked lost \
+            at the end, and every OSD accepted the monitors' maps. Each cluster has its own network and PID \
+            namespaces, so several can run in parallel. Needs root.
 
-            With `--share 5`, five runs follow each other on each cluster: that saves making one. A later run then depends on \
-            those before it, so repeat it with them.
+            With `--share 5`, five consecutive runs reuse one cluster, which saves setup time. A run then depends on \
+            the earlier runs on its cluster, so include them to reproduce a failure.
             """)
 
     enum Monitors: String, ExpressibleByArgument, CaseIterable { case any, ours, mixed, theirs }
 
-    @Option(help: "seed of the first run; the next has the next number") var seed: UInt64 = 1
-    @Option(help: "how many runs") var count = 1
-    @Option(help: "how many runs share a cluster, one after the other") var share = 1
-    @Option(help: "clusters that run at the same time") var jobs = 1
+    @Option(help: "seed of the first run; incremented for each further run") var seed: UInt64 = 1
+    @Option(help: "number of runs") var count = 1
+    @Option(help: "consecutive runs per cluster") var share = 1
+    @Option(help: "number of clusters to run in parallel") var jobs = 1
     @Option(help: "Ceph's release: tentacle or reef from tools/ceph-root, pacific from this host")
     var release =
         "tentacle"
-    @Option(help: "whose monitors: \(Monitors.allCases.map(\.rawValue).joined(separator: ", "))")
+    @Option(help: "monitor implementation: \(Monitors.allCases.map(\.rawValue).joined(separator: ", "))")
     var monitors = Monitors.any
     @Flag(help: .hidden) var inside = false
 
@@ -51,13 +51,13 @@ struct MonFaults: ParsableCommand {
 
     func validate() throws {
         guard count > 0, share > 0, jobs > 0 else {
-            throw ValidationError("--count, --share and --jobs are 1 or more")
+            throw ValidationError("--count, --share and --jobs must be at least 1")
         }
     }
 
     private func runAll(_ root: CephRoot?) throws {
         guard geteuid() == 0 else {
-            throw ValidationError("only the superuser can give runs a network of their own")
+            throw ValidationError("creating network namespaces requires root; run monfaults as root")
         }
         var waiting = stride(from: 0, to: count, by: share).map {
             (seed &+ UInt64($0), min(share, count - $0))
@@ -76,7 +76,7 @@ struct MonFaults: ParsableCommand {
             for cluster in ended { passed += cluster.report() }
             running.removeAll { cluster in ended.contains { $0 === cluster } }
         }
-        print("\(passed) passed, \(count - passed) failed or did not begin")
+        print("\(passed) passed, \(count - passed) failed or did not start")
         if passed < count { throw ExitCode.failure }
     }
 }
@@ -146,7 +146,7 @@ final class IsolatedCluster {
             print("FAILED after \(seconds) s, see \(folder)\n\(story)  again: \(again)")
             if let pressure = Self.pressure, pressure > 50 {
                 print(
-                    "  \(Int(pressure)) % of the last minute something waited for a processor: that may be why"
+                    "  \(Int(pressure)) % CPU pressure in the last minute; an overloaded host may have caused this failure"
                 )
             }
         }

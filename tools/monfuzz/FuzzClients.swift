@@ -6,21 +6,20 @@ import Synchronization
 /// `monfuzz clients`: hostile requests against a monitor. They are run in a child process, which a trap may end.
 struct FuzzClients: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "clients", abstract: "Hostile clients against a monitor in this process.",
+        commandName: "clients", abstract: "Runs hostile clients against an in-process monitor.",
         discussion: """
             Each sequence begins on a copy of a small cluster. Clients with keys of every profile send any command \
-            and any message, with values at the ends of their ranges. Afterwards the monitor must serve others, \
-            have a clean store, and start on it again.
+            and any message, with values at the ends of their ranges. Afterwards the monitor must still serve \
+            other clients, have a consistent store, and restart from it.
             """)
 
-    @Option(help: "sequences of requests") var count = 100
-    @Option(help: "requests in a sequence") var length = 100
-    @Option(help: "start of the random sequence") var seed: UInt64 = 1
-    @Option(help: "processes that share the work") var jobs = 1
-    @Option(help: "trap at each request that contains this text, to see that it is reported") var plant:
-        String?
-    @Option(help: "only this sequence, in this process, with every request printed") var sequence: Int?
-    @Option(help: "only these requests of the sequence: 0,3,7") var requests: String?
+    @Option(help: "number of request sequences") var count = 100
+    @Option(help: "requests per sequence") var length = 100
+    @Option(help: "random seed") var seed: UInt64 = 1
+    @Option(help: "number of parallel processes") var jobs = 1
+    @Option(help: "inject a trap at requests that contain this text, to test reporting") var plant: String?
+    @Option(help: "run only this sequence, in this process, and print every request") var sequence: Int?
+    @Option(help: "run only these requests of the sequence: 0,3,7") var requests: String?
     @Option(help: .hidden) var worker: Int?
 
     func run() throws {
@@ -111,7 +110,7 @@ struct FuzzClients: ParsableCommand {
 
     /// Which sequence the child's last words name.
     private static func sequence(in errors: String) -> Int? {
-        errors.matches(of: /(?:died of|hang|failed): sequence (\d+)/).last.flatMap { Int($0.output.1) }
+        errors.matches(of: /(?:crashed on|hang|failed): sequence (\d+)/).last.flatMap { Int($0.output.1) }
     }
 
     /// As few of a sequence's requests as still fail: halves are taken away, then quarters, and so on.

@@ -10,25 +10,28 @@ import SeededRandom
 /// parsers.
 struct FuzzRecords: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "records", abstract: "Damaged objects of a corpus, values of a store, and texts.",
+        commandName: "records",
+        abstract: "Feeds corrupted corpus objects, store values and texts to the decoders.",
         discussion: """
-            What could be read is encoded and dumped again. Reading may take \(Bound.reading) \
-            (texts twice as much a byte), and what follows \(Bound.using), or \(Bound.usingDevices) where \
-            there is a CRUSH map; more fails, as does any error that is not the reader's own.
+            Inputs that decode are encoded and dumped again. Decoding may use \(Bound.reading) \
+            (twice as much per byte for texts), and the later steps \(Bound.using), or \(Bound.usingDevices) if \
+            there is a CRUSH map. Using more is a failure, as is any error other than a decoding error.
             """)
 
-    @Option(help: "a folder in the layout of Ceph's object corpus") var corpus: String?
-    @Option(help: "a monitor's data folder, whose values are damaged too; it is only read") var store:
-        [String] = []
-    @Option(help: "inputs in total") var count = 100_000
-    @Option(help: "start of the random sequence") var seed: UInt64 = 1
-    @Option(help: "only this type, as Ceph calls it") var type: String?
-    @Option(help: "only this input of each type") var input: Int?
-    @Flag(help: "print each type's share of the result") var verbose = false
+    @Option(help: "a directory in the layout of Ceph's object corpus") var corpus: String?
+    @Option(help: "a monitor's data directory to take more inputs from; not modified") var store: [String] =
+        []
+    @Option(help: "total number of inputs") var count = 100_000
+    @Option(help: "random seed") var seed: UInt64 = 1
+    @Option(help: "test only this type (Ceph's name)") var type: String?
+    @Option(help: "run only this input of each type") var input: Int?
+    @Flag(help: "print results per type") var verbose = false
 
     func run() throws {
         let targets = try makeTargets()
-        guard !targets.isEmpty else { throw ValidationError("there is nothing to damage") }
+        guard !targets.isEmpty else {
+            throw ValidationError("no inputs to corrupt; check --corpus, --store and --type")
+        }
         Limits.boundMemory(extra: 1 << 30)
         let watchdog = Watchdog(limit: .seconds(10))
         var total = Tally()

@@ -7,22 +7,21 @@ import MonitorStore
 struct FuzzRepairs: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "repairs",
-        abstract: "Real stores, damaged and repaired: nothing may be worse than before.",
+        abstract: "Corrupts and repairs real stores, and checks that repair does no harm.",
         discussion: """
-            Of each store a small one is made, with the last versions, and tables and a log as a monitor has them. \
-            Bits are turned, sectors overwritten, files cut or removed, counters set to wrong numbers. After the \
-            repair no value may differ that was whole, what is called lost must have been hit, and a monitor must \
-            start on what is called startable.
+            Each store is reduced to its latest versions, in tables and a log as a monitor writes them. Then \
+            bits are flipped, sectors overwritten, files truncated or removed, and counters falsified. After the \
+            repair, intact values must be unchanged, only corrupted values may be reported lost, and a monitor \
+            must start on every store that is reported startable.
             """)
 
-    @Option(parsing: .upToNextOption, help: "monitors' data folders; they are not changed") var store:
-        [String]
-    @Option(help: "damages in all") var count = 1000
-    @Option(help: "start of the random sequence") var seed: UInt64 = 1
-    @Option(help: "only this damage") var number: Int?
-    @Option(help: "where damaged files are written") var folder = "/dev/shm"
-    @Option(help: "keep every Nth result that is startable, for a real ceph-mon") var keepEvery: Int?
-    @Option(help: "where those go") var into = "repaired"
+    @Option(parsing: .upToNextOption, help: "monitor data directories; not modified") var store: [String]
+    @Option(help: "total number of trials") var count = 1000
+    @Option(help: "random seed") var seed: UInt64 = 1
+    @Option(help: "run only this trial") var number: Int?
+    @Option(help: "directory for the corrupted copies") var folder = "/dev/shm"
+    @Option(help: "keep every Nth startable result, to test with ceph-mon") var keepEvery: Int?
+    @Option(help: "directory for the kept results") var into = "repaired"
 
     func run() throws {
         let work = "\(folder)/monfuzz-repairs-\(getpid())"

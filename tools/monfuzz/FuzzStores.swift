@@ -7,12 +7,12 @@ import SeededRandom
 /// `monfuzz stores`: passes stores with damaged files to the reader.
 struct FuzzStores: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "stores", abstract: "A real store, a random file of it damaged each time.")
+        commandName: "stores", abstract: "Reads copies of a real store, each with one random file corrupted.")
 
-    @Option(help: "a monitor's data folder; it is copied") var store: String
-    @Option(help: "damaged stores") var count = 10_000
-    @Option(help: "start of the random sequence") var seed: UInt64 = 1
-    @Option(help: "where the copies go") var folder = "/dev/shm"
+    @Option(help: "a monitor's data directory; not modified") var store: String
+    @Option(help: "number of corrupted copies") var count = 10_000
+    @Option(help: "random seed") var seed: UInt64 = 1
+    @Option(help: "directory for the copies") var folder = "/dev/shm"
 
     func run() throws {
         let source = try MonitorDirectory(path: store).database

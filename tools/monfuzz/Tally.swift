@@ -16,7 +16,7 @@ struct Bound: CustomStringConvertible {
     /// CRUSH maps list each device up to their last, which may be the ``CrushMap/deviceLimit``th.
     static let usingDevices = Bound(perByte: 64, constant: 128 << 20)
 
-    var description: String { "\(perByte) bytes of memory a byte and \(constant >> 10) KiB" }
+    var description: String { "\(perByte) bytes of memory per input byte plus \(constant >> 10) KiB" }
     func holds(_ bytes: Int, of input: Int) -> Bool { bytes <= perByte * input + constant }
 }
 
@@ -68,7 +68,7 @@ struct Tally: CustomStringConvertible {
     var description: String {
         let milliseconds = Int(slowest.time / .milliseconds(1))
         return
-            "\(inputs) inputs, \(values) read, \(refused) refused; at most \(largestRatio) bytes of memory a byte of "
+            "\(inputs) inputs, \(values) read, \(refused) refused; at most \(largestRatio) bytes of memory per byte of "
             + "input to read it, \(mostRead >> 10) KiB in all, and \(mostUsed >> 10) KiB to use it; "
             + "\(milliseconds) ms for the slowest (\(slowest.name))"
     }

@@ -40,7 +40,7 @@ private enum LastWords {
     nonisolated(unsafe) private static var count = 0
 
     static func set(_ name: String) {
-        var name = "died of: \(name)\n"
+        var name = "crashed on: \(name)\n"
         name.withUTF8 { bytes in
             count = min(bytes.count, room)
             text.copyMemory(

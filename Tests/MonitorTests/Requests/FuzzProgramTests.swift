@@ -12,7 +12,7 @@ struct FuzzProgramTests {
         let planted = try Program.run(
             Program.built("monfuzz"), arguments + ["--plant", "prefix"], limit: 600)
         #expect(planted.status != 0)
-        #expect(planted.text.contains("died of: sequence"), "\(planted.text)")
+        #expect(planted.text.contains("crashed on: sequence"), "\(planted.text)")
         // One request is left of each sequence that has such a one.
         #expect(planted.text.contains(/--requests \d+\n/), "\(planted.text)")
         #expect(planted.text.contains("failed"))
