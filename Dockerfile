@@ -15,7 +15,7 @@ COPY . .
 RUN tools/release --untested
 RUN tools/package
 
-# The programs alone: docker build --target programs --output FOLDER .
+# The programs and their licenses alone: docker build --target programs --output FOLDER .
 FROM scratch AS programs
 COPY --from=build /src/.build-release/files/ /
 
@@ -26,6 +26,8 @@ RUN --mount=type=bind,from=build,source=/src/.build-release/packages,target=/pac
     apt-get update \
     && apt-get install --yes --no-install-recommends /packages/*.deb \
     && rm -rf /var/lib/apt/lists/*
+# The slim image makes dpkg skip most of /usr/share/doc, where the packages have these files.
+COPY --from=build /src/LICENSE /src/NOTICE /src/.build-release/files/THIRD-PARTY-LICENSES /usr/share/licenses/swift-ceph-mon/
 COPY container/entrypoint container/healthcheck /usr/bin/
 USER ceph
 VOLUME /var/lib/ceph
