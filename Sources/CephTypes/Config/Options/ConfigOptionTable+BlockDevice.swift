@@ -1,338 +1,299 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// Options of RBD, its mirroring and its cache.
+    /// Options for RBD, rbd-mirror and the immutable object cache.
     static let blockDevice = """
         rbd_default_pool str advanced @rbd =rbd
-         default pool for storing new images
+         Pool that the rbd tool uses when an image spec names none
         rbd_default_data_pool str advanced @rbd
-         default pool for storing data blocks for new images
+         Separate pool, often erasure-coded, for the data objects of new images; empty uses the image's own \
+        pool
         rbd_default_features str advanced !runtime @rbd \
         =layering,exclusive-lock,object-map,fast-diff,deep-flatten
-         default v2 image features for new images
-          RBD features are only applicable for v2 images. This setting accepts either an integer bitmask \
-        value or comma-delimited string of RBD feature names. This setting is always internally stored as an \
-        integer bitmask value. The mapping between feature bitmask value and feature name is as follows: +1 \
-        -> layering, +2 -> striping, +4 -> exclusive-lock, +8 -> object-map, +16 -> fast-diff, +32 -> \
-        deep-flatten, +64 -> journaling, +128 -> data-pool
+         Features that new format 2 images get, as comma-separated names or a bit mask
         rbd_op_threads uint advanced @rbd =1
-         number of threads to utilize for internal processing
+         Size of librbd's worker thread pool
         rbd_op_thread_timeout uint advanced @rbd =60
-         time in seconds for detecting a hung thread
+         Seconds a librbd work item may run before its thread is reported as stuck
         rbd_disable_zero_copy_writes bool advanced @rbd =true
-         Disable the use of zero-copy writes to ensure unstable writes from clients cannot cause a CRC \
-        mismatch
+         Copy each write buffer on submission, in case the application modifies it while the write is in \
+        flight
         rbd_non_blocking_aio bool advanced @rbd =true
-         process AIO ops from a dispatch thread to prevent blocking
+         Queue asynchronous I/O for a librbd thread, so that submitting it never blocks the caller
         rbd_cache bool advanced @rbd =true
-         whether to enable caching (writeback unless rbd_cache_max_dirty is 0)
+         Use librbd's in-memory cache, in the mode that rbd_cache_policy selects
         rbd_cache_policy str advanced @rbd |writethrough |writeback |writearound =writearound
-         cache policy for handling writes.
+         librbd cache mode: writethrough caches reads, writearound buffers writes, writeback does both
         rbd_cache_writethrough_until_flush bool advanced @rbd =true
-         whether to make writeback caching writethrough until flush is called, to be sure the user of librbd \
-        will send flushes so that writeback is safe
+         Do not buffer writes until the guest has sent one flush, which protects guests that never flush
         rbd_cache_size size advanced @rbd =33554432
-         cache size in bytes
+         Memory for the librbd cache of each open image
         rbd_cache_max_dirty size advanced @rbd =25165824
-         dirty limit in bytes - set to 0 for write-through caching
+         Unflushed data per image at which new writes wait for writeback; 0 makes the cache writethrough
         rbd_cache_target_dirty size advanced @rbd =16777216
-         target dirty limit in bytes
+         Unflushed data per image at which background writeback begins; keep it below rbd_cache_max_dirty
         rbd_cache_max_dirty_age float advanced @rbd =1
-         seconds in cache before writeback starts
+         Seconds that written data may stay in the librbd cache before writeback begins
         rbd_cache_max_dirty_object uint advanced @rbd
-         dirty limit for objects - set to 0 for auto calculate from rbd_cache_size
+         Number of objects the librbd cache tracks per image; 0 derives it from rbd_cache_size
         rbd_cache_block_writes_upfront bool advanced @rbd
-         whether to block writes to the cache before the aio_write call completes
+         When the cache is full of unflushed data, block the submitting thread instead of delaying the \
+        completion
         rbd_parent_cache_enabled bool advanced @rbd
-         whether to enable rbd shared ro cache
+         Read the parent images of clones through the host's ceph-immutable-object-cache daemon
         rbd_concurrent_management_ops uint advanced @rbd <1 =10
-         how many operations can be in flight for a management operation like deleting or resizing an image
+         Objects processed in parallel by whole-image operations such as remove, resize and flatten
         rbd_balance_snap_reads bool advanced @rbd
-         distribute snap read requests to random OSD
+         Spread reads of snapshots over all replicas instead of using only the primary OSD
         +reef &rbd_read_from_replica_policy
         rbd_localize_snap_reads bool advanced @rbd
-         localize snap read requests to closest OSD
+         Read snapshots from the nearest replica, going by the client's crush_location
         +reef &rbd_read_from_replica_policy
         rbd_balance_parent_reads bool advanced @rbd
-         distribute parent read requests to random OSD
+         Spread reads of a clone's parent image over all replicas instead of using only the primary OSD
         +reef &rbd_read_from_replica_policy
         rbd_localize_parent_reads bool advanced @rbd
-         localize parent requests to closest OSD
+         Read a clone's parent image from the nearest replica, going by the client's crush_location
         +reef &rbd_read_from_replica_policy
         rbd_sparse_read_threshold_bytes size advanced @rbd =65536
-         threshold for issuing a sparse-read
-          minimum number of sequential bytes to read against an object before issuing a sparse-read request \
-        to the cluster. 0 implies it must be a full object read to issue a sparse-read, 1 implies always use \
-        sparse-read, and any value larger than the maximum object size will disable sparse-read for all \
-        requests
+         Smallest extent that librbd fetches with a sparse read, which omits holes; 0 means the object size
         rbd_readahead_trigger_requests uint advanced @rbd =10
-         number of sequential requests necessary to trigger readahead
+         Consecutive sequential reads after which librbd starts to prefetch
         rbd_readahead_max_bytes size advanced @rbd =524288
-         set to 0 to disable readahead
+         Largest prefetch that librbd issues; 0 turns readahead off
         rbd_readahead_disable_after_bytes size advanced @rbd =52428800
-         how many bytes are read in total before readahead is disabled
+         Stop prefetching once this much of an open image was read, leaving readahead to the booted guest; 0 \
+        never stops
         rbd_clone_copy_on_read bool advanced @rbd
-         copy-up parent image blocks to clone upon read request
+         Copy a parent's object into the clone when it is first read, not only when it is first written
         rbd_blocklist_on_break_lock bool advanced @rbd =true
-         whether to blocklist clients whose lock was broken
+         Blocklist the previous owner when breaking an image's exclusive lock, so that it can no longer write
         rbd_blocklist_expire_seconds uint advanced @rbd
-         number of seconds to blocklist - set to 0 for OSD default
+         Seconds that the owner of a broken lock stays blocklisted; 0 leaves the duration to the monitors
         +tentacle &mon_osd_blocklist_default_expire
         rbd_request_timed_out_seconds uint advanced @rbd =30
-         number of seconds before maintenance request times out
+         Seconds without progress from the lock owner before a forwarded operation, such as a resize, is \
+        retried
         rbd_skip_partial_discard bool advanced @rbd =true
-         skip discard (zero) of unaligned extents within an object
+         Ignore the parts of a discard that are smaller than rbd_discard_granularity_bytes, instead of \
+        zeroing them
         rbd_discard_granularity_bytes uint advanced @rbd <4096 >33554432 =65536
-         minimum aligned size of discard operations
+         Boundary in bytes, a power of two, to which rbd_skip_partial_discard shrinks each discard
         rbd_enable_alloc_hint bool advanced @rbd =true
-         when writing a object, it will issue a hint to osd backend to indicate the expected size object need
+         Send the expected object size with writes, so that OSDs can allocate space to suit it
         rbd_compression_hint str basic !runtime @rbd |none |compressible |incompressible =none
-         Compression hint to send to the OSDs during writes
+         Mark writes as compressible or incompressible, for pools in passive or aggressive compression mode
         rbd_read_from_replica_policy str basic !runtime @rbd |default |balance |localize =default
-         Read replica policy send to the OSDS during reads
+         Replica that serves image reads: the primary (default), a random one (balance) or the nearest \
+        (localize)
         rbd_tracing bool advanced @rbd
-         true if LTTng-UST tracepoints should be enabled
+         Load the LTTng tracepoints for librbd API calls
         rbd_blkin_trace_all bool advanced @rbd
-         create a blkin trace for all RBD requests
+         Start a Blkin (Zipkin) trace for every librbd I/O request
         rbd_validate_pool bool advanced @rbd =true
-         validate empty pools for RBD compatibility
+         Check that a pool supports self-managed snapshots and overwrites before its first image is created
         +reef bool dev =true
         rbd_validate_names bool advanced @rbd =true
-         validate new image names for RBD compatibility
+         Make the rbd tool reject pool, image and snapshot names that contain '/' or '@'
         rbd_invalidate_object_map_on_timeout bool dev @rbd =true
-         true if object map should be invalidated when load or update timeout
         rbd_auto_exclusive_lock_until_manual_request bool advanced @rbd =true
-         automatically acquire/release exclusive lock until it is explicitly requested
+         Hand the exclusive lock to other clients on request, unless the application acquired it explicitly
         rbd_move_to_trash_on_remove bool basic @rbd
-         automatically move images to the trash when deleted
+         Make image removal recoverable by sending the image to the RBD trash
         rbd_move_to_trash_on_remove_expire_seconds uint basic @rbd
-         default number of seconds to protect deleted images in the trash
+         Seconds that an image trashed by rbd_move_to_trash_on_remove is protected from purging
         rbd_move_parent_to_trash_on_remove bool basic @rbd
-         move parent with clone format v2 children to the trash when deleted
+         Let an image with clones be removed: it stays in the trash until its last clone is gone
         rbd_mirroring_resync_after_disconnect bool advanced @rbd
-         automatically start image resync after mirroring is disconnected due to being laggy
+         Start a full resync when a mirrored image was disconnected from the journal for lagging too far
         rbd_mirroring_delete_delay uint advanced @rbd
-         time-delay in seconds for rbd-mirror delete propagation
+         Seconds that rbd-mirror keeps its copy in the trash after the primary image is deleted
         rbd_mirroring_replay_delay uint advanced @rbd
-         time-delay in seconds for rbd-mirror asynchronous replication
+         Seconds by which rbd-mirror deliberately lags the primary when it replays a journal
         rbd_mirroring_max_mirroring_snapshots uint advanced @rbd <3 =5
-         mirroring snapshots limit
+         Mirror snapshots kept per image; at the limit, a new one displaces an existing one
         rbd_default_format uint advanced @rbd =2
-         default image format for new images
+         Format of new images: 2, or the deprecated 1, which has no clones or other features
         rbd_default_order uint advanced @rbd =22
-         default order (data block object size) for new images
-        +reef
-          This configures the default object size for new images. The value is used as a power of two, \
-        meaning ``default_object_size = 2 ^ rbd_default_order``. Configure a value between 12 and 25 \
-        (inclusive), translating to 4KiB lower and 32MiB upper limit.
+         Object size of new images as a power of two; 22 gives 4 MiB objects
         rbd_default_stripe_count uint advanced @rbd
-         default stripe count for new images
+         Objects that one stripe of a new image spans; 0 means no striping across objects
         rbd_default_stripe_unit size advanced @rbd
-         default stripe width for new images
+         Data that a new image writes to one object before moving to the next in the stripe; 0 means the \
+        object size
         rbd_default_map_options str advanced @rbd
-         default krbd map options
+         Comma-separated kernel RBD options that 'rbd map' applies unless its command line overrides them
         rbd_default_clone_format str advanced !runtime @rbd |1 |2 |auto =auto
-         default internal format for handling clones
-          This sets the internal format for tracking cloned images. The setting of '1' requires attaching to \
-        protected snapshots that cannot be removed until the clone is removed/flattened. The setting of '2' \
-        will allow clones to be attached to any snapshot and permits removing in-use parent snapshots but \
-        requires Mimic or later clients. The default setting of 'auto' will use the v2 format if the cluster \
-        is configured to require mimic or later clients.
-        +tentacle
-          This sets the internal format for tracking cloned images. The value of ``1`` requires attaching to \
-        protected snapshots that cannot be removed until the clone is removed or flattened. The value of \
-        ``2`` will allow clones to be attached to any snapshot and permits removing in-use parent snapshots \
-        but requires Mimic or later clients. The default value of ``auto`` will use the v2 format if the \
-        cluster is configured to require Mimic or later clients.
+         Format of new clones: 1 needs a protected snapshot, 2 needs Mimic clients, auto follows \
+        require-min-compat-client
         rbd_journal_order uint advanced @rbd <12 >26 =24
-         default order (object size) for journal data objects
+         Size of an image journal's objects as a power of two; 24 gives 16 MiB
         rbd_journal_splay_width uint advanced @rbd =4
-         number of active journal objects
+         Objects over which an image journal spreads its appends at any one time
         rbd_journal_commit_age float advanced @rbd =5
-         commit time interval, seconds
+         Seconds between saves of librbd's commit position in an image journal
         rbd_journal_object_writethrough_until_flush bool advanced @rbd =true
-         when enabled, the rbd_journal_object_flush* configuration options are ignored until the first flush \
-        so that batched journal IO is known to be safe for consistency
+         Do not batch journal appends until the application has sent one flush
         rbd_journal_object_flush_interval uint advanced @rbd
-         maximum number of pending commits per journal object
+         Batched journal events that trigger a write to the journal object; 0 sets no limit by count
         rbd_journal_object_flush_bytes size advanced @rbd =1048576
-         maximum number of pending bytes per journal object
+         Amount of batched journal data that triggers a write to the journal object
         rbd_journal_object_flush_age float advanced @rbd
-         maximum age (in seconds) for pending commits
+         Seconds that journal events may stay batched before they are written; 0 sets no limit by age
         rbd_journal_object_max_in_flight_appends uint advanced @rbd
-         maximum number of in-flight appends per journal object
+         Unacknowledged appends allowed on one journal object; 0 is unlimited
         rbd_journal_pool str advanced @rbd
-         pool for journal objects
+         Pool for the data objects of new image journals; empty uses the image's own pool
         rbd_journal_max_payload_bytes size advanced @rbd =16384
-         maximum journal payload size before splitting
+         Largest journal event; bigger writes are recorded as several events
         rbd_journal_max_concurrent_object_sets uint advanced @rbd
-         maximum number of object sets a journal client can be behind before it is automatically unregistered
+         Object sets by which a journal reader such as rbd-mirror may lag before it is disconnected; 0 is \
+        unlimited
         rbd_qos_iops_limit uint advanced @rbd
-         the desired limit of IO operations per second
+         Reads and writes per second allowed on an open image; 0 is unlimited
         rbd_qos_bps_limit uint advanced @rbd
-         the desired limit of IO bytes per second
+         Bytes per second, read and written together, allowed on an open image; 0 is unlimited
         rbd_qos_read_iops_limit uint advanced @rbd
-         the desired limit of read operations per second
+         Reads per second allowed on an open image; 0 is unlimited
         rbd_qos_write_iops_limit uint advanced @rbd
-         the desired limit of write operations per second
+         Writes per second allowed on an open image; 0 is unlimited
         rbd_qos_read_bps_limit uint advanced @rbd
-         the desired limit of read bytes per second
+         Bytes per second that may be read from an open image; 0 is unlimited
         rbd_qos_write_bps_limit uint advanced @rbd
-         the desired limit of write bytes per second
+         Bytes per second that may be written to an open image; 0 is unlimited
         rbd_qos_iops_burst uint advanced @rbd
-         the desired burst limit of IO operations
+         Peak operations per second briefly allowed above rbd_qos_iops_limit; 0 allows no bursts
         rbd_qos_bps_burst uint advanced @rbd
-         the desired burst limit of IO bytes
+         Peak bytes per second briefly allowed above rbd_qos_bps_limit; 0 allows no bursts
         rbd_qos_read_iops_burst uint advanced @rbd
-         the desired burst limit of read operations
+         Peak reads per second briefly allowed above rbd_qos_read_iops_limit; 0 allows no bursts
         rbd_qos_write_iops_burst uint advanced @rbd
-         the desired burst limit of write operations
+         Peak writes per second briefly allowed above rbd_qos_write_iops_limit; 0 allows no bursts
         rbd_qos_read_bps_burst uint advanced @rbd
-         the desired burst limit of read bytes
+         Peak bytes per second briefly allowed above rbd_qos_read_bps_limit; 0 allows no bursts
         rbd_qos_write_bps_burst uint advanced @rbd
-         the desired burst limit of write bytes
+         Peak bytes per second briefly allowed above rbd_qos_write_bps_limit; 0 allows no bursts
         rbd_qos_iops_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of IO operations
+         Seconds for which an image can sustain the rate in rbd_qos_iops_burst
         rbd_qos_bps_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of IO bytes
+         Seconds for which an image can sustain the rate in rbd_qos_bps_burst
         rbd_qos_read_iops_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of read operations
+         Seconds for which an image can sustain the rate in rbd_qos_read_iops_burst
         rbd_qos_write_iops_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of write operations
+         Seconds for which an image can sustain the rate in rbd_qos_write_iops_burst
         rbd_qos_read_bps_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of read bytes
+         Seconds for which an image can sustain the rate in rbd_qos_read_bps_burst
         rbd_qos_write_bps_burst_seconds uint advanced @rbd <1 =1
-         the desired burst duration in seconds of write bytes
+         Seconds for which an image can sustain the rate in rbd_qos_write_bps_burst
         rbd_qos_schedule_tick_min uint advanced @rbd <1 =50
-         minimum schedule tick (in milliseconds) for QoS
-        +reef
-          This determines the minimum time (in milliseconds) at which I/Os can become unblocked if the limit \
-        of a throttle is hit. In terms of the token bucket algorithm, this is the minimum interval at which \
-        tokens are added to the bucket.
+         Shortest interval, in milliseconds, at which librbd's QoS throttles release waiting I/O
         rbd_qos_exclude_ops str advanced +reef !runtime @rbd
-         optionally exclude ops from QoS
-          Optionally exclude ops from QoS. This setting accepts either an integer bitmask value or \
-        comma-delimited string of op names. This setting is always internally stored as an integer bitmask \
-        value. The mapping between op bitmask value and op name is as follows: +1 -> read, +2 -> write, +4 \
-        -> discard, +8 -> write_same, +16 -> compare_and_write
+         Operations that bypass the QoS limits, as a bit mask or comma-separated names such as discard
         rbd_discard_on_zeroed_write_same bool advanced @rbd =true
-         discard data on zeroed write same instead of writing zero
+         Treat a write-same of zeros as a discard, which frees the space
         rbd_mtime_update_interval uint advanced @rbd <0 =60
-         RBD Image modify timestamp refresh interval. Set to 0 to disable modify timestamp update.
+         Minimum seconds between updates of an image's modification time; 0 stops the updates
         rbd_atime_update_interval uint advanced @rbd <0 =60
-         RBD Image access timestamp refresh interval. Set to 0 to disable access timestamp update.
+         Minimum seconds between updates of an image's access time; 0 stops the updates
         rbd_io_scheduler str advanced @rbd |none |simple =simple
-         RBD IO scheduler
+         Whether librbd delays and merges adjacent writes to an object (simple) or sends each at once (none)
         rbd_io_scheduler_simple_max_delay uint advanced @rbd <0
-         maximum io delay (in milliseconds) for simple io scheduler (if set to 0 dalay is calculated based \
-        on latency stats)
+         Milliseconds the simple scheduler may hold a write for merging; 0 derives the delay from measured \
+        latency
         rbd_persistent_cache_mode str advanced @rbd |disabled |rwl |ssd =disabled
-         enable persistent write back cache for this volume
+         Medium of the host-local persistent write-back cache: rwl for persistent memory, ssd for flash
         rbd_persistent_cache_size uint advanced @rbd <1073741824 =1073741824
-         size of the persistent write back cache for this volume
+         Size in bytes of each image's persistent write-back cache file
         rbd_persistent_cache_path str advanced @rbd =/tmp
-         location of the persistent write back cache in a DAX-enabled filesystem on persistent memory
+         Directory for the persistent write-back cache files; use a DAX mount in rwl mode
         rbd_quiesce_notification_attempts uint dev @rbd <1 =10
-         the number of quiesce notification attempts
         rbd_default_snapshot_quiesce_mode str advanced @rbd |required |ignore-error |skip =required
-         default snapshot quiesce mode
+         Whether snapshot creation needs clients to quiesce I/O, tolerates their failure to, or does not ask
         rbd_plugins str advanced @rbd
-         comma-delimited list of librbd plugins to enable
+         Comma-separated plugins, such as parent_cache or pwl_cache, that librbd loads when it opens an image
         rbd_config_pool_override_update_timestamp uint dev @rbd
-         timestamp of last update to pool-level config overrides
         rbd_mirror_journal_commit_age float advanced @rbd-mirror =5
-         commit time interval, seconds
+         Seconds between saves of rbd-mirror's replay position in the remote journal
         rbd_mirror_journal_poll_age float advanced @rbd-mirror =5
-         maximum age (in seconds) between successive journal polls
+         Seconds between rbd-mirror's checks of an idle remote journal for new entries
         rbd_mirror_sync_point_update_age float advanced @rbd-mirror =30
-         number of seconds between each update of the image sync point object number
+         Seconds between checkpoints of a full image sync, from which an interrupted sync resumes
         rbd_mirror_concurrent_image_syncs uint advanced @rbd-mirror =5
-         maximum number of image syncs in parallel
+         Full image syncs that rbd-mirror runs at the same time
         rbd_mirror_pool_replayers_refresh_interval uint advanced @rbd-mirror =30
-         interval to refresh peers in rbd-mirror daemon
+         Seconds between rbd-mirror's scans for mirrored pools and their peers
         rbd_mirror_concurrent_image_deletions uint advanced @rbd-mirror <1 =1
-         maximum number of image deletions in parallel
+         Images that rbd-mirror deletes at the same time
         rbd_mirror_delete_retry_interval float advanced @rbd-mirror =30
-         interval to check and retry the failed deletion requests
+         Seconds before rbd-mirror tries a failed image deletion again
         rbd_mirror_image_state_check_interval uint advanced @rbd-mirror <1 =30
-         interval to get images from pool watcher and set sources in replayer
+         Seconds between rbd-mirror's passes that restart stopped image replayers
         rbd_mirror_leader_heartbeat_interval uint advanced @rbd-mirror <1 =5
-         interval (in seconds) between mirror leader heartbeats
+         Seconds between heartbeats from a pool's leading rbd-mirror daemon to the others
         rbd_mirror_leader_max_missed_heartbeats uint advanced @rbd-mirror =2
-         number of missed heartbeats for non-lock owner to attempt to acquire lock
+         Leader heartbeats that may be missed before another rbd-mirror daemon tries to take over
         rbd_mirror_leader_max_acquire_attempts_before_break uint advanced @rbd-mirror =3
-         number of failed attempts to acquire lock after missing heartbeats before breaking lock
+         Failed attempts to take the leader lock after which an rbd-mirror daemon breaks it
         rbd_mirror_image_policy_type str advanced @rbd-mirror |none |simple =simple
-         active/active policy type for mapping images to instances
+         How images are assigned to a pool's rbd-mirror daemons; simple gives each an equal number
         rbd_mirror_image_policy_migration_throttle uint advanced @rbd-mirror =300
-         number of seconds after which an image can be reshuffled (migrated) again
+         Seconds that an image stays with one rbd-mirror daemon before rebalancing may move it again
         rbd_mirror_image_policy_update_throttle_interval float advanced @rbd-mirror <1 =1
-         interval (in seconds) to throttle images for mirror daemon peer updates
+         Seconds over which changes in the assignment of images to rbd-mirror daemons are batched
         rbd_mirror_image_policy_rebalance_timeout float advanced @rbd-mirror
-         number of seconds policy should be idle before trigerring reshuffle (rebalance) of images
-        +tentacle
-         number of seconds policy should be idle before triggering reshuffle (rebalance) of images
+         Idle seconds after which images are redistributed among rbd-mirror daemons; 0 turns this off
         rbd_mirror_perf_stats_prio int advanced @rbd-mirror <0 >11 =5
-         Priority level for mirror daemon replication perf counters
-          The daemon will send perf counter data to the manager daemon if the priority is not lower than \
-        mgr_stats_threshold.
+         Priority of rbd-mirror's daemon-wide perf counters; the manager collects those at or above \
+        mgr_stats_threshold
         rbd_mirror_image_perf_stats_prio int advanced @rbd-mirror <0 >11 =5
-         Priority level for mirror daemon per-image replication perf counters
-          The daemon will send per-image perf counter data to the manager daemon if the priority is not \
-        lower than mgr_stats_threshold.
+         Priority of rbd-mirror's per-image perf counters; the manager collects those at or above \
+        mgr_stats_threshold
         rbd_mirror_memory_autotune bool dev @rbd-mirror &rbd_mirror_memory_target =true
-         Automatically tune the ratio of caches while respecting min values.
         rbd_mirror_memory_target size basic @rbd-mirror &rbd_mirror_memory_autotune =4294967296
-         When tcmalloc and cache autotuning is enabled, try to keep this many bytes mapped in memory.
+         Memory use that rbd-mirror aims for by resizing its caches, if rbd_mirror_memory_autotune is on
         rbd_mirror_memory_base size dev @rbd-mirror &rbd_mirror_memory_autotune =805306368
-         When tcmalloc and cache autotuning is enabled, estimate the minimum amount of memory in bytes the \
-        rbd-mirror daemon will need.
         rbd_mirror_memory_expected_fragmentation float dev @rbd-mirror &rbd_mirror_memory_autotune <0 >1 =0.15
-         When tcmalloc and cache autotuning is enabled, estimate the percent of memory fragmentation.
         rbd_mirror_memory_cache_min size dev @rbd-mirror &rbd_mirror_memory_autotune =134217728
-         When tcmalloc and cache autotuning is enabled, set the minimum amount of memory used for cache.
         rbd_mirror_memory_cache_resize_interval float dev @rbd-mirror &rbd_mirror_memory_autotune =5
-         When tcmalloc and cache autotuning is enabled, wait this many seconds between resizing caches.
         rbd_mirror_memory_cache_autotune_interval float dev @rbd-mirror &rbd_mirror_memory_autotune =30
-         The number of seconds to wait between rebalances when cache autotune is enabled.
         immutable_object_cache_path str advanced @immutable-objet-cache =/tmp/ceph_immutable_object_cache
-         immutable object cache data dir
+         Directory in which ceph-immutable-object-cache stores the objects of parent images
         +reef @immutable-object-cache
         immutable_object_cache_sock str advanced @immutable-objet-cache \
         =/var/run/ceph/immutable_object_cache_sock
-         immutable object cache domain socket
+         Unix socket on which librbd clients reach ceph-immutable-object-cache
         +reef @immutable-object-cache
         immutable_object_cache_max_size size advanced @immutable-objet-cache =1073741824
-         max immutable object cache data size
+         Disk space that ceph-immutable-object-cache may fill
         +reef @immutable-object-cache
         immutable_object_cache_max_inflight_ops uint advanced @immutable-objet-cache =128
-         max inflight promoting requests for immutable object cache daemon
+         Objects that ceph-immutable-object-cache fetches from RADOS at the same time
         +reef @immutable-object-cache
         immutable_object_cache_client_dedicated_thread_num uint advanced @immutable-objet-cache =2
-         immutable object cache client dedicated thread number
+         Threads in each client that handle replies from ceph-immutable-object-cache
         +reef @immutable-object-cache
         immutable_object_cache_watermark float advanced @immutable-objet-cache =0.9
-         immutable object cache water mark
+         Fraction of immutable_object_cache_max_size at which least recently used objects are evicted
         +reef @immutable-object-cache
         immutable_object_cache_qos_schedule_tick_min millisecs advanced @immutable-objet-cache <1 =50
-         minimum schedule tick for immutable object cache
+         Shortest interval at which the immutable object cache's throttles are refilled
         +reef @immutable-object-cache
         immutable_object_cache_qos_iops_limit uint advanced @immutable-objet-cache
-         the desired immutable object cache IO operations limit per second
+         Objects per second that the immutable object cache may fetch from RADOS; 0 is unlimited
         +reef @immutable-object-cache
         immutable_object_cache_qos_iops_burst uint advanced @immutable-objet-cache
-         the desired burst limit of immutable object cache IO operations
+         Peak fetches per second briefly allowed above immutable_object_cache_qos_iops_limit
         +reef @immutable-object-cache
         immutable_object_cache_qos_iops_burst_seconds secs advanced @immutable-objet-cache <1 =1
-         the desired burst duration in seconds of immutable object cache IO operations
+         How long the cache can sustain the rate in immutable_object_cache_qos_iops_burst
         +reef @immutable-object-cache
         immutable_object_cache_qos_bps_limit uint advanced @immutable-objet-cache
-         the desired immutable object cache IO bytes limit per second
+         Bytes per second that the immutable object cache may fetch from RADOS; 0 is unlimited
         +reef @immutable-object-cache
         immutable_object_cache_qos_bps_burst uint advanced @immutable-objet-cache
-         the desired burst limit of immutable object cache IO bytes
+         Peak bytes per second briefly allowed above immutable_object_cache_qos_bps_limit
         +reef @immutable-object-cache
         immutable_object_cache_qos_bps_burst_seconds secs advanced @immutable-objet-cache <1 =1
-         the desired burst duration in seconds of immutable object cache IO bytes
+         How long the cache can sustain the rate in immutable_object_cache_qos_bps_burst
         +reef @immutable-object-cache
         """
 }

@@ -1,52 +1,50 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// Options of the file system's clients and its mirroring.
+    /// Options for CephFS clients, cephfs-mirror and ceph-exporter.
     static let fileClient = """
         client_cache_size size basic @mds_client =16384
-         soft maximum number of directory entries in client cache
+         Number of directory entries, with their inodes, that a CephFS client keeps cached
         client_cache_mid float advanced @mds_client =0.75
-         mid-point of client cache LRU
+         Fraction of the CephFS client's metadata LRU list that forms its hot segment
         client_use_random_mds bool dev @mds_client
-         issue new requests to a random active MDS
         client_mount_timeout secs advanced @mds_client =300
-         timeout for mounting CephFS (seconds)
+         How long a client waits for the monitors and MDS daemons while it connects or mounts
         client_tick_interval secs dev @mds_client =1
-         seconds between client upkeep ticks
         client_trace str dev @mds_client
-         file containing trace of client operations
         client_readahead_min size advanced @mds_client =131072
-         minimum bytes to readahead in a file
+         Smallest prefetch that a CephFS client issues for sequential reads
         client_readahead_max_bytes size advanced @mds_client
-         maximum bytes to readahead in a file (zero is unlimited)
+         Largest prefetch that a CephFS client issues; 0 leaves the limit to client_readahead_max_periods
         client_readahead_max_periods int advanced @mds_client =4
-         maximum stripe periods to readahead in a file
+         Largest CephFS prefetch, in multiples of the file's object size times its stripe count
         client_reconnect_stale bool advanced @mds_client
-         reconnect when the session becomes stale
+         Open new MDS sessions after an eviction or blocklisting; unwritten data and open files are lost
         client_snapdir str advanced @mds_client =.snap
-         pseudo directory for snapshot access to a directory
+         Name of the hidden directory through which CephFS snapshots are listed and created
         client_mountpoint str advanced @mds_client =/
-         default mount-point
+         Directory of the file system that ceph-fuse mounts as its root, like its -r flag
         client_mount_uid int advanced @mds_client =-1
-         uid to mount as
+         User id under which libcephfs performs operations; -1 uses the process's own
         client_mount_gid int advanced @mds_client =-1
-         gid to mount as
+         Group id under which libcephfs performs operations; -1 uses the process's own
         client_notify_timeout int dev @mds_client =10
         osd_client_watch_timeout int dev @mds_client =30
         client_caps_release_delay secs dev @mds_client =5
         client_quota_df bool advanced @mds_client =true
-         show quota usage for statfs (df)
+         Make df show the byte quota of the mounted directory, if it has one, instead of the cluster's \
+        capacity
         client_oc bool advanced @mds_client =true
-         enable object caching
+         Cache file data in the CephFS client's memory (the object cacher)
         client_oc_size size advanced !runtime @mds_client =209715200
-         maximum size of object cache
+         Memory for file data cached by a CephFS client
         client_oc_max_dirty size advanced !runtime @mds_client =104857600
-         maximum size of dirty pages in object cache
+         Unflushed file data at which a CephFS client makes new writes wait
         client_oc_target_dirty size advanced !runtime @mds_client =8388608
-         target size of dirty pages object cache
+         Unflushed file data at which a CephFS client begins background writeback
         client_oc_max_dirty_age float advanced !runtime @mds_client =5
-         maximum age of dirty pages in object cache (seconds)
+         Seconds that written data may stay in a CephFS client's cache before writeback begins
         client_oc_max_objects int advanced !runtime @mds_client =1000
-         maximum number of objects in cache
+         Number of RADOS objects whose data a CephFS client keeps cached
         client_debug_getattr_caps bool dev @mds_client
         client_debug_force_sync_read bool dev @mds_client
         client_debug_inject_tick_delay secs dev @mds_client
@@ -55,153 +53,108 @@ extension ConfigOptionTable {
         client_inject_release_failure bool dev @mds_client
         client_inject_fixed_oldest_tid bool dev @mds_client
         client_metadata str advanced @mds_client
-         metadata key=value comma-delimited pairs appended to session metadata
+         Extra comma-separated KEY=VALUE pairs that the client reports to the MDS, shown by 'session ls'
         client_acl_type str advanced @mds_client
-         ACL type to enforce (none or "posix_acl")
+         Set to posix_acl to enforce POSIX ACLs in the CephFS client; empty turns ACLs off
         client_permissions bool advanced @mds_client =true
-         client-enforced permission checking
+         Enforce file ownership and mode bits in the CephFS client library
         +tentacle !runtime
         client_dirsize_rbytes bool advanced @mds_client =true
-         set the directory size as the number of file bytes recursively used
-          This option enables a CephFS feature that stores the recursive directory size (the bytes used by \
-        files in the directory and its descendents) in the st_size field of the stat structure.
+         Report the total size of all files under a directory as its size, instead of its entry count
         +reef !startup
         client_force_lazyio bool advanced @mds_client
+         Open all files with LazyIO, which keeps caching under concurrent writers at the cost of coherence
         client_max_retries_on_remount_failure uint advanced @mds_client =5
-         number of consecutive failed remount attempts for invalidating kernel dcache after which client \
-        would abort.
+         Consecutive failures of the remount that drops kernel dentries before ceph-fuse treats it as fatal
         fuse_use_invalidate_cb bool advanced @mds_client =true
-         use fuse 2.8+ invalidate callback to keep page cache consistent
+         Let ceph-fuse invalidate a file's pages in the kernel cache when it loses the right to cache them
         fuse_disable_pagecache bool advanced @mds_client
-         disable page caching in the kernel for this FUSE mount
+         Open files on ceph-fuse mounts with direct I/O, bypassing the kernel's page cache
         fuse_allow_other bool advanced @mds_client =true
-         pass allow_other to FUSE on mount
+         Give users other than the one who ran ceph-fuse access to the mount
         fuse_default_permissions bool advanced !startup @mds_client
-         pass default_permisions to FUSE on mount
+         Have the kernel check file permissions on ceph-fuse mounts, instead of the client library
         fuse_splice_read bool advanced @mds_client =true
-         enable splice read to reduce the memory copies
+         Let libfuse receive requests from the kernel with splice(2), which avoids a copy
         fuse_splice_write bool advanced @mds_client =true
-         enable splice write to reduce the memory copies
+         Let libfuse send replies to the kernel with splice(2), which avoids a copy
         fuse_splice_move bool advanced @mds_client =true
-         enable splice move to reduce the memory copies
+         Let libfuse move pages instead of copying them when it splices
         fuse_big_writes bool advanced @mds_client =true
-         big_writes is deprecated in libfuse 3.0.0
+         Accept FUSE writes larger than one page; libfuse 3 always does
         fuse_max_write size advanced @mds_client
-         set the maximum number of bytes in a single write operation
-          Set the maximum number of bytes in a single write operation that may pass atomically through FUSE. \
-        The FUSE default is 128kB and may be indicated by setting this option to 0.
+         Largest write request that the kernel sends to ceph-fuse; 0 keeps libfuse's default
         fuse_atomic_o_trunc bool advanced @mds_client =true
-         pass atomic_o_trunc flag to FUSE on mount
+         Have the kernel pass O_TRUNC with the open request instead of sending a separate truncate
         fuse_debug bool advanced !no_mon_update !startup @mds_client
-         enable debugging for the libfuse
+         Turn on libfuse's own debug output in ceph-fuse
         fuse_multithreaded bool advanced @mds_client =true
-         allow parallel processing through FUSE library
+         Serve FUSE requests from several threads instead of one at a time
         fuse_require_active_mds bool advanced @mds_client =true
-         require active MDSs in the file system when mounting
+         Make ceph-fuse fail to mount, instead of waiting, when no MDS is available
         fuse_syncfs_on_mksnap bool advanced @mds_client =true
-         synchronize all local metadata/file changes after snapshot
+         Flush the ceph-fuse mount before creating a snapshot, so that the snapshot includes buffered writes
         fuse_set_user_groups bool advanced @mds_client =true
-         check for ceph-fuse to consider supplementary groups for permissions
+         Take the calling process's supplementary groups into account in ceph-fuse permission checks
         client_try_dentry_invalidate bool dev @mds_client
         client_die_on_failed_remount bool dev @mds_client
         client_die_on_failed_dentry_invalidate bool advanced @mds_client =true
-         kill the client when no dentry invalidation options are available
-          The CephFS client requires a mechanism to invalidate dentries in the caller (e.g. the kernel for \
-        ceph-fuse) when capabilities must be recalled. If the client cannot do this then the MDS cache \
-        cannot shrink which can cause the MDS to fail.
+         Abort ceph-fuse if it cannot make the kernel drop cached dentries
         client_check_pool_perm bool advanced @mds_client =true
-         confirm access to inode's data pool/namespace described in file layout
+         Test access to a data pool before the first I/O, so that missing caps fail at once instead of at \
+        writeback
         client_use_faked_inos bool dev !no_mon_update !startup @mds_client
         client_fs str advanced !startup @mds_client
-         CephFS file system name to mount
-          Use this with ceph-fuse, or with any process that uses libcephfs.  Programs using libcephfs may \
-        also pass the filesystem name into mount(), which will override this setting. If no filesystem name \
-        is given in mount() or this setting, the default filesystem will be mounted (usually the first \
-        created).
+         Name of the CephFS file system to mount; empty selects the cluster's default
         client_mds_namespace str dev !startup @mds_client
         fake_statfs_for_testing int dev @mds_client
-         Set a value for kb and compute kb_used from total of num_bytes
         debug_allow_any_pool_priority bool dev @mds_client
-         Allow any pool priority to be set to test conversion to new range
+         Accept a pool recovery_priority outside the usual range of -10 to 10
         client_asio_thread_count uint advanced @mds_client #client <1 =2
-         Size of thread pool for ASIO completions
+         Threads that run asynchronous completions in a CephFS client
         client_quota bool advanced !runtime @mds_client =true
-         Enable quota enforcement
-          Enable quota_bytes and quota_files enforcement for the client.
+         Enforce CephFS directory quotas in this client
         client_file_blockdiff_max_concurrent_object_scans uint advanced +tentacle @mds_client <1 =16
-         maximum number of concurrent object scans
-          Maximum number of concurrent listsnaps operations sent to RADOS.
+         Objects examined in parallel to find the blocks of a file that differ between two snapshots
         client_shutdown_timeout secs advanced !runtime @mds_client #client <0 =30
-         timeout for shutting down CephFS
-          Timeout for shutting down CephFS via unmount or shutdown.
+         How long an unmounting client waits for its MDS sessions to close; 0 waits forever
         client_collect_and_send_global_metrics bool advanced !runtime @mds_client #client
-         to enable and force collecting and sending the global metrics to MDS
-          To be careful for this, when connecting to some old ceph clusters it may crash the MDS daemons \
-        while upgrading
-        +reef
-          To be careful for this, when connecting to some old ceph clusters it may crash the MDS daemons \
-        while upgrading.
+         Send all client metrics even to an MDS that does not advertise support for them
         cephfs_mirror_max_concurrent_directory_syncs uint advanced @cephfs-mirror <1 =3
-         maximum number of concurrent snapshot synchronization threads
-          maximum number of directory snapshots that can be synchronized concurrently by cephfs-mirror \
-        daemon. Controls the number of synchronization threads.
+         Directories that cephfs-mirror copies to a peer at the same time, one thread each
         cephfs_mirror_action_update_interval secs advanced @cephfs-mirror <1 =2
-         interval for driving asynchornous mirror actions
-          Interval in seconds to process pending mirror update actions.
-        +reef
-         interval for driving asynchronous mirror actions
+         How often cephfs-mirror applies pending changes, such as enabling mirroring for a file system
         cephfs_mirror_restart_mirror_on_blocklist_interval secs advanced @cephfs-mirror <0 =30
-         interval to restart blocklisted instances
-          Interval in seconds to restart blocklisted mirror instances. Setting to zero (0) disables \
-        restarting blocklisted instances.
+         Delay before cephfs-mirror restarts a mirroring instance that was blocklisted; 0 never restarts it
         cephfs_mirror_max_snapshot_sync_per_cycle uint advanced @cephfs-mirror <1 =3
-         number of snapshots to mirror in one cycle
-          maximum number of snapshots to mirror when a directory is picked up for mirroring by worker threads.
+         Snapshots of one directory that cephfs-mirror copies before it gives other directories a turn
         cephfs_mirror_directory_scan_interval uint advanced @cephfs-mirror <1 =10
-         interval to scan directories to mirror snapshots
-          interval in seconds to scan configured directories for snapshot mirroring.
+         Seconds between cephfs-mirror's checks of mirrored directories for new snapshots
         cephfs_mirror_max_consecutive_failures_per_directory uint advanced @cephfs-mirror <0 =10
-         consecutive failed directory synchronization attempts before marking a directory as "failed"
-          number of consecutive snapshot synchronization failues to mark a directory as "failed". failed \
-        directories are retried for synchronization less frequently.
-        +reef
-         consecutive failed directory synchronization attempts before marking a directory as "failed
-          number of consecutive snapshot synchronization failures to mark a directory as "failed". failed \
-        directories are retried for synchronization less frequently.
+         Sync errors in a row after which cephfs-mirror marks a directory as failed and retries it less often
         cephfs_mirror_retry_failed_directories_interval uint advanced @cephfs-mirror <1 =60
-         failed directory retry interval for synchronization
-          interval in seconds to retry synchronization for failed directories.
+         Seconds before cephfs-mirror tries again to sync a directory marked as failed
         cephfs_mirror_restart_mirror_on_failure_interval secs advanced @cephfs-mirror <0 =20
-         interval to restart failed mirror instances
-          Interval in seconds to restart failed mirror instances. Setting to zero (0) disables restarting \
-        failed mirror instances.
+         Delay before cephfs-mirror restarts a mirroring instance that failed; 0 never restarts it
         cephfs_mirror_mount_timeout secs advanced @cephfs-mirror <0 =10
-         timeout for mounting primary/seconday ceph file system
-          Timeout in seconds for mounting primary or secondary (remote) ceph file system by the \
-        cephfs-mirror daemon. Setting this to a higher value could result in the mirror daemon getting \
-        stalled when mounting a file system if the cluster is not reachable. This option is used to override \
-        the usual client_mount_timeout.
-        +reef
-         timeout for mounting primary/secondary ceph file system
+         How long cephfs-mirror waits to mount the local or the remote file system
         cephfs_mirror_perf_stats_prio int advanced +reef @cephfs-mirror <0 >11 =5
-         Priority level for mirror daemon replication perf counters
-          The daemon will send perf counter data to the manager daemon if the priority is not lower than \
-        mgr_stats_threshold.
+         Priority of cephfs-mirror's perf counters; the manager collects those at or above mgr_stats_threshold
         exporter_sock_dir str advanced +reef !runtime @ceph-exporter =/var/run/ceph/
-         The path to ceph daemons socket files dir
+         Directory in which ceph-exporter looks for the admin sockets of the host's daemons
         exporter_addr str advanced +reef @ceph-exporter =0.0.0.0
-         Host ip address where exporter is deployed
+         IP address on which ceph-exporter serves Prometheus metrics
         exporter_http_port int advanced +reef @ceph-exporter =9926
-         Port to deploy exporter on. Default is 9926
+         TCP port on which ceph-exporter serves Prometheus metrics
         exporter_cert_file str advanced +tentacle @ceph-exporter
-         Certificate file for TLS.
+         Certificate file with which ceph-exporter serves HTTPS; needs exporter_key_file
         exporter_key_file str advanced +tentacle @ceph-exporter
-         Key certificate file for TLS.
+         Private key file that belongs to exporter_cert_file
         exporter_prio_limit int advanced +reef !runtime @ceph-exporter =5
-         Only perf counters greater than or equal to exporter_prio_limit are fetched
+         Lowest priority of perf counter that ceph-exporter publishes
         exporter_stats_period int advanced +reef !runtime @ceph-exporter =5
-         Time to wait before sending requests again to exporter server (seconds)
+         Seconds between ceph-exporter's polls of the daemons' perf counters
         exporter_sort_metrics bool advanced +reef !runtime @ceph-exporter =true
-         If true it will sort the metrics and group them.
+         Group ceph-exporter's output by metric name, in sorted order
         """
 }

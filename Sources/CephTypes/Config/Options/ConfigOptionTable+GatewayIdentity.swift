@@ -1,219 +1,155 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// The object gateway's options: users, logs and limits.
+    /// RGW options for NFS, zones and realms, logging and garbage collection.
     static let gatewayIdentity = """
         rgw_num_control_oids int advanced @rgw =8
-         Number of control objects used for cross-RGW communication.
-          RGW uses certain control objects to send messages between different RGW processes running on the \
-        same zone. These messages include metadata cache invalidation info that is being sent when metadata \
-        is modified (such as user or bucket information). A higher number of control objects allows better \
-        concurrency of these messages, at the cost of more resource utilization.
+         RADOS objects through which gateways notify each other of metadata cache invalidations
         +tentacle &rgw_cache_enabled &rgw_max_control_aio
         rgw_max_control_aio int advanced +tentacle @rgw &rgw_num_control_oids =8
-         Maximum number of concurrent operations over control objects.
-          When metadata caching is enabled, a watch operation is sent to each control object on startup, \
-        with a corresponding unwatch on shutdown. To accelerate startup/shutdown, allow several concurrent \
-        operations to be sent at once.
+         Control objects that a gateway sets up or releases in parallel at startup and shutdown
         rgw_num_rados_handles uint advanced -reef @rgw =1
-         Number of librados handles that RGW uses.
-          This param affects the number of separate librados handles it uses to connect to the RADOS \
-        backend, which directly affects the number of connections RGW will have to each OSD. A higher number \
-        affects resource utilization.
+         Former number of librados connections per gateway; current releases do not read it
         rgw_verify_ssl bool advanced @rgw &rgw_keystone_verify_ssl =true
-         Should RGW verify SSL when connecing to a remote HTTP server
-          RGW can send requests to other RGW servers (e.g., in multi-site sync work). This configurable \
-        selects whether RGW should verify the certificate for the remote peer and host.
+         Check TLS certificates when the gateway makes HTTPS requests, such as to other zones
         rgw_enable_jwks_url_verification bool advanced +tentacle @rgw
-         Enable JWKS url verification for AWS compliance
-          Verifies the security of the JWKS url endpoint using the client provided thumbprints for AWS \
-        compliance. If turned on, the legacy verification option of using thumbprints to verify JWT x5c \
-        certs is disabled.
+         Match an OIDC provider's thumbprints against its JWKS endpoint's TLS certificate instead of its \
+        signing certificates
         rgw_nfs_lru_lanes int advanced @rgw =5
+         Independently locked LRU lists that recycle file handles in RGW's NFS export
         rgw_nfs_lru_lane_hiwat int advanced @rgw =911
+         File handles per LRU list above which RGW's NFS export reclaims unused ones
         rgw_nfs_fhcache_partitions int advanced @rgw =3
+         Independently locked partitions of the NFS file handle lookup table
         rgw_nfs_fhcache_size int advanced @rgw =2017
+         Slots in each partition of the NFS file handle lookup table
         rgw_nfs_namespace_expire_secs int advanced @rgw <1 =300
+         Seconds before cached NFS directory entries expire, so that changes made through S3 become visible
         rgw_nfs_max_gc int advanced @rgw <1 =300
+         Cached NFS directory entries that one cleanup cycle examines for expiry
         rgw_nfs_write_completion_interval_s int advanced @rgw =10
+         Seconds without a write after which an upload through stateless NFS (v3) is finalized
         rgw_nfs_s3_fast_attrs bool advanced @rgw
-         use fast S3 attrs from bucket index (immutable only)
-          use fast S3 attrs from bucket index (assumes NFS mounts are immutable)
+         Speed up NFS listings by taking size and time from the bucket index; stored Unix owners and modes \
+        are not shown
         rgw_nfs_run_gc_threads bool advanced @rgw
-         run GC threads in librgw (default off)
+         Let NFS (librgw) instances run garbage collection too
         rgw_nfs_run_lc_threads bool advanced @rgw
-         run lifecycle threads in librgw (default off)
+         Let NFS (librgw) instances apply bucket lifecycle rules too
         rgw_nfs_run_quota_threads bool advanced @rgw
-         run quota threads in librgw (default off)
+         Let NFS (librgw) instances refresh quota usage statistics too
         rgw_nfs_run_restore_threads bool advanced +tentacle @rgw
-         run objects' restore threads in librgw (default off)
+         Let NFS (librgw) instances process restores from cloud tiers too
         rgw_nfs_run_sync_thread bool advanced @rgw
-         run sync thread in librgw (default off)
+         Let NFS (librgw) instances take part in multisite replication too
         rgw_nfs_frontends str basic +reef @rgw &rgw_frontends =rgw-nfs
-         RGW frontends configuration when running as librgw/nfs
-          A comma-delimited list of frontends configuration. Each configuration contains the type of the \
-        frontend followed by an optional space delimited set of key=value config parameters.
+         Frontends that an NFS (librgw) instance starts, in the syntax of rgw_frontends
         rgw_rados_pool_autoscale_bias float advanced @rgw <0.01 >100000 =4
-         pg_autoscale_bias value for RGW metadata (omap-heavy) pools
+         pg_autoscale_bias that RGW sets on the omap-heavy metadata pools it creates
         rgw_rados_pool_recovery_priority uint advanced @rgw <18446744073709551606 >10 =5
-         recovery_priority value for RGW metadata (omap-heavy) pools
+         recovery_priority that RGW sets on the omap-heavy metadata pools it creates
         rgw_zone str advanced @rgw &rgw_zonegroup &rgw_realm
-         Zone name
+         Name of the zone that this gateway serves; empty selects the default zone
         rgw_zone_id str advanced +reef @rgw &rgw_zone &rgw_zonegroup &rgw_realm
-         Zone ID
+         Zone that this gateway serves, given by id instead of by name
         rgw_zone_root_pool str advanced @rgw &rgw_zonegroup_root_pool &rgw_realm_root_pool \
         &rgw_period_root_pool =.rgw.root
-         Zone root pool name
-          The zone root pool, is the pool where the RGW zone configuration located.
+         Pool that stores the configuration of zones
         rgw_default_zone_info_oid str advanced @rgw =default.zone
-         Default zone info object id
-          Name of the RADOS object that holds the default zone information.
+         RADOS object that records which zone is the default
         rgw_region str advanced @rgw &rgw_zonegroup
-         Region name
-          Obsolete config option. The rgw_zonegroup option should be used instead.
+         Region of this gateway; regions predate zonegroups, so set rgw_zonegroup instead
         rgw_region_root_pool str advanced @rgw &rgw_zonegroup_root_pool =.rgw.root
-         Region root pool
-          Obsolete config option. The rgw_zonegroup_root_pool should be used instead.
+         Pool of pre-zonegroup region data; also the fallback when a realm, period or zonegroup root pool is \
+        empty
         rgw_default_region_info_oid str advanced @rgw &rgw_default_zonegroup_info_oid =default.region
-         Default region info object id
-          Obsolete config option. The rgw_default_zonegroup_info_oid should be used instead.
+         RADOS object that recorded the default region before zonegroups replaced regions
         rgw_zonegroup str advanced @rgw &rgw_zone &rgw_realm
-         Zonegroup name
+         Name of the zonegroup that this gateway belongs to; empty selects the default zonegroup
         rgw_zonegroup_id str advanced +reef @rgw &rgw_zone &rgw_zonegroup &rgw_realm
-         Zonegroup ID
+         Zonegroup that this gateway belongs to, given by id instead of by name
         rgw_zonegroup_root_pool str advanced @rgw &rgw_zone_root_pool &rgw_realm_root_pool \
         &rgw_period_root_pool =.rgw.root
-         Zonegroup root pool
-          The zonegroup root pool, is the pool where the RGW zonegroup configuration located.
+         Pool that stores the configuration of zonegroups
         rgw_default_zonegroup_info_oid str advanced @rgw =default.zonegroup
+         RADOS object that records which zonegroup is the default
         rgw_realm str advanced @rgw
+         Name of the multisite realm that this gateway belongs to; empty selects the default realm
         rgw_realm_id str advanced +reef @rgw
+         Realm that this gateway belongs to, given by id instead of by name
         rgw_realm_root_pool str advanced @rgw &rgw_zonegroup_root_pool &rgw_zone_root_pool \
         &rgw_period_root_pool =.rgw.root
-         Realm root pool
-          The realm root pool, is the pool where the RGW realm configuration located.
+         Pool that stores the configuration of realms
         rgw_default_realm_info_oid str advanced @rgw =default.realm
+         RADOS object that records which realm is the default
         rgw_period_root_pool str advanced @rgw &rgw_zonegroup_root_pool &rgw_zone_root_pool \
         &rgw_realm_root_pool =.rgw.root
-         Period root pool
-          The period root pool, is the pool where the RGW period configuration located.
+         Pool that stores periods, the versions of a realm's multisite configuration
         rgw_period_latest_epoch_info_oid str dev @rgw =.latest_epoch
         rgw_log_nonexistent_bucket bool advanced @rgw &rgw_enable_ops_log
-         Should RGW log operations on bucket that does not exist
-          This config option applies to the ops log. When this option is set, the ops log will log \
-        operations that are sent to non existing buckets. These operations inherently fail, and do not \
-        correspond to a specific user.
+         Include requests for buckets that do not exist in the operations log
         rgw_log_object_name str advanced @rgw &rgw_enable_ops_log =%Y-%m-%d-%H-%i-%n
-         Ops log object name format
-          Defines the format of the RADOS objects names that ops log uses to store ops log data
+         Name pattern of operations log objects: strftime codes, %i for the bucket's id and %n for its name
         rgw_log_object_name_utc bool advanced @rgw &rgw_enable_ops_log &rgw_log_object_name
-         Should ops log object name based on UTC
-          If set, the names of the RADOS objects that hold the ops log data will be based on UTC time zone. \
-        If not set, it will use the local time zone.
+         Expand the date in rgw_log_object_name in UTC instead of local time
         rgw_usage_max_shards int advanced @rgw &rgw_enable_usage_log =32
-         Number of shards for usage log.
-          The number of RADOS objects that RGW will use in order to store the usage log data.
+         RADOS objects over which the usage log is spread
         rgw_usage_max_user_shards int advanced @rgw &rgw_enable_usage_log <1 =1
-         Number of shards for single user in usage log
-          The number of shards that a single user will span over in the usage log.
+         Usage log objects over which one user's records are spread
         rgw_enable_ops_log bool advanced @rgw &rgw_log_nonexistent_bucket &rgw_log_object_name \
         &rgw_ops_log_rados &rgw_ops_log_socket_path
-         Enable ops log
+         Record every request in the operations log, which goes to RADOS, a file or a socket
         +reef &rgw_log_nonexistent_bucket &rgw_log_object_name &rgw_ops_log_rados &rgw_ops_log_socket_path \
         &rgw_ops_log_file_path
         rgw_enable_usage_log bool advanced @rgw &rgw_usage_max_shards
-         Enable usage log
-        +reef
-         Enable the usage log
+         Record request and byte counts per user and bucket, for 'radosgw-admin usage show'
         rgw_ops_log_rados bool advanced @rgw &rgw_enable_ops_log =true
-         Use RADOS for ops log
-          If set, RGW will store ops log information in RADOS.
+         Store the operations log in the zone's log pool, where it is not trimmed automatically
         +reef &rgw_enable_ops_log &rgw_log_object_name_utc &rgw_log_object_name =false
-          If set, RGW will store ops log information in RADOS. WARNING, there is no automation to clean up \
-        these log entries, so by default they will pile up without bound. This MUST NOT be enabled unless \
-        the admin has a strategy to manage and trim these log entries with `radosgw-admin log rm`.
         rgw_ops_log_socket_path str advanced @rgw &rgw_enable_ops_log &rgw_ops_log_data_backlog
-         Unix domain socket path for ops log.
-          Path to unix domain socket that RGW will listen for connection on. When connected, RGW will send \
-        ops log data through it.
+         Unix socket on which the gateway streams its operations log
         rgw_ops_log_file_path str advanced @rgw &rgw_enable_ops_log &rgw_ops_log_data_backlog
-         File-system path for ops log.
-          Path to file that RGW will log ops logs to.
+         File to which the gateway appends its operations log
         +reef &rgw_enable_ops_log ~/var/log/ceph/ops-log-$cluster-$name.log
-          Path to file that RGW will log ops logs to. A cephadm deployment will automatically rotate these \
-        logs under /var/log/ceph/. Other deployments should arrange for similar log rotation.
         rgw_ops_log_data_backlog size advanced @rgw &rgw_enable_ops_log &rgw_ops_log_socket_path \
         &rgw_ops_log_file_path =5242880
-         Ops log socket backlog
-          Maximum amount of data backlog that RGW can keep when ops log is configured to send info through \
-        unix domain socket. When data backlog is higher than this, ops log entries will be lost. In order to \
-        avoid ops log information loss, the listener needs to clear data (by reading it) quickly enough.
+         Operations log data buffered for a slow socket or file before entries are dropped
         +reef &rgw_enable_ops_log &rgw_ops_log_socket_path
         rgw_fcgi_socket_backlog int advanced -reef @rgw &rgw_host &rgw_socket_path =1024
-         FastCGI socket connection backlog
-          Size of FastCGI connection backlog. This reflects the maximum number of new connection requests \
-        that RGW can handle concurrently without dropping any.\u{20}
+         Length of the listen queue of the FastCGI frontend's socket
         rgw_usage_log_flush_threshold int advanced @rgw &rgw_enable_usage_log &rgw_usage_log_tick_interval \
         =1024
-         Number of entries in usage log before flushing
-          This is the max number of entries that will be held in the usage log, before it will be flushed to \
-        the backend. Note that the usage log is periodically flushed, even if number of entries does not \
-        reach this threshold. A usage log entry corresponds to one or more operations on a single bucket.i
+         Buffered usage records above which the gateway writes them out ahead of schedule
         rgw_usage_log_tick_interval int advanced @rgw &rgw_enable_usage_log &rgw_usage_log_flush_threshold =30
-         Number of seconds between usage log flush cycles
-          The number of seconds between consecutive usage log flushes. The usage log will also flush itself \
-        to the backend if the number of pending entries reaches a certain threshold.
+         Seconds between writes of buffered usage records to RADOS
         rgw_init_timeout int basic @rgw =300
-         Initialization timeout
-          The time length (in seconds) that RGW will allow for its initialization. RGW process will give up \
-        and quit if initialization is not complete after this amount of time.
+         Seconds that a gateway may take to start before it gives up and exits
         rgw_mime_types_file str basic @rgw =/etc/mime.types
-         Path to local mime types file
-          The mime types file is needed in Swift when uploading an object. If object's content type is not \
-        specified, RGW will use data from this file to assign a content type to the object.
+         Table of file extensions from which RGW guesses the Content-Type of Swift uploads
         rgw_gc_max_objs int advanced @rgw &rgw_gc_obj_min_wait &rgw_gc_processor_max_time \
         &rgw_gc_processor_period &rgw_gc_max_concurrent_io =32
-         Number of shards for garbage collector data
-          The number of garbage collector data shards, is the number of RADOS objects that RGW will use to \
-        store the garbage collection information on.
+         Shards of the garbage collection queue; do not change it on a zone in use
         +tentacle !startup
-          The number of garbage collector data shards, is the number of RADOS objects that RGW will use to \
-        store the garbage collection information on. This value is read once at daemon startup.
         rgw_gc_obj_min_wait int advanced @rgw &rgw_gc_max_objs &rgw_gc_processor_max_time \
         &rgw_gc_processor_period &rgw_gc_max_concurrent_io =7200
-         Garbage collection object expiration time
-          The length of time (in seconds) that the RGW collector will wait before purging a deleted object's \
-        data. RGW will not remove object immediately, as object could still have readers. A mechanism exists \
-        to increase the object's expiration time when it's being read. The recommended value of its lower \
-        limit is 30 minutes
+         Seconds that the data of a deleted or overwritten object is kept, so that running reads can finish
         rgw_gc_processor_max_time int advanced @rgw &rgw_gc_max_objs &rgw_gc_obj_min_wait \
         &rgw_gc_processor_period &rgw_gc_max_concurrent_io =3600
-         Length of time GC processor can lease shard
-          Garbage collection thread in RGW process holds a lease on its data shards. These objects contain \
-        the information about the objects that need to be removed. RGW takes a lease in order to prevent \
-        multiple RGW processes from handling the same objects concurrently. This time signifies that maximum \
-        amount of time (in seconds) that RGW is allowed to hold that lease. In the case where RGW goes down \
-        uncleanly, this is the amount of time where processing of that data shard will be blocked.
+         Seconds that a gateway may lock and work on one garbage collection shard
         rgw_gc_processor_period int advanced @rgw &rgw_gc_max_objs &rgw_gc_obj_min_wait \
         &rgw_gc_processor_max_time &rgw_gc_max_concurrent_io &rgw_gc_max_trim_chunk =3600
-         Garbage collector cycle run time
-          The amount of time between the start of consecutive runs of the garbage collector threads. If \
-        garbage collector runs takes more than this period, it will not wait before running again.
+         Seconds between the starts of garbage collection passes
         rgw_gc_max_concurrent_io int advanced @rgw &rgw_gc_max_objs &rgw_gc_obj_min_wait \
         &rgw_gc_processor_max_time &rgw_gc_max_trim_chunk =10
-         Max concurrent RADOS IO operations for garbage collection
-          The maximum number of concurrent IO operations that the RGW garbage collection thread will use \
-        when purging old data.
+         RADOS operations that garbage collection keeps in flight
         rgw_gc_max_trim_chunk int advanced @rgw &rgw_gc_max_objs &rgw_gc_obj_min_wait \
         &rgw_gc_processor_max_time &rgw_gc_max_concurrent_io =16
-         Max number of keys to remove from garbage collector log in a single operation
+         Finished entries removed from an omap-based garbage collection shard in one operation
         rgw_gc_max_deferred_entries_size uint advanced @rgw =3072
-         maximum allowed size of deferred entries in queue head for gc
+         Bytes reserved in each garbage collection queue's header for postponed entries
         rgw_gc_max_queue_size uint advanced @rgw &osd_max_object_size &rgw_gc_max_deferred_entries_size \
         =134213632
-         Maximum allowed queue size for gc
-          The maximum allowed size of each gc queue, and its value should not be greater than \
-        (osd_max_object_size - rgw_gc_max_deferred_entries_size - 1K).
+         Capacity in bytes of each garbage collection shard; it must fit within osd_max_object_size
         rgw_gc_max_deferred uint advanced @rgw =50
-         Number of maximum deferred data entries to be stored in queue for gc
+         Postponed entries that each garbage collection queue can track
         """
 }
