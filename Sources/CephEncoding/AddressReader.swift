@@ -2,17 +2,18 @@
     import Glibc
 #endif
 
-/// Reads addresses from the front of a text, in every form that Ceph takes (`entity_addr_t::parse`,
-/// `entity_addrvec_t::parse`): `10.0.0.1`, `v1:10.0.0.1:6789/0`, `fd00::1`, `[fd00::1]:3300`, `-`. An IPv6 address
-/// needs brackets only before a port.
+/// Parses addresses from the start of a string, in every format that Ceph accepts (`entity_addr_t::parse`,
+/// `entity_addrvec_t::parse`): `10.0.0.1`, `v1:10.0.0.1:6789/0`, `fd00::1`, `[fd00::1]:3300`, `-`. An IPv6
+/// address needs brackets only before a port.
 public struct AddressReader {
     private let bytes: [UInt8]
     public private(set) var position = 0
 
     private let isOption: Bool
 
-    /// - Parameter isOption: reads oddities as Ceph reads options, for values that clusters have stored: ports and nonces are
-    ///   what C's `atoi` makes of them, and `[10.0.0.1]:5` is a list, which ends at its bracket.
+    /// - Parameter isOption: whether to parse as leniently as Ceph parses option values, which clusters may
+    ///   have stored. Ports and nonces are then converted as by C's `atoi`, and `[10.0.0.1]:5` is a list that
+    ///   ends at its closing bracket.
     public init(_ text: some StringProtocol, isOption: Bool = false) {
         bytes = Array(text.utf8)
         self.isOption = isOption
@@ -32,7 +33,7 @@ public struct AddressReader {
         return String(decoding: bytes[start..<position], as: UTF8.self)
     }
 
-    /// - Parameter kind: the protocol of an address that names none.
+    /// - Parameter kind: the protocol to assume if the address has no prefix.
     public mutating func address(orElse kind: EntityAddress.Kind) -> EntityAddress? {
         if skip("-") { return EntityAddress(kind: .none) }
         var kind = kind
@@ -50,7 +51,7 @@ public struct AddressReader {
         return EntityAddress(kind: kind, nonce: nonce, socket: socket)
     }
 
-    /// A list in brackets, or a single address. The brackets of an IPv6 address are not those of a list.
+    /// Parses a bracketed list or a single address. Brackets around an IPv6 address do not start a list.
     public mutating func vector(orElse kind: EntityAddress.Kind) -> EntityAddressVector? {
         var copy = self
         let isList = isOption && bytes[position...].first == UInt8(ascii: "[")
@@ -67,7 +68,7 @@ public struct AddressReader {
         return skip("]") ? EntityAddressVector(found) : nil
     }
 
-    /// A host with or without port.
+    /// Parses a host and an optional port.
     mutating func socket() -> SocketAddress? {
         let isBracketed = skip("[")
         guard let (family, host) = host() else { return nil }
@@ -85,7 +86,7 @@ public struct AddressReader {
                 + [UInt8](repeating: 0, count: isIPv6 ? 4 : 8))
     }
 
-    /// 0 where no digit stands, as in C; nil for a number that is too large.
+    /// Parses a decimal number. Returns 0 if there are no digits, as C does, and nil on overflow.
     private mutating func number<T: FixedWidthInteger>() -> T? {
         let digits = take { (0x30...0x39).contains($0) }
         return digits.isEmpty ? 0 : T(digits)
@@ -93,7 +94,7 @@ public struct AddressReader {
 
     private mutating func wrapped() -> Int32 {
         let rest = String(decoding: bytes[position...], as: UTF8.self)
-        // Of a signed number only the value counts: reading goes on at the sign.
+        // Only digits are consumed: a signed number yields its value, but parsing resumes at the sign.
         _ = take { (0x30...0x39).contains($0) }
         return Int32(truncatingIfNeeded: strtol(rest, nil, 10))
     }
@@ -103,7 +104,7 @@ public struct AddressReader {
         return number > UInt16.max ? nil : UInt16(truncatingIfNeeded: number)
     }
 
-    /// An IPv4 address if there is one, otherwise an IPv6 one; no name.
+    /// Parses a numeric IPv4 address or, failing that, an IPv6 address. Host names are not accepted.
     private mutating func host() -> (family: UInt16, bytes: [UInt8])? {
         var reader = self
         var bytes = [UInt8](repeating: 0, count: 4)

@@ -1,7 +1,7 @@
 import NIOCore
 
-// Records are written in pieces of a few bytes. NIO's `writeInteger` and `writeBytes` take a call and three looks at the
-// storage for each, about 160 instructions; these take one look.
+// Records are written a few bytes at a time. NIO's `writeInteger` and `writeBytes` cost a call and three
+// storage checks each, about 160 instructions; these methods check the storage once.
 extension ByteBuffer {
     /// Appends `count` bytes, all of which `fill` has to write.
     @inlinable @inline(__always)

@@ -1,7 +1,7 @@
 /// A value that can be read from Ceph's bufferlist encoding.
 ///
-/// The wire form of a type is an extension beside the type. `init(from:)` reads exactly what
-/// ``CephEncodable/encode(into:)`` writes, and every older form that Ceph still reads.
+/// A type declares its wire format in an extension. `init(from:)` reads exactly what
+/// ``CephEncodable/encode(into:)`` writes, and every older encoding that Ceph still reads.
 public protocol CephDecodable {
     /// Reads a value at the decoder's position, which moves past it.
     /// - Throws: ``CephDecodingError`` with the field, the byte and what was expected there.
@@ -10,7 +10,7 @@ public protocol CephDecodable {
 
 /// A value that can be written in Ceph's bufferlist encoding.
 public protocol CephEncodable {
-    /// Appends the value, in the form that a peer with `encoder.features` understands.
+    /// Appends the value in the encoding that a peer with `encoder.features` understands.
     func encode(into encoder: inout CephEncoder)
 }
 

@@ -35,7 +35,7 @@ public struct CephDecoder {
     /// Bytes read so far, counted from the start of the outermost buffer.
     @inlinable public var offset: Int { position - start }
 
-    /// Reads a whole buffer as one value. Remaining bytes are an error.
+    /// Decodes an entire buffer as one value. Trailing bytes are an error.
     /// - Throws: ``CephDecodingError``, with `name` in front of its path.
     @inlinable
     public static func decode<T: CephDecodable>(
@@ -57,7 +57,7 @@ public struct CephDecoder {
         guard remaining == 0 else { throw failure("expected the end, \(remaining) bytes are left") }
     }
 
-    /// An error at the present position.
+    /// Returns an error located at the current position.
     public func failure(_ reason: String) -> CephDecodingError {
         CephDecodingError(offset: offset, reason: reason)
     }
@@ -139,7 +139,7 @@ public struct CephDecoder {
         return result
     }
 
-    /// Passes up to `limit` of the next bytes to `body`, and skips as many as it reports to have read.
+    /// Passes up to `limit` of the next bytes to `body`, and advances by the size that `body` returns.
     @inlinable
     public mutating func withUpcoming<R>(
         _ limit: Int, _ body: (UnsafeRawBufferPointer) -> (value: R, size: Int)?
@@ -163,7 +163,7 @@ public struct CephDecoder {
         return count
     }
 
-    /// A count and that many integers, copied as one block where the machine's order is the wire's.
+    /// Reads a count and that many integers, copying them as one block.
     @inlinable
     public mutating func integers<T: FixedWidthInteger>(_ type: T.Type = T.self) throws -> [T] {
         let size = MemoryLayout<T>.size
@@ -177,7 +177,7 @@ public struct CephDecoder {
         }
     }
 
-    // Errors are worded apart, so that what reads a field is small enough to be inlined.
+    // Errors are built out of line, which keeps the field readers small enough to inline.
 
     @usableFromInline
     func tooMany(_ count: Int) -> CephDecodingError {

@@ -1,13 +1,13 @@
 /// An error that says which field of which record could not be read, at which byte, and why.
 ///
-/// The path is built while the error passes outwards (each ``CephDecoder/decode(_:as:)`` on its way puts
-/// its field in front), so reading costs nothing for it.
+/// The path is built as the error propagates (each enclosing ``CephDecoder/decode(_:as:)`` prepends its
+/// field), so successful decoding pays nothing for it.
 public struct CephDecodingError: Error, Equatable, Sendable {
     /// Outermost field first: `osdmap`, `pools`, `[3]`, `snaps`.
     public private(set) var path: [String]
     /// Bytes from the start of the outermost buffer.
     public let offset: Int
-    /// The expected contents, or the fault in the actual ones.
+    /// The expected contents, or what is wrong with the actual contents.
     public let reason: String
 
     /// - Parameters:
@@ -20,7 +20,7 @@ public struct CephDecodingError: Error, Equatable, Sendable {
         self.path = path
     }
 
-    /// The same error, seen from one level further out.
+    /// Returns the error with `component` prepended to its path.
     public func within(_ component: String) -> CephDecodingError {
         guard !component.isEmpty else { return self }
         return CephDecodingError(offset: offset, reason: reason, path: [component] + path)

@@ -4,18 +4,18 @@ import NIOCore
 public struct CephEncoder {
     /// The bytes written so far.
     public var buffer: ByteBuffer
-    /// The reader's features, by which records choose older forms, as in Ceph.
+    /// The reader's feature bits. As in Ceph, records use them to select older encodings.
     public var features: CephFeatures
-    /// The release in whose forms records are written. Ceph's programs write most records as their own
-    /// release knows them, whoever reads: a cluster's monitors leave the same bytes only if they write at one
-    /// level.
+    /// The release whose encodings are written. Ceph encodes most records in the writer's own version,
+    /// whoever the reader is, so a cluster's monitors store identical bytes only if they all encode for the
+    /// same release.
     public var level: CephRelease
 
     /// - Parameters:
-    ///   - features: what the reader understands.
-    ///   - level: the release in whose forms records are written. Features of a 14.2 mean a store that its monitors
-    ///     wrote, and go with that release's forms.
-    ///   - capacity: bytes to make room for in advance.
+    ///   - features: the reader's feature bits.
+    ///   - level: the release whose encodings are written. The feature bits of 14.2 indicate a store written
+    ///     by 14.2 monitors, and cap the release at Nautilus.
+    ///   - capacity: the number of bytes to reserve.
     public init(features: CephFeatures = .all, level: CephRelease = .pacific, capacity: Int = 0) {
         self.features = features
         self.level = features.areNautilus ? min(level, .nautilus) : level
@@ -39,7 +39,7 @@ public struct CephEncoder {
         value.encode(into: &self)
     }
 
-    /// Appends a field that records have since a release: `body.encode(peers, since: .reef)`.
+    /// Appends a field only when encoding for `release` or later: `body.encode(peers, since: .reef)`.
     @inlinable
     public mutating func encode(_ value: some CephEncodable, since release: CephRelease) {
         if level >= release { value.encode(into: &self) }
@@ -69,7 +69,7 @@ public struct CephEncoder {
         buffer.append(bytes)
     }
 
-    /// A count and the integers, copied as one block where the machine's order is the wire's.
+    /// Appends a count and the integers, copied as one block on little-endian machines.
     @inlinable
     public mutating func integers<T: FixedWidthInteger>(_ values: [T]) {
         count(values.count)

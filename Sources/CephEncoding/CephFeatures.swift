@@ -1,7 +1,7 @@
-/// The feature bits that two Ceph programs exchange, and that select older forms of records.
+/// The feature bits that two Ceph programs exchange, and that select older encodings of records.
 ///
-/// Bits ran out, so retired ones are used again. Such a feature counts only together with the bits of its
-/// incarnation (src/include/ceph_features.h; `HAVE_FEATURE` tests the whole mask).
+/// Ceph ran out of bits and reuses retired ones. A reused bit counts only together with the marker bits of
+/// its incarnation (src/include/ceph_features.h; `HAVE_FEATURE` tests the entire mask).
 public struct CephFeatures: OptionSet, Hashable, Sendable {
     public let rawValue: UInt64
 
@@ -46,8 +46,8 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     public static let mdsEnc = CephFeatures(bit: 29)
     public static let osdHashPsPool = CephFeatures(bit: 30)
     public static let monSinglePaxos = CephFeatures(bit: 31)
-    /// 16.2 has these bits too, the first for ``monSinglePaxos``: only who knows that the peer is no older than
-    /// quincy can tell.
+    /// Ceph 16.2 sets these bits too, using bit 31 for ``monSinglePaxos``. The feature is therefore
+    /// meaningful only if the peer is known to be Quincy or later.
     public static let serverReef = CephFeatures(bit: 31, incarnation: 3)
     public static let stretchMode = CephFeatures(bit: 32, incarnation: 3)
     public static let serverQuincy = CephFeatures(bit: 33, incarnation: 3)
@@ -86,12 +86,12 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     /// The features that Ceph 20.2.4 announces.
     public static let tentacle = CephFeatures(rawValue: 0x3f07_ffff_fffd_ffff)
 
-    /// The features that this program announces: it knows the forms of every release so far.
+    /// The features that swift-ceph-mon announces. It supports the encodings of every release up to Tentacle.
     public static let own = tentacle
 
-    /// The newest release whose forms a program with these features reads, from 16.2 on.
+    /// The newest release whose encodings a peer with these features can decode; never older than Pacific.
     public var readableRelease: CephRelease {
-        // Programs before 16.2 have some of the later releases' bits, from their first use.
+        // Releases up to 16.2 set some of the later releases' bits with their earlier meaning.
         guard contains([.serverPacific, .serverQuincy]) else { return .pacific }
         let later: [(CephFeatures, CephRelease)] = [
             (.serverReef, .reef), (.serverSquid, .squid), (.serverTentacle, .tentacle),
@@ -112,7 +112,7 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Whether these are the bits of a 14.2: the newer records have a form of 14.2 beside 16.2's, for stores
+    /// Whether these are the feature bits of Ceph 14.2. They select the 14.2 encoding of records, for stores
     /// that a 14.2 monitor wrote.
     public var areNautilus: Bool { contains(.serverNautilus) && !contains(.serverOctopus) }
 }

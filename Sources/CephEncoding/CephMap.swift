@@ -21,7 +21,7 @@ extension Int64: CephOrdered {}
 /// std::string compares bytes; Swift's `<` compares by Unicode, which differs.
 extension String: CephOrdered {
     public static func precedes(_ left: String, _ right: String) -> Bool {
-        // A string's view of its bytes asks for each of them where they lie.
+        // Iterating over `utf8` would locate the string's storage again for every byte.
         var (left, right) = (left, right)
         return left.withUTF8 { left in right.withUTF8 { left.lexicographicallyPrecedes($0) } }
     }
@@ -42,8 +42,7 @@ public struct CephMap<Key: CephOrdered, Value> {
         for (key, value) in pairs { self[key] = value }
     }
 
-    /// Makes a map from pairs that are probably in order already. If several have the same key, the last one
-    /// counts.
+    /// Creates a map from pairs that are probably sorted already. For duplicate keys, the last pair wins.
     ///
     /// Hostile input may have them in any order: sorting once prevents quadratic time.
     @inlinable public init(inAnyOrder pairs: [Element]) {
@@ -64,7 +63,8 @@ public struct CephMap<Key: CephOrdered, Value> {
 
     @inlinable public var count: Int { storage.count }
     @inlinable public var isEmpty: Bool { storage.isEmpty }
-    // A key path of a generic type is made anew at each use, which takes longer than most maps.
+    // Closures, because a key path of a generic type is instantiated on every use, which takes longer than
+    // traversing most maps.
     public var keys: [Key] { storage.map { $0.key } }
     public var values: [Value] { storage.map { $0.value } }
 
@@ -80,7 +80,7 @@ public struct CephMap<Key: CephOrdered, Value> {
         return low
     }
 
-    /// `storage[index].key` would copy the value too, which may be large.
+    /// Returns the key at `index`. `storage[index].key` would also copy the value, which may be large.
     /// - Parameter index: below ``count``.
     @inlinable func key(at index: Int) -> Key {
         storage.withUnsafeBufferPointer { elements in
@@ -163,7 +163,7 @@ extension CephMap: ExpressibleByDictionaryLiteral {
 
 extension CephMap: Equatable where Key: Equatable, Value: Equatable {
     public static func == (left: Self, right: Self) -> Bool {
-        // Copies of large maps are compared to find what has changed.
+        // Large maps are often compared with their copies to find changes; shared storage ends that early.
         left.storage.withUnsafeBufferPointer { left in
             right.storage.withUnsafeBufferPointer { right in
                 left.count == right.count
@@ -219,7 +219,7 @@ public struct CephSet<Element: CephOrdered> {
 
     @inlinable public func contains(_ element: Element) -> Bool { map.contains(element) }
 
-    /// Whether it was absent.
+    /// Inserts `element`, and returns whether it was absent.
     @inlinable @discardableResult
     public mutating func insert(_ element: Element) -> Bool {
         let before = map.count
@@ -227,7 +227,7 @@ public struct CephSet<Element: CephOrdered> {
         return map.count > before
     }
 
-    /// Whether it was there.
+    /// Removes `element`, and returns whether it was present.
     @inlinable @discardableResult
     public mutating func remove(_ element: Element) -> Bool { map.removeValue(forKey: element) != nil }
 

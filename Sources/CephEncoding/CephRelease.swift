@@ -1,5 +1,5 @@
-/// `ceph_release_t`: a release line of Ceph, in the order of their letters (src/common/ceph_releases.h).
-/// On the wire u8; 255 stands for «no change».
+/// `ceph_release_t`: a major release of Ceph, numbered alphabetically (src/common/ceph_releases.h). Encoded
+/// as a u8, where 255 means "no change".
 public struct CephRelease: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -20,9 +20,9 @@ public struct CephRelease: RawRepresentable, Hashable, Sendable {
     public static let reef = CephRelease(rawValue: 18)
     public static let squid = CephRelease(rawValue: 19)
     public static let tentacle = CephRelease(rawValue: 20)
-    /// The newest release whose records are known here.
+    /// The newest release whose encodings are supported.
     public static let newest = tentacle
-    /// In an increment: the release does not change.
+    /// In an incremental map, marks a release field as unchanged.
     public static let unchanged = CephRelease(rawValue: 255)
 
     private static let names = [
@@ -35,7 +35,7 @@ public struct CephRelease: RawRepresentable, Hashable, Sendable {
         Int(rawValue) < Self.names.count ? Self.names[Int(rawValue)] : "unknown"
     }
 
-    /// The release of that name; nil for any other text.
+    /// Creates the release with this name, or returns nil if the name is unknown.
     public init?(name: some StringProtocol) {
         guard let index = Self.names.firstIndex(where: { $0 == name }), index > 0 else { return nil }
         self.init(rawValue: UInt8(index))
@@ -48,7 +48,7 @@ extension CephRelease: CephCodable {
 }
 
 extension CephRelease: Comparable {
-    /// Negative numbers (as i8) once meant «no release», and still sort before all others.
+    /// Values that are negative as an i8 once meant "no release", and still sort before all others.
     public static func < (left: CephRelease, right: CephRelease) -> Bool {
         let left = Int8(bitPattern: left.rawValue)
         let right = Int8(bitPattern: right.rawValue)

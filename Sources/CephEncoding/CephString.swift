@@ -1,21 +1,22 @@
 import NIOCore
 
-// A std::string holds any bytes; a Swift String holds Unicode. So that nothing is lost, a byte that is no
-// part of valid UTF-8 becomes one of 128 private-use scalars at the very end of Unicode, and comes back as
-// that byte when the string is written. A genuine scalar of that range is carried byte by byte the same
-// way, which makes the mapping a bijection.
+// A std::string holds arbitrary bytes, while a Swift String holds Unicode. To lose nothing, each byte that is
+// not part of valid UTF-8 is mapped to one of 128 private-use scalars at the very end of Unicode, and mapped
+// back when the string is encoded. A scalar of that range in the input is escaped byte by byte in the same
+// way, so every byte sequence round-trips.
 
 private let escapeBase: UInt32 = 0x10FF00
 
 extension String {
-    /// - Parameter bytes: any bytes; UTF-8 stays as it is, the rest is carried as private-use scalars.
+    /// - Parameter bytes: arbitrary bytes. Valid UTF-8 is kept; other bytes are escaped as private-use
+    ///   scalars.
     public init(cephBytes bytes: UnsafeRawBufferPointer) {
-        // Most strings are ASCII, and need no look at their scalars.
+        // Most strings are ASCII and need no validation.
         if bytes.isASCII {
             self = bytes.isEmpty ? "" : String(decoding: bytes, as: UTF8.self)
             return
         }
-        // The private range starts with this byte; nearly every string is valid and free of it.
+        // Every escape scalar starts with 0xF4. Nearly every string is valid UTF-8 without that byte.
         let suspicious = bytes.contains(0xF4)
         if !suspicious, let plain = String(validating: bytes, as: UTF8.self) {
             self = plain
@@ -32,7 +33,7 @@ extension String {
         // Built as UTF-8 and converted at once: a string that grows by scalars is copied each time.
         var text: [UInt8] = []
         text.reserveCapacity(bytes.count + bytes.count / 4)
-        // Bytes from here on stay as they are.
+        // The start of the run of bytes that need no escaping and have not been copied yet.
         var plain = 0
         var index = 0
         while index < bytes.count {
@@ -52,7 +53,7 @@ extension String {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// The length of a scalar that stays as it is; 0 where the next byte must be escaped.
+    /// Returns the length of the scalar at `index`, or 0 if the byte there must be escaped.
     private static func plainLength(_ bytes: UnsafeRawBufferPointer, at index: Int) -> Int {
         let first = bytes[index]
         guard first >= 0x80 else { return 1 }
@@ -74,12 +75,12 @@ extension String {
         guard index + length <= bytes.count, second.contains(bytes[index + 1]),
             bytes[(index + 2)..<(index + length)].allSatisfy({ $0 & 0xC0 == 0x80 })
         else { return 0 }
-        // A genuine scalar of the range that stands for bytes.
+        // A scalar in the escape range must itself be escaped.
         let isReserved = first == 0xF4 && bytes[index + 1] == 0x8F && bytes[index + 2] >= 0xBC
         return isReserved ? 0 : length
     }
 
-    /// Whether these bytes, of a string, are those that it has on disk: none stands for another one.
+    /// Whether a string's UTF-8 certainly contains no escaped bytes, and so can be encoded as it is.
     static func isPlain(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
         UnsafeRawBufferPointer(utf8).isASCII || !utf8.contains(0xF4)
     }
@@ -99,7 +100,7 @@ extension String {
         return bytes
     }
 
-    /// The number of these bytes.
+    /// The number of bytes in ``cephBytes``.
     public var cephByteCount: Int {
         var text = self
         return text.withUTF8 { String.isPlain($0) ? $0.count : nil } ?? cephBytes.count
@@ -107,7 +108,7 @@ extension String {
 }
 
 extension UnsafeRawBufferPointer {
-    /// Looks at eight bytes at a time.
+    /// Whether all bytes are ASCII. Checks eight bytes at a time.
     fileprivate var isASCII: Bool {
         var (bits, index) = (UInt64(0), 0)
         while index &+ 8 <= count {

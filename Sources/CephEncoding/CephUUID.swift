@@ -11,7 +11,7 @@ public struct CephUUID: Hashable, Sendable {
         self.low = low
     }
 
-    /// A random one, of version 4 (RFC 4122).
+    /// Returns a random UUID (version 4 of RFC 4122).
     public static func random(using generator: inout some RandomNumberGenerator) -> CephUUID {
         let (high, low) = (generator.next() as UInt64, generator.next() as UInt64)
         return CephUUID(

@@ -19,7 +19,8 @@ extension CephDecoder {
     @inlinable
     public mutating func array<T: CephDecodable>(count: Int, of type: T.Type = T.self) throws -> [T] {
         var elements: [T] = []
-        // An element may be much larger in memory than its bytes: memory grows with what was read.
+        // An element may be much larger in memory than encoded, so the reservation is bounded by the input
+        // size.
         elements.reserveCapacity(min(count, remaining / MemoryLayout<T>.stride + 16))
         for index in 0..<count {
             do {
@@ -32,7 +33,7 @@ extension CephDecoder {
     }
 }
 
-/// A std::optional: a byte that says whether there is a value, the value.
+/// A std::optional: a presence byte, then the value if there is one.
 extension Optional: CephDecodable where Wrapped: CephDecodable {
     @inlinable public init(from decoder: inout CephDecoder) throws {
         self = try Bool(from: &decoder) ? try Wrapped(from: &decoder) : nil

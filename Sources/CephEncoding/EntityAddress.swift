@@ -2,9 +2,9 @@ import NIOCore
 
 /// `entity_addr_t`: the address of a program, and a nonce that distinguishes its restarts.
 ///
-/// On the wire (src/msg/msg_types.h) it begins with a marker byte: 1 is today's envelope with type, nonce
-/// and a socket address of given length; 0 is the form before `MSG_ADDR2`, whose `sockaddr_storage` of 128
-/// bytes has its family in network order.
+/// The encoding (src/msg/msg_types.h) begins with a marker byte. Marker 1 introduces the current envelope
+/// with type, nonce and a length-prefixed socket address. Marker 0 introduces the encoding from before
+/// `MSG_ADDR2`, whose 128-byte `sockaddr_storage` has its family in network order.
 public struct EntityAddress: Hashable, Sendable {
     /// The protocol at the address.
     public enum Kind: UInt32, Sendable {
@@ -42,7 +42,7 @@ extension EntityAddress: CephCodable {
         try self.init(marker: marker, from: &decoder)
     }
 
-    /// Reads what follows the marker byte, which an ``EntityAddressVector`` has read already.
+    /// Decodes an address whose marker byte was already read, for example by ``EntityAddressVector``.
     init(marker: UInt8, from decoder: inout CephDecoder) throws {
         if marker == 1, let address = decoder.withUpcoming(46, EntityAddress.current) {
             self = address
@@ -59,12 +59,12 @@ extension EntityAddress: CephCodable {
         try decoder.skip(3)
         nonce = try decoder.decode("nonce")
         socket = try decoder.field("sockaddr_storage") { try SocketAddress(storageFrom: &$0) }
-        // A blank address has no protocol; any other of this form is msgr v1's.
+        // A blank address has no protocol; any other address in the legacy encoding is msgr v1.
         rawKind = (socket.family == 0 ? Kind.none : .legacy).rawValue
     }
 
-    /// Decodes an address of today's form after its marker; nil for anything unusual. Maps have tens of
-    /// thousands.
+    /// Fast path for the current encoding, starting after the marker; returns nil for anything unusual. A map
+    /// can contain tens of thousands of addresses.
     private static func current(_ bytes: UnsafeRawBufferPointer) -> (value: EntityAddress, size: Int)? {
         func word(_ at: Int) -> UInt32 {
             UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: at, as: UInt32.self))
@@ -94,7 +94,7 @@ extension EntityAddress: CephCodable {
             socket.encode(storageInto: &encoder)
             return
         }
-        // Before nautilus there was no «any», which stands for both protocols.
+        // The type `any`, which stands for both protocols, did not exist before Nautilus.
         let isOld = !encoder.features.contains(.serverNautilus) && rawKind == Kind.any.rawValue
         let kind = isOld ? Kind.legacy.rawValue : rawKind
         // Marker and envelope (version, compat, length) and body in one piece.
@@ -155,7 +155,8 @@ extension EntityAddress: PlainText {
     /// Without the protocol, as before nautilus: `127.0.0.1:6789/0`, `:/0` for a blank one.
     public var addressAndNonce: String { "\(socket)/\(nonce)" }
 
-    /// Reads the whole text as an address, with or without protocol, port and nonce (``AddressReader``); `:` is a blank one.
+    /// Parses an entire string as an address with optional protocol, port and nonce (see ``AddressReader``).
+    /// `:` is the blank address.
     public init?(_ text: some StringProtocol, defaultKind: Kind = .any) {
         if text == ":" || text == ":/0" {
             self.init(kind: .none)

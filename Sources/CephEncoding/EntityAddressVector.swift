@@ -2,8 +2,8 @@ import NIOCore
 
 /// `entity_addrvec_t`: all addresses of one program, one for each protocol.
 ///
-/// On the wire: marker 2, then a vector of addresses; or a single address in either of its own forms for
-/// readers before nautilus.
+/// Encoded as marker 2 and a vector of addresses. For readers before Nautilus it is a single address, in
+/// either encoding of ``EntityAddress``.
 public struct EntityAddressVector: Hashable, Sendable {
     public var addresses: [EntityAddress]
 
@@ -12,7 +12,7 @@ public struct EntityAddressVector: Hashable, Sendable {
     /// The msgr v1 address, or nil.
     public var legacy: EntityAddress? { addresses.first { $0.rawKind == EntityAddress.Kind.legacy.rawValue } }
 
-    /// The address for peers that know only one.
+    /// The address to give to peers that support only one address.
     public var legacyOrFront: EntityAddress { legacy ?? addresses.first ?? EntityAddress() }
 
     /// The msgr v2 address, or nil.
@@ -61,7 +61,8 @@ extension EntityAddressVector: PlainText {
         text.append(UInt8(ascii: "]"))
     }
 
-    /// Reads the whole text: what ``write(to:)`` writes, and the other forms that Ceph takes (``AddressReader``).
+    /// Parses an entire string: the output of ``write(to:)`` or any other format that Ceph accepts (see
+    /// ``AddressReader``).
     public init?(_ text: some StringProtocol, defaultKind: EntityAddress.Kind = .any) {
         var reader = AddressReader(text)
         guard let vector = reader.vector(orElse: defaultKind), reader.isAtEnd else { return nil }

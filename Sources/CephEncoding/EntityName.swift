@@ -9,7 +9,7 @@ public struct EntityName: Hashable, Sendable {
         self.number = number
     }
 
-    /// A number that stands for «a new one» or «whichever».
+    /// The number of an entity that is new or unspecified.
     public static let anyNumber: Int64 = -1
 }
 

@@ -14,7 +14,7 @@ extension EntityAddress {
         return copy
     }
 
-    /// The same address; without a port, at the one that monitors have for its protocol.
+    /// This address, with the default monitor port for its protocol if it has no port.
     public var atItsUsualPort: EntityAddress {
         guard socket.port == 0 else { return self }
         switch kind {
@@ -24,8 +24,8 @@ extension EntityAddress {
         }
     }
 
-    /// The addresses of a monitor that is given this one (`make_mon_addrs`): without a port, both protocols at their usual
-    /// ones.
+    /// The addresses of a monitor that is configured with this address (`make_mon_addrs`). An address without
+    /// a port yields both protocols at their default ports.
     public var asMonitors: EntityAddressVector {
         var address = self
         address.nonce = 0

@@ -1,4 +1,5 @@
-/// A value with a text of ASCII that is written very often: it goes into the output as bytes, without a string between.
+/// A value with an ASCII description that is printed very often, and so is appended to the output as bytes
+/// without an intermediate string.
 public protocol PlainText: CustomStringConvertible {
     /// Appends the text.
     func write(to text: inout [UInt8])

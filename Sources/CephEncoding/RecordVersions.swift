@@ -1,5 +1,5 @@
-/// Which version of a record the releases write, oldest first: `[.nautilus: 8, .octopus: 12, .reef: 13]`. Releases
-/// between two that are named write what the earlier one does.
+/// The version of a record that each release writes, oldest first: `[.nautilus: 8, .octopus: 12, .reef: 13]`.
+/// A release that is not listed writes the same version as the listed release before it.
 public struct RecordVersions: ExpressibleByDictionaryLiteral, Sendable {
     private let steps: [(release: CephRelease, version: UInt8)]
 
@@ -13,12 +13,13 @@ public struct RecordVersions: ExpressibleByDictionaryLiteral, Sendable {
         (steps.last { $0.release <= release } ?? steps.first)?.version ?? 1
     }
 
-    /// The newest that is known here.
+    /// The newest supported version.
     public var newest: UInt8 { steps.last?.version ?? 1 }
 }
 
 extension CephEncoder {
-    /// Writes an envelope in the version of the encoder's level, with the fields that were unknown to the decoder.
+    /// Writes an envelope in the version for the encoder's release, followed by the fields that the decoder
+    /// did not know.
     public mutating func versioned(
         _ versions: RecordVersions, compatible: UInt8, tail: UnknownTail = .none,
         _ body: (inout CephEncoder) -> Void

@@ -4,10 +4,11 @@ import NIOCore
     import Glibc
 #endif
 
-/// The bytes of a C `sockaddr`, kept as they came so that they are written back unchanged.
+/// The bytes of a C `sockaddr`, kept as received so that they are written back unchanged.
 ///
-/// On the wire: length u32 (with the family), family u16, the rest of the `sockaddr`. At most 26 bytes
-/// follow the family (`sockaddr_in6`); they lie in four words here, so that an address costs no allocation.
+/// Encoded as a u32 length (including the family), a u16 family and the rest of the `sockaddr`. At most 26
+/// bytes follow the family (`sockaddr_in6`). They are stored inline in four words, so an address needs no
+/// allocation.
 public struct SocketAddress: Hashable, Sendable {
     public static let ipv4: UInt16 = 2
     public static let ipv6: UInt16 = 10
@@ -25,7 +26,7 @@ public struct SocketAddress: Hashable, Sendable {
 
     private static let capacity = 26
 
-    /// No address. Ceph writes it with the length of its largest form.
+    /// Creates an empty address, which Ceph encodes with the length of a `sockaddr_in6`.
     public init() {
         family = 0
         length = UInt8(Self.capacity)
@@ -39,7 +40,7 @@ public struct SocketAddress: Hashable, Sendable {
         for (index, byte) in bytes.enumerated() { self[index] = byte }
     }
 
-    /// The same from raw bytes, in whole words.
+    /// Creates an address from the raw bytes after the family, copying a word at a time.
     init?(family: UInt16, raw bytes: UnsafeRawBufferPointer) {
         guard bytes.count <= Self.capacity else { return nil }
         self.family = family
@@ -160,7 +161,8 @@ extension SocketAddress: CephCodable {
 }
 
 extension SocketAddress: PlainText {
-    /// `127.0.0.1:6789`, `[::1]:3300`; `:` for none, `(unrecognized address family 7)` as Ceph says it.
+    /// Appends `127.0.0.1:6789` or `[::1]:3300`. As in Ceph, an empty address is `:` and an unknown family is
+    /// `(unrecognized address family 7)`.
     public func write(to text: inout [UInt8]) {
         switch family {
         case 0: break

@@ -1,4 +1,4 @@
-/// `utime_t`: seconds and nanoseconds since 1970, also used for spans. On the wire two u32.
+/// `utime_t`: seconds and nanoseconds since 1970, also used for durations. Encoded as two u32.
 public struct UTime: Hashable, Comparable, CephOrdered, Sendable {
     public var seconds: UInt32
     public var nanoseconds: UInt32
@@ -29,8 +29,8 @@ extension UTime: CephCodable {
 }
 
 extension UTime: PlainText {
-    /// As Ceph prints it: `2021-04-01T12:00:00.123456+0000`; a value of less than ten years is a span and
-    /// is printed in seconds, `12.000345`. Times are always in UTC here.
+    /// Appends the time as Ceph prints it, but always in UTC: `2021-04-01T12:00:00.123456+0000`. A value
+    /// below ten years is a duration and is printed in seconds: `12.000345`.
     public func write(to text: inout [UInt8]) {
         // src/include/utime.h: less than ten years counts as relative.
         let isSpan = seconds < 60 * 60 * 24 * 365 * 10

@@ -1,15 +1,16 @@
 import NIOCore
 
-/// The end of an envelope that a newer writer filled: its version and the bytes after the last field known here.
+/// The fields that a newer release appended to an envelope: the writer's version, and the bytes after the
+/// last known field.
 ///
-/// A record that is ``TailKeeping`` has it from its decoder and gives it to its encoder, so that whoever knows those
-/// fields finds them as they were.
+/// A ``TailKeeping`` record receives the tail when it is decoded and writes it back when it is encoded, so
+/// that programs that know those fields find them unchanged.
 public struct UnknownTail: Sendable {
     private final class Content: Sendable {
-        /// The writer's, which are written again.
+        /// The writer's envelope versions, which are written back unchanged.
         let version: UInt16
         let compatible: UInt8
-        /// The version after whose fields the bytes stand.
+        /// The version whose last field precedes `bytes`.
         let follows: UInt16
         let bytes: ByteBuffer
 
@@ -21,10 +22,10 @@ public struct UnknownTail: Sendable {
         }
     }
 
-    /// Nil in almost every record, so that the rest costs one word.
+    /// Nil for almost every record, so that an empty tail costs one word.
     private let content: Content?
 
-    /// Of a record without fields that are unknown here.
+    /// The tail of a record that has no unknown fields.
     public static let none = UnknownTail(content: nil)
 
     private init(content: Content?) { self.content = content }
@@ -37,17 +38,19 @@ public struct UnknownTail: Sendable {
     }
 
     public var isEmpty: Bool { content == nil }
-    /// The fields as their writer left them.
+    /// The unknown fields, exactly as they were encoded.
     public var bytes: ByteBuffer { content?.bytes ?? ByteBuffer() }
 
-    /// The version to write over a body of `version`: the newer writer's where its fields will follow.
+    /// Returns the envelope version for a body of `version`: the newer writer's version if the tail will
+    /// follow that body, otherwise `version` itself.
     public func version(after version: UInt16) -> UInt16 { content(after: version)?.version ?? version }
 
     fileprivate func compatible(after version: UInt16) -> UInt8? { content(after: version)?.compatible }
 
     fileprivate func bytes(after version: UInt16) -> ByteBuffer? { content(after: version)?.bytes }
 
-    /// Nil after an older form than the one that the bytes were found after: its readers expect other fields there.
+    /// Returns nil unless the tail was found after a body of `version`. Readers of any other version expect
+    /// different fields at that offset.
     private func content(after version: UInt16) -> Content? {
         content.flatMap { $0.follows == version ? $0 : nil }
     }
@@ -71,8 +74,8 @@ extension UnknownTail: Hashable {
 
 /// A record that keeps fields which only newer releases know.
 ///
-/// ``CephDecoder/versioned(upTo:compatSince:lengthSince:named:_:)`` fills ``unknownTail`` when its body returns such a
-/// record; the encoder takes it by `versioned(_:compatible:tail:_:)`.
+/// ``CephDecoder/versioned(upTo:compatSince:lengthSince:named:_:)`` sets ``unknownTail`` when its body
+/// returns such a record. Pass the tail to the encoder's `versioned(_:compatible:tail:_:)` to write it back.
 public protocol TailKeeping {
     var unknownTail: UnknownTail { get set }
 }
@@ -80,8 +83,8 @@ public protocol TailKeeping {
 extension CephDecoder {
     /// Takes what is left of the innermost envelope after the last known field.
     /// - Parameters:
-    ///   - version: the writer's.
-    ///   - compatible: the oldest reader's, as the writer has it.
+    ///   - version: the version that the writer encoded.
+    ///   - compatible: the oldest version that can decode the record, as the writer declared it.
     ///   - known: the newest version whose fields have been read.
     public mutating func unknownTail(version: UInt16, compatible: UInt8 = 0, known: UInt16) -> UnknownTail {
         guard version > known || remaining > 0 else { return .none }
@@ -90,8 +93,8 @@ extension CephDecoder {
 }
 
 extension CephEncoder {
-    /// Writes an envelope around what `body` writes, and after it the fields that were unknown to the decoder. Their
-    /// writer's version is the envelope's then.
+    /// Writes an envelope around the output of `body`, followed by the fields that the decoder did not know.
+    /// If such fields are written, the envelope carries their writer's version.
     public mutating func versioned(
         _ version: UInt8, compatible: UInt8, tail: UnknownTail, _ body: (inout CephEncoder) -> Void
     ) {

@@ -1,22 +1,22 @@
 import NIOCore
 
-// Ceph's struct envelope (ENCODE_START in src/include/encoding.h): version u8, the oldest version of a reader
-// that can understand the record u8, length of the body u32, body. Records that are older than envelopes
-// began with the version alone, or with version and compat; each record says since which version it has the
-// other fields.
+// Ceph's struct envelope (ENCODE_START in src/include/encoding.h) consists of a u8 version, a u8 compat
+// version (the oldest decoder that understands the record), a u32 body length, and the body. Records that
+// predate envelopes began with only the version, or with version and compat; each such record states the
+// version that introduced the other fields.
 
 extension CephDecoder {
-    /// Reads an envelope: `body` gets the version and a decoder that ends with the envelope. Fields after
-    /// what `body` reads (a newer writer's) are skipped, or kept if the record is ``TailKeeping``.
+    /// Reads an envelope and passes `body` the version and a decoder limited to the envelope. Fields that a
+    /// newer writer appended are skipped, or kept if the record is ``TailKeeping``.
     /// - Parameters:
-    ///   - known: the newest version that `body` understands. An envelope that requires a newer reader is
-    ///     refused by name.
+    ///   - known: the newest version that `body` understands. An envelope that requires a newer decoder is
+    ///     rejected with an error that names the record.
     ///   - compatSince: the first version that has the compat byte (1 unless the record is that old).
-    ///   - lengthSince: the first version that has the length. Before it, the body ends where it ends.
-    ///   - name: the record's, for the error that refuses it; nil takes the result's type.
+    ///   - lengthSince: the first version that has the length field. Older bodies have no explicit end.
+    ///   - name: the record's name in errors; nil uses the name of the result type.
     ///   - body: reads the body.
-    /// - Throws: ``CephDecodingError`` for a record that needs a newer reader, or is cut off; and what `body`
-    ///   throws.
+    /// - Throws: ``CephDecodingError`` if the record is truncated or needs a newer decoder, and any error
+    ///   from `body`.
     @inlinable
     public mutating func versioned<R>(
         upTo known: UInt8, compatSince: UInt8 = 0, lengthSince: UInt8 = 0, named name: String? = nil,
@@ -27,7 +27,7 @@ extension CephDecoder {
         return try limited(to: length) { try body(head.version, &$0) }
     }
 
-    /// Reads an envelope and keeps in the record what a newer writer has after what `body` reads.
+    /// Reads an envelope, and stores any fields that `body` leaves unread in the record's unknown tail.
     public mutating func versioned<R: TailKeeping>(
         upTo known: UInt8, compatSince: UInt8 = 0, lengthSince: UInt8 = 0, named name: String? = nil,
         _ body: (UInt8, inout CephDecoder) throws -> R
@@ -70,7 +70,7 @@ extension CephDecoder {
         return head
     }
 
-    /// Runs `body` on the next `length` bytes alone, and skips those that it leaves.
+    /// Runs `body` on only the next `length` bytes, then skips any of them that it left unread.
     @inlinable
     public mutating func limited<R>(
         to length: Int, _ body: (inout CephDecoder) throws -> R
@@ -94,7 +94,7 @@ extension CephDecoder {
 extension CephEncoder {
     /// Writes an envelope around the output of `body`.
     /// - Parameters:
-    ///   - version: of the body.
+    ///   - version: the version of the body's encoding.
     ///   - compatible: the oldest version of a reader that can understand the record.
     ///   - body: writes the body.
     @inlinable
