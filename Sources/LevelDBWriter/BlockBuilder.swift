@@ -1,7 +1,7 @@
-/// Puts together blocks of a table, one after the other (LevelDB doc/table_format.md; `BlockCursor` in
-/// DatabaseReader tells what is in one).
+/// Builds the consecutive blocks of a table (LevelDB doc/table_format.md). `BlockCursor` in DatabaseReader
+/// documents the layout of a block.
 struct BlockBuilder {
-    /// Entries between two whole keys.
+    /// The number of entries between restart points, where a key is stored in full.
     private let restartInterval: Int
     private(set) var bytes: [UInt8] = []
     private var blockStart = 0
@@ -13,12 +13,12 @@ struct BlockBuilder {
 
     /// The last internal key that was added.
     var lastKey: [UInt8] { previousKey }
-    /// Bytes of the current block as it would be finished now.
+    /// The size in bytes that the current block would have if it were finished now.
     var blockSize: Int { bytes.count - blockStart + restarts.count * 4 + 4 }
 
     mutating func reserve(_ count: Int) { bytes.reserveCapacity(count) }
 
-    /// - Parameter key: an internal key, after all others in the block.
+    /// - Parameter key: an internal key that sorts after all others in the block.
     mutating func add(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) {
         var shared = 0
         if restarts.isEmpty || entriesSinceRestart == restartInterval {
@@ -38,7 +38,7 @@ struct BlockBuilder {
 
     /// Ends the current block: the next entry begins another.
     mutating func finishBlock() {
-        // A block without entries has a restart as well.
+        // Even an empty block has one restart point.
         if restarts.isEmpty { restarts.append(0) }
         for restart in restarts { bytes.append(fixed32: restart) }
         bytes.append(fixed32: UInt32(restarts.count))

@@ -1,17 +1,17 @@
 import DatabaseReader
 
-/// Compacts a whole LevelDB folder that no process has open: reads it once in order, and writes the live
-/// entries to new tables.
+/// Compacts an entire LevelDB database that no process has open, by reading it once in key order and writing
+/// the live entries to new tables.
 ///
 /// LevelDB's own compaction moves everything down level by level on one thread, and so reads, compresses and
-/// writes much of it several times. This one needs the space of a second store while it works; in return
-/// the old files stay as they are until the new ones are on the disk.
+/// writes much of the data several times. A rewrite needs free space for a second copy of the store; in
+/// return, the old files stay untouched until the new ones are durable.
 public enum DatabaseRewrite {
     public enum Outcome: Sendable {
         case done
-        /// Another process writes to the store.
+        /// Another writer holds the store's lock.
         case locked
-        /// The disk has no room for a second store, and all is as before.
+        /// The disk lacks the free space for a second copy. The store's contents are unchanged.
         case noSpace
     }
 
@@ -19,11 +19,11 @@ public enum DatabaseRewrite {
     private static let spaceToSpare: UInt64 = 8 << 20
 
     /// - Parameters:
-    ///   - path: the folder that CURRENT lies in.
-    ///   - blockSize: bytes of a block before compression.
-    ///   - compresses: with Snappy.
-    /// - Throws: `DatabaseReaderError` for a damaged store, ``LevelDBWriterError`` for what the system
-    ///   refuses.
+    ///   - path: the directory that contains CURRENT.
+    ///   - blockSize: the size of a block in bytes, before compression.
+    ///   - compresses: whether to compress blocks with Snappy.
+    /// - Throws: `DatabaseReaderError` if the store is corrupt, ``LevelDBWriterError`` if a system call
+    ///   fails.
     public static func run(path: String, blockSize: Int, compresses: Bool) throws -> Outcome {
         try run(
             DurableFolder(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare)
@@ -37,8 +37,8 @@ public enum DatabaseRewrite {
         defer { extendLifetime(lock) }
         let snapshot = try DatabaseSnapshot(lockedPath: folder.path)
         removeLeftovers(of: snapshot, in: folder)
-        // No more is written than was there, but for blocks that are filled a little differently. (Without
-        // compression it may be more all the same, and the disk says so.)
+        // The new store is no larger than the old one, apart from slightly different block packing. Without
+        // compression it can be larger; the writes then fail with ENOSPC, which is handled below.
         let live = snapshot.tableFiles.reduce(0) { $0 + $1.size } + snapshot.logs.reduce(0) { $0 + $1.size }
         guard try folder.freeSpace() >= live + live / 8 + sparing else { return .noSpace }
         do {
@@ -70,13 +70,13 @@ public enum DatabaseRewrite {
         }
     }
 
-    /// A number that no file has, nor one that LevelDB would give to its next.
+    /// Returns a file number above those of all existing files, and not below LevelDB's next number.
     private static func firstFreeNumber(_ snapshot: DatabaseSnapshot, _ folder: DurableFolder) throws
         -> UInt64
     {
         let numbers = snapshot.files.compactMap { FileNames.number(inNameOfOwn: $0.name) }
         let highest = numbers.reduce(snapshot.nextFileNumber, max)
-        // LevelDB counts from 1, a few a second at most.
+        // LevelDB counts from 1 and uses a few numbers per second at most, so no real store gets this far.
         guard highest < 1 << 62 else {
             throw LevelDBWriterError(
                 reason: "\(folder.path): a file number of \(highest) leaves none for new files")
@@ -84,8 +84,8 @@ public enum DatabaseRewrite {
         return highest + 1
     }
 
-    /// Removes what a rewrite left that was cut short, or LevelDB when it failed, and what no MANIFEST has
-    /// named yet: it would be in the way of the room for this one.
+    /// Removes files that no MANIFEST refers to yet, left by an interrupted rewrite or a failed LevelDB. They
+    /// would take up space that this rewrite needs.
     private static func removeLeftovers(of snapshot: DatabaseSnapshot, in folder: DurableFolder) {
         let inUse = snapshot.namesInUse
         for file in snapshot.files where !inUse.contains(file.name) {
@@ -94,15 +94,16 @@ public enum DatabaseRewrite {
         }
     }
 
-    /// What is left over here if this is cut short, the next rewrite removes, or LevelDB when it opens the store.
+    /// Removes the old database's files. If this is interrupted, the next rewrite removes the rest, as does
+    /// LevelDB when it opens the store.
     private static func removeOldFiles(of snapshot: DatabaseSnapshot, in folder: DurableFolder) {
         for file in snapshot.files where FileNames.number(inNameOfOwn: file.name) != nil {
             folder.remove(file.name)
         }
     }
 
-    /// Removes the files of a closed database that do not belong to it. LevelDB does so when it opens one,
-    /// but can't open it on a full disk.
+    /// Removes unreferenced files from a closed database. LevelDB does the same when it opens a database, but
+    /// cannot open one on a full disk.
     public static func tidy(path: String) throws {
         guard let lock = try FolderLock.take(path) else { return }
         defer { extendLifetime(lock) }
@@ -111,7 +112,7 @@ public enum DatabaseRewrite {
         let inUse = snapshot.namesInUse
         for file in snapshot.files {
             guard let number = FileNames.number(inNameOfOwn: file.name) else { continue }
-            // LevelDB begins a log before it knows that it can go on.
+            // LevelDB creates a new log early in opening, and leaves it empty if opening then fails.
             let isEmptyLog = file.size == 0 && number >= snapshot.nextFileNumber
             if isEmptyLog || !inUse.contains(file.name) { folder.remove(file.name) }
         }

@@ -1,14 +1,15 @@
 import DatabaseReader
 import Glibc
 
-/// Fills a LevelDB folder with entries that come in order. They take effect all at once, at the end, by
-/// renaming CURRENT. Until then the folder's old contents count. After a crash one or the other is there, and
-/// extra files that `DatabaseRewrite` removes. LevelDB removes them too when it opens the folder, except for
-/// a MANIFEST with a number that it has not reached yet.
+/// Writes a LevelDB database from entries in key order. The entries take effect atomically at the end, when
+/// CURRENT is replaced; until then the directory's old database remains valid. A crash leaves one of the two
+/// databases, plus extra files that `DatabaseRewrite` removes. LevelDB also removes those when it opens the
+/// directory, except for a MANIFEST whose number it has not reached yet.
 package struct DatabaseWriter {
-    /// Bytes of a table before compression: near to what LevelDB makes, which ends tables at 2 MiB after it.
+    /// The size of a table in bytes before compression. The result is close to LevelDB's own tables, which
+    /// end at 2 MiB after compression.
     package static let usualTableSize = 4 << 20
-    /// Of key and value together: LevelDB keeps lengths, and positions in a block, in 32 bits.
+    /// The size limit for a key and its value together. LevelDB stores lengths and block offsets in 32 bits.
     private static let largestEntry = 2 << 30
 
     private let folder: DurableFolder
@@ -21,7 +22,7 @@ package struct DatabaseWriter {
     private var previousKey: [UInt8] = []
     private var isFirst = true
 
-    /// - Parameter firstNumber: above all numbers of files in the folder.
+    /// - Parameter firstNumber: a file number above those of all files in the directory.
     init(
         _ folder: DurableFolder, firstNumber: UInt64, blockSize: Int, compresses: Bool,
         tableSize: Int = DatabaseWriter.usualTableSize
@@ -35,23 +36,23 @@ package struct DatabaseWriter {
         table = Self.emptyTable(blockSize: blockSize, size: tableSize)
     }
 
-    /// For a folder without a database, or a trace of one, in it.
+    /// Creates a writer for a directory that contains no database files.
     package init(new folder: DurableFolder, blockSize: Int, compresses: Bool) {
         self.init(folder, firstNumber: 1, blockSize: blockSize, compresses: compresses)
     }
 
     private static func emptyTable(blockSize: Int, size: Int) -> TableContents {
-        // The last block may run over.
+        // The last block may exceed the target size.
         TableContents(blockSize: blockSize, capacity: size + (64 << 10))
     }
 
     /// - Parameters:
-    ///   - key: must come after the one before.
+    ///   - key: a user key that sorts after the previous one.
     ///   - trailer: sequence number and kind, the end of an internal key.
     package mutating func add(
         _ key: UnsafeRawBufferPointer, trailer: UInt64, _ value: UnsafeRawBufferPointer
     ) throws {
-        // LevelDB would not find keys that are out of order, nor notice.
+        // LevelDB would silently fail to find keys that are out of order.
         guard isFirst || previousKey.withUnsafeBytes({ Self.precedes($0, key) }) else {
             throw LevelDBWriterError(reason: "\(folder.path): the keys to write are not in order")
         }
@@ -65,7 +66,7 @@ package struct DatabaseWriter {
         if table.size >= tableSize { try finishTable() }
     }
 
-    /// Whether `left` comes first, as unsigned bytes.
+    /// Whether `left` sorts before `right` when compared as unsigned bytes.
     private static func precedes(_ left: UnsafeRawBufferPointer, _ right: UnsafeRawBufferPointer) -> Bool {
         guard let leftStart = left.baseAddress, let rightStart = right.baseAddress else {
             return left.count < right.count
@@ -74,7 +75,7 @@ package struct DatabaseWriter {
         return order != 0 ? order < 0 : left.count < right.count
     }
 
-    /// An entry that is new, with its own sequence number.
+    /// Adds a value with the given sequence number.
     package mutating func add(
         _ key: UnsafeRawBufferPointer, sequence: UInt64, _ value: UnsafeRawBufferPointer
     ) throws {
@@ -94,8 +95,8 @@ package struct DatabaseWriter {
         return nextNumber
     }
 
-    /// Makes the new entries the folder's database, durably. After an error, either database may be there,
-    /// complete, with all its files.
+    /// Durably makes the new entries the directory's database. After an error, the directory holds either the
+    /// old or the new database, intact.
     package mutating func finish(lastSequence: UInt64) throws {
         let manifest: String
         do {
@@ -115,24 +116,25 @@ package struct DatabaseWriter {
             if now != Self.current(naming: manifest) { abandon() }
             throw error
         }
-        // If this fails, the new database counts until a power failure, after which the old one may be back.
+        // If this fails, the new database is in effect, but a power failure may bring back the old one.
         try folder.syncNames()
     }
 
     /// - Returns: the file's name.
     private mutating func writeManifest(of tables: [NewTable], lastSequence: UInt64) throws -> String {
         let name = Self.manifestName(takeNumber())
-        // Above all logs, so that none is replayed any more; it serves for the new CURRENT's name as well.
+        // The number exceeds those of all existing logs, so none is replayed. It also names the temporary
+        // file that becomes CURRENT.
         let logNumber = takeNumber()
         let manifest = Manifest(
             logNumber: logNumber, nextFileNumber: nextNumber, lastSequence: lastSequence, tables: tables)
         try folder.write(manifest.encode(), to: name)
-        // All must be there before CURRENT says so.
+        // The tables and the MANIFEST must be durable before CURRENT points to them.
         try folder.syncNames()
         return name
     }
 
-    /// Removes everything that was written, in place of `finish`.
+    /// Removes everything written so far. Call this instead of `finish`.
     package func abandon() {
         pipeline.abandon()
         for number in firstNumber..<nextNumber {

@@ -1,6 +1,6 @@
 import Glibc
 
-/// A failure of the system while files were written, or a value that cannot be written at all.
+/// A failed system call while writing files, or an entry that LevelDB cannot store.
 public struct LevelDBWriterError: Error, CustomStringConvertible, Sendable {
     public let description: String
     /// The system's `errno`; 0 if the failure has another cause.
@@ -19,13 +19,13 @@ public struct LevelDBWriterError: Error, CustomStringConvertible, Sendable {
     var isOutOfSpace: Bool { code == ENOSPC || code == EDQUOT }
 }
 
-/// Writes files of a folder so that they outlast a power failure.
+/// Writes files in a directory so that they survive a power failure.
 package struct DurableFolder: Sendable {
     package typealias Hook = @Sendable (FileOperation) throws -> Void
 
     package let path: String
-    /// Called before every operation, which it can prevent by throwing. Tests interrupt the writer
-    /// everywhere, and derive from the order of operations what a power failure would leave.
+    /// Called before every operation, and can prevent it by throwing. Tests use the hook to interrupt the
+    /// writer at every step, and to derive from the order of operations what a power failure would leave.
     private let hook: Hook?
 
     package init(path: String, hook: Hook? = nil) {
@@ -33,8 +33,8 @@ package struct DurableFolder: Sendable {
         self.hook = hook
     }
 
-    /// Makes a file, which is durable when this returns. Its name is durable only after `syncNames`. Never
-    /// writes to an existing file.
+    /// Creates a file whose contents are durable on return. Its name is durable only after `syncNames`. Never
+    /// overwrites an existing file.
     func write(_ bytes: [UInt8], to name: String) throws {
         try hook?(.create(name))
         let file = open("\(path)/\(name)", O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o644)
@@ -64,19 +64,19 @@ package struct DurableFolder: Sendable {
         }
     }
 
-    /// Puts a file in another's place, atomically. Durable only after `syncNames`.
+    /// Atomically replaces `new` with `old`. The rename is durable only after `syncNames`.
     func rename(_ old: String, to new: String) throws {
         try hook?(.rename(old, to: new))
         guard Glibc.rename("\(path)/\(old)", "\(path)/\(new)") == 0 else { throw failure(new) }
     }
 
-    /// Makes the names in the folder durable.
+    /// Makes the directory's entries durable.
     func syncNames() throws {
         try hook?(.syncNames)
         try Self.sync(path)
     }
 
-    /// Makes a file's bytes, or a folder's names, durable.
+    /// Makes a file's contents, or a directory's entries, durable.
     package static func sync(_ path: String) throws {
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { throw LevelDBWriterError(path) }
@@ -93,7 +93,7 @@ package struct DurableFolder: Sendable {
         if (try? hook(.remove(name))) != nil { unlink("\(path)/\(name)") }
     }
 
-    /// Bytes that may still be written to the disk that the folder is on.
+    /// Returns the free space, in bytes, of the file system that contains the directory.
     func freeSpace() throws -> UInt64 {
         var status = statvfs()
         guard statvfs(path, &status) == 0 else { throw LevelDBWriterError(path) }

@@ -1,14 +1,14 @@
-/// An operation that a `DurableFolder` is about to carry out on a file. Everything that can fail on the way
-/// to a new database is one of these.
+/// A file operation that a `DurableFolder` is about to perform. These are the steps that can fail while a new
+/// database is written.
 package enum FileOperation: Sendable {
     /// Makes an empty file.
     case create(String)
     /// Fills the file.
     case write(String, [UInt8])
-    /// Makes its bytes durable.
+    /// Makes the file's contents durable.
     case sync(String)
     case rename(String, to: String)
-    /// Makes the names in the folder durable.
+    /// Makes the directory's entries durable.
     case syncNames
     case remove(String)
 }

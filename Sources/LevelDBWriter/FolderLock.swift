@@ -2,10 +2,10 @@ import DatabaseReader
 import Glibc
 import Synchronization
 
-/// The lock that every writer of a LevelDB folder holds, for as long as this lives.
+/// The lock that every writer of a LevelDB directory holds. It is released when this object is destroyed.
 package final class FolderLock {
-    /// The folders that this process has locked, because the system's lock only keeps other processes out.
-    /// LevelDB has such a list too.
+    /// The LOCK files that this process holds, tracked because a POSIX lock excludes only other processes.
+    /// LevelDB keeps a similar list.
     private static let held = Mutex<Set<FileIdentity>>([])
 
     private struct FileIdentity: Hashable {
@@ -21,10 +21,10 @@ package final class FolderLock {
         self.identity = identity
     }
 
-    /// Nil if any process, this one included, holds the lock.
+    /// Takes the lock, or returns nil if any process, including this one, holds it.
     package static func take(_ folder: String) throws -> FolderLock? {
-        // Asked first, because this also finds a LevelDB that this process has open. Closing a LOCK file, as
-        // below, would free that one's lock.
+        // Check first, because this also detects a LevelDB that this process has open. Closing the LOCK file,
+        // as the code below may, would release that database's lock.
         guard try StoreLock.holder(of: folder) == nil else { return nil }
         let path = "\(folder)/LOCK"
         let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
@@ -36,7 +36,7 @@ package final class FolderLock {
         }
         let identity = FileIdentity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino))
         return try held.withLock { held in
-            // In this case the file stays open, or the other lock would be lost.
+            // The descriptor is deliberately left open here: closing it would release the existing lock.
             guard !held.contains(identity) else { return nil }
             guard try lock(file, path) else { return nil }
             held.insert(identity)
@@ -44,7 +44,7 @@ package final class FolderLock {
         }
     }
 
-    /// Closes the file if another process holds its lock.
+    /// Locks the file. If another process holds the lock, closes the file and returns false.
     private static func lock(_ file: Int32, _ path: String) throws -> Bool {
         var lock = flock()
         lock.l_type = Int16(F_WRLCK)
@@ -58,8 +58,8 @@ package final class FolderLock {
 
     deinit {
         Self.held.withLock { held in
-            // Both at once: between them another part of the process could take the lock and lose it again,
-            // or a new file with the same inode would seem to be locked.
+            // Both steps happen under the mutex. Otherwise another thread could take the lock between them
+            // and lose it to this close, or a new file with the same inode would appear locked.
             close(descriptor)
             held.remove(identity)
         }

@@ -3,7 +3,7 @@ struct NewTable: Sendable {
     let number: UInt64
     /// In bytes.
     let size: Int
-    /// Internal keys.
+    /// The smallest and largest internal keys in the table.
     let smallest: [UInt8]
     let largest: [UInt8]
 }
@@ -24,8 +24,8 @@ struct Manifest {
     let lastSequence: UInt64
     let tables: [NewTable]
 
-    /// The first level that may hold so much: LevelDB lets level 1 grow to 10 MiB, and each further one to
-    /// ten times as much, before it moves tables down (`MaxBytesForLevel`).
+    /// The first level large enough for all tables. LevelDB lets level 1 grow to 10 MiB, and each further
+    /// level to ten times the previous one, before it moves tables down (`MaxBytesForLevel`).
     var level: Int {
         let size = tables.reduce(0) { $0 + $1.size }
         var level = 1

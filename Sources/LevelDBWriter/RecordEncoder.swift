@@ -1,6 +1,7 @@
 import DatabaseReader
 
-/// One record in LevelDB's log format (LevelDB doc/log_format.md; `LogFile` in DatabaseReader tells more).
+/// Encodes one record in LevelDB's log format (LevelDB doc/log_format.md; see also `LogFile` in
+/// DatabaseReader).
 enum RecordEncoder {
     private static let blockSize = 32 << 10
     private static let headerSize = 7
@@ -17,7 +18,7 @@ enum RecordEncoder {
         var output: [UInt8] = []
         var done = 0
         repeat {
-            // Every piece but the last fills its block, so the room is never too small for a header.
+            // Every fragment but the last fills its block, so there is always space for a header.
             let room = blockSize - output.count % blockSize - headerSize
             let count = min(room, record.count - done)
             let isLast = done + count == record.count

@@ -1,10 +1,10 @@
-/// The entries of a future table, as blocks before compression. Filling one only copies bytes, so that the
-/// slow work, compression and writing, can be done for several tables at once.
+/// The entries of a table that is yet to be written, as uncompressed blocks. Adding entries only copies
+/// bytes, so that the slow work of compressing and writing can run for several tables in parallel.
 struct TableContents: Sendable {
     struct Block {
-        /// The place of the block in the builder's bytes.
+        /// The block's byte range in the builder's buffer.
         let range: Range<Int>
-        /// The end of its last key in `lastKeys`.
+        /// The offset in `lastKeys` at which the block's last key ends.
         let lastKeyEnd: Int
     }
 

@@ -2,7 +2,7 @@ import CSnappy
 import DatabaseReader
 
 /// Encodes blocks as a table file (LevelDB doc/table_format.md): data blocks, an empty metaindex, the index,
-/// and a footer with the places of the last two.
+/// and a footer with the handles of the last two.
 struct TableEncoder {
     private static let magic: UInt64 = 0xdb47_7524_8b80_fb57
     private static let handlesSize = 40
@@ -27,7 +27,7 @@ struct TableEncoder {
 
     private mutating func write(_ contents: TableContents) {
         output.reserveCapacity(contents.size + contents.blocks.count * Self.trailerSize)
-        // Every key of the index is a whole one: there are no others to search through.
+        // Every index key is a restart point, so a lookup is a binary search with no linear scan.
         var index = BlockBuilder(restartInterval: 1)
         var keyStart = 0
         contents.bytes.withUnsafeBytes { bytes in
@@ -73,7 +73,8 @@ struct TableEncoder {
         return handle
     }
 
-    /// Compresses a block to `scratch`. Like LevelDB, leaves it alone if that saves less than an eighth.
+    /// Compresses a block into `scratch`. As in LevelDB, a block stays uncompressed if compression saves less
+    /// than an eighth.
     /// - Returns: the compressed size, or nil.
     private mutating func compress(_ block: UnsafeRawBufferPointer) -> Int? {
         // Snappy itself keeps the length in 32 bits.

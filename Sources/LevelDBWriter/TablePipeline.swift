@@ -8,8 +8,8 @@ final class TablePipeline: Sendable {
         var failure: (any Error)?
     }
 
-    /// The number of tables in memory at a time, which limits its use whatever the store's size. It exceeds
-    /// the number of processors because some tables wait for the disk.
+    /// The number of tables in flight, which bounds memory use regardless of the store's size. More tables
+    /// than CPU cores are useful, because some of them wait for the disk.
     private static let depth = 4
 
     private let folder: DurableFolder
@@ -26,7 +26,7 @@ final class TablePipeline: Sendable {
 
     static func name(of number: UInt64) -> String { "\(String(padded: number)).ldb" }
 
-    /// Takes a table over; waits while too many are under way.
+    /// Queues a table for compression and writing. Blocks while too many tables are in flight.
     func write(_ contents: TableContents, number: UInt64) throws {
         slots.wait()
         if let failure = state.withLock({ $0.failure }) {
@@ -67,7 +67,7 @@ final class TablePipeline: Sendable {
 }
 
 extension String {
-    /// A number in names of files: six digits, or more.
+    /// Formats a file number, zero-padded to at least six digits.
     init(padded number: UInt64) {
         let digits = String(number)
         self = String(repeating: "0", count: Swift.max(0, 6 - digits.count)) + digits
