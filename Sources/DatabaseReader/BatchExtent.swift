@@ -1,18 +1,20 @@
-/// How far a batch reaches whose checksum is wrong or can't be computed, as its own operations tell.
+/// The length of a write batch as derived from its own operations, for a record whose checksum is wrong or
+/// cannot be computed.
 ///
-/// A value may contain what looks like a record of the log: whoever may write a value may write that too. So what lies
-/// within a batch is never taken for the next record.
+/// Any client that can store a value can make it look like a log record. Bytes inside a batch are therefore
+/// never taken for the next record.
 struct BatchExtent {
     enum End: Equatable {
-        /// All operations are there, in so many bytes.
+        /// All operations are present, and the batch has this many bytes.
         case whole(Int)
-        /// The bytes end within an operation, and the batch has at least so many; just as many if no other operation follows.
+        /// The data ends inside an operation. The batch has at least `needs` bytes, and exactly that many if
+        /// `isLast`.
         case cutOff(needs: Int, isLast: Bool)
         case unknown
     }
 
     private(set) var end: End
-    /// Bytes of the operations that are there as a whole, and whether these are all.
+    /// The number of bytes up to the end of the last complete operation, and whether no operation is missing.
     private(set) var covered = 0
     private(set) var isComplete = false
 
@@ -40,7 +42,7 @@ struct BatchExtent {
             covered = bytes.count - reader.remaining
         }
         isComplete = count > 0
-        // A note may follow, which is not counted.
+        // The operation count excludes annotations, so one may still follow.
         let isNote =
             reader.remaining > 0
             && BatchOperation(type: reader.position.pointee).map { $0.entry == nil } ?? false
@@ -48,7 +50,7 @@ struct BatchExtent {
     }
 
     /// Skips an operation's bytes.
-    /// - Returns: what is known if they don't end here; nil if they do.
+    /// - Returns: nil if the operation is complete; otherwise what is known about the batch's end.
     private static func end(
         of operation: BatchOperation, _ reader: inout ByteReader, size: Int, isLast: Bool
     ) -> End? {
@@ -67,7 +69,7 @@ struct BatchExtent {
         reader.remaining == 0 ? .cutOff(needs: size + 1, isLast: false) : .unknown
     }
 
-    /// The same, counted from a later byte on.
+    /// Returns the extent with all sizes measured from `count` bytes into the batch.
     func dropping(_ count: Int) -> BatchExtent {
         var extent = self
         extent.covered = max(0, covered - count)

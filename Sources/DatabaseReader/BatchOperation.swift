@@ -1,15 +1,15 @@
-/// What an operation or a note of a batch consists of, by its first byte.
+/// The layout of an operation or annotation in a write batch, determined by its type byte.
 struct BatchOperation {
-    /// As in a table; nil for a note.
+    /// The `EntryKind` that the operation has in a table; nil for an annotation.
     private(set) var entry: UInt8?
     private(set) var hasColumnFamily = false
     private(set) var hasKey = true
     private(set) var hasValue = false
 
-    /// The marks of RocksDB's TransactionDB.
+    /// The two-phase commit markers of RocksDB's TransactionDB.
     static let inTwoSteps: Set<UInt8> = [0x09, 0x0a, 0x0b, 0x0c, 0x12, 0x13, 0x15]
 
-    /// Nil for a kind that is not known.
+    /// Returns nil for an unknown type.
     init?(type: UInt8) {
         switch type {
         case 0x00: entry = EntryKind.deletion
@@ -24,7 +24,7 @@ struct BatchOperation {
         case 0x0d: hasKey = false  // does nothing
         case 0x0e, 0x0f:
             (entry, hasColumnFamily, hasValue) = (EntryKind.rangeDeletion, type == 0x0e, true)
-        // The others have a twin with a column family, in a table only the one without.
+        // Each remaining kind has a variant with a column family; tables use only the type without one.
         case 0x10, 0x11: (entry, hasColumnFamily, hasValue) = (0x11, type == 0x10, true)
         case 0x16, 0x17: (entry, hasColumnFamily, hasValue) = (0x16, type == 0x17, true)
         case 0x18, 0x19: (entry, hasColumnFamily, hasValue) = (0x18, type == 0x19, true)

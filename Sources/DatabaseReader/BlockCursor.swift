@@ -4,23 +4,24 @@
 /// bytes of the value), the rest of the key, and the value. All keys are internal keys. A table's index is read
 /// with an `IndexBlockCursor`.
 final class BlockCursor {
-    /// The place of the current entry, which belongs to the cursor that this one works for.
+    /// Storage for the current entry, owned by the cursor that uses this block cursor.
     private let entry: UnsafeMutablePointer<CurrentEntry>
     private let keyBuffer = ByteBuffer()
     private var keyCount = 0
 
-    /// The block, and where it is, for messages.
+    /// The block's bytes, and its location for error messages.
     private var base: UnsafePointer<UInt8>
     private var file = ""
     private(set) var blockOffset = 0
-    /// Entries end, and restarts begin, here.
+    /// The offset at which the entries end and the restart array begins.
     private var entriesEnd = 0
     private var restartCount = 0
     private var nextEntry = 0
-    /// The sequence number of all entries in a table that another program made (they hold 0 there); 0 in others.
+    /// The global sequence number of an ingested table, whose entries store 0, shifted into trailer position.
+    /// It is 0 for other tables.
     private var commonSequence: UInt64 = 0
 
-    /// Keeps its entry at `place`, which outlives the cursor.
+    /// Creates a cursor that stores its current entry at `place`, which must outlive the cursor.
     init(place: UnsafeMutablePointer<CurrentEntry>) {
         base = UnsafePointer(keyBuffer.base)
         entry = place
@@ -28,8 +29,8 @@ final class BlockCursor {
 
     private var isValid: Bool { entry.pointee.isValid }
 
-    /// Turns to another block, without a current entry. The block's bytes must stay where they are
-    /// for as long as the cursor is used on them.
+    /// Switches to another block and leaves the cursor invalid. The block's bytes must not move while the
+    /// cursor uses them.
     func attach(
         _ block: UnsafeBufferPointer<UInt8>, file: String, blockOffset: Int, commonSequence: UInt64 = 0
     ) throws {

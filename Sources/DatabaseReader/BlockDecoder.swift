@@ -1,4 +1,4 @@
-/// The place of a block in its table: two varints in the format. Checked against the table's size.
+/// The offset and size of a block in its table, encoded as two varints and checked against the table's size.
 struct BlockHandle {
     /// After each block: one byte of compression type and its checksum.
     static let trailerSize = 5
@@ -24,23 +24,23 @@ struct BlockHandle {
         self.size = size
     }
 
-    /// The beginning of the next block, if nothing lies between.
+    /// The offset just after the block's trailer, where an adjacent block begins.
     var end: Int { offset + size + Self.trailerSize }
 }
 
-/// Turns stored blocks into plain ones.
+/// Verifies and decompresses stored blocks.
 struct BlockDecoder {
     let verifyChecksums: Bool
-    /// For messages.
+    /// The file name for error messages.
     let file: String
     var checksum = BlockChecksum.ofLevelDB
-    /// Whether blocks of all compressions begin with the size of their contents: RocksDB's do since format 2.
+    /// Whether compressed blocks always begin with their uncompressed size, as RocksDB's do since format 2.
     var hasSizes = false
     /// The dictionary that data blocks, and no others, are compressed with.
     var dictionary: [UInt8]?
 
-    /// The contents of the block stored at `stored`, which holds `handle.size` bytes and the
-    /// trailer. They lie in `stored` itself or, if they were compressed, in `scratch`.
+    /// Returns the contents of the block at `stored`, which holds `handle.size` bytes and the trailer. The
+    /// result points into `stored` or, for a compressed block, into `scratch`.
     func decode(
         _ stored: UnsafePointer<UInt8>, _ handle: BlockHandle, scratch: BlockScratch, isData: Bool = false
     ) throws -> UnsafeBufferPointer<UInt8> {

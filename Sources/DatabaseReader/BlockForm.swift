@@ -12,7 +12,7 @@ struct BlockForm {
     private static let separateValues: UInt32 = 1 << 28
     private static let evenKeys: UInt32 = 1 << 29
 
-    /// Entries end, and restarts begin, here.
+    /// The offset at which the entries end and the restart array begins.
     let entriesEnd: Int
     let restartCount: Int
 
@@ -24,7 +24,7 @@ struct BlockForm {
         var count = loadFixed32(start + end)
         if count & Self.hashTable != 0, end >= 2 {
             count &= ~Self.hashTable
-            // A byte for each bucket, and how many there are.
+            // The hash table is one byte per bucket, followed by the number of buckets.
             let buckets = Int(start[end - 2]) | Int(start[end - 1]) << 8
             guard buckets <= end - 2 else {
                 throw Damage(reason: "block of \(block.count) bytes with \(buckets) buckets")
@@ -35,7 +35,7 @@ struct BlockForm {
             throw Damage(
                 kind: .unsupported, reason: "block with keys and values apart, a form that is not read here")
         }
-        // Tells only how to search.
+        // This flag is only a hint for searching, so it can be ignored.
         if count > UInt32(clamping: end / 4) { count &= ~Self.evenKeys }
         guard Int(count) <= end / 4 else {
             throw Damage(reason: "block with \(count) restarts in \(block.count) bytes")
@@ -74,7 +74,7 @@ struct EntryHeader {
         guard unshared + valueCount <= end - rest else { return nil }
     }
 
-    /// Of an entry without the value's length: the value tells its own end.
+    /// Parses an entry that has no value length, because its value is self-delimiting.
     init?(withoutValueCount entry: UnsafePointer<UInt8>, end: UnsafePointer<UInt8>) {
         var reader = ByteReader(entry, count: end - entry)
         guard let shared = reader.varint32(), let unshared = reader.varint32(), unshared <= reader.remaining

@@ -1,7 +1,7 @@
 import Glibc
 
-/// Uninitialised memory that grows on demand and is reused, so that a scan allocates nothing per
-/// entry. Running out of memory is an error here and not a trap: the sizes come from files.
+/// Uninitialised memory that grows on demand and is reused, so that a scan allocates nothing per entry.
+/// Running out of memory throws instead of trapping, because the sizes come from files.
 final class ByteBuffer {
     private(set) var base: UnsafeMutablePointer<UInt8>
     private(set) var capacity: Int
@@ -14,7 +14,7 @@ final class ByteBuffer {
 
     deinit { release() }
 
-    /// Makes room for `count` bytes and keeps the first `used` of what is there.
+    /// Ensures capacity for `count` bytes, preserving the first `used` bytes.
     func reserve(_ count: Int, keeping used: Int, for file: String) throws {
         guard count > capacity else { return }
         let wanted = max(count, min(capacity &* 2, count &+ (64 << 20)), 64)

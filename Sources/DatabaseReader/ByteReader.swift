@@ -1,5 +1,5 @@
-/// Reads LevelDB's basic encodings from borrowed bytes, front to back. Every method answers nil,
-/// and leaves the position undefined, when the bytes end early or are no such encoding.
+/// Reads LevelDB's basic encodings from borrowed bytes, front to back. Every method returns nil, and leaves
+/// the position undefined, if the bytes are truncated or malformed.
 struct ByteReader {
     private(set) var position: UnsafePointer<UInt8>
     let end: UnsafePointer<UInt8>
@@ -50,7 +50,7 @@ struct ByteReader {
         return loadFixed64(position)
     }
 
-    /// `count` bytes in place.
+    /// Returns the next `count` bytes without copying them.
     mutating func bytes(_ count: Int) -> UnsafeBufferPointer<UInt8>? {
         guard count >= 0, count <= remaining else { return nil }
         defer { position += count }

@@ -8,7 +8,7 @@ enum Checksum {
         ~crc32c_extend(UInt32.max, start, count)
     }
 
-    /// Of one byte and those after it.
+    /// The CRC-32C of the byte `first` followed by `count` bytes at `start`.
     static func crc32c(_ first: UInt8, _ start: UnsafePointer<UInt8>, _ count: Int) -> UInt32 {
         ~crc32c_extend(withUnsafePointer(to: first) { crc32c_extend(UInt32.max, $0, 1) }, start, count)
     }
@@ -20,22 +20,22 @@ enum Checksum {
         return (rotated >> 17) | (rotated << 15)
     }
 
-    /// Puts that mask on.
+    /// Applies the mask that `unmask` removes.
     static func mask(_ crc: UInt32) -> UInt32 {
         ((crc >> 15) | (crc << 17)) &+ 0xa282_ead8
     }
 }
 
-/// The checksum after a block of a table, or before a piece of a log.
+/// The checksum that follows a table block or precedes a log fragment.
 package enum TableChecksum {
-    /// Of bytes that are about to be stored, masked.
+    /// Returns the masked CRC-32C of `bytes`, as it is stored on disk.
     package static func masked(_ bytes: UnsafeRawBufferPointer) -> UInt32 {
         guard let start = bytes.baseAddress else { return Checksum.mask(0) }
         return Checksum.mask(Checksum.crc32c(start.assumingMemoryBound(to: UInt8.self), bytes.count))
     }
 }
 
-/// The checksum of a table's blocks: RocksDB leaves the choice to its user (table/format.cc).
+/// The checksum of a table's blocks, which is configurable in RocksDB (table/format.cc).
 struct BlockChecksum: Sendable {
     /// The numbers are those in a table's footer.
     enum Kind: UInt8 {
@@ -45,11 +45,12 @@ struct BlockChecksum: Sendable {
     static let ofLevelDB = BlockChecksum(kind: .crc32c, context: 0)
 
     let kind: Kind
-    /// Since format 6: a number of the table's own, so that a block at a wrong place, or of another table, does not
-    /// pass. 0 without.
+    /// Since format 6, a per-table number mixed into each checksum, so that a block at the wrong offset or
+    /// from another table fails verification. It is 0 in older formats.
     let context: UInt32
 
-    /// The stored form for `count` bytes, of which the last is the block's type, at `offset` of the file.
+    /// Returns the stored checksum of `count` bytes at file offset `offset`. The last byte is the block's
+    /// compression type.
     func compute(_ start: UnsafePointer<UInt8>, _ count: Int, at offset: Int) -> UInt32 {
         let plain: UInt32 =
             switch kind {

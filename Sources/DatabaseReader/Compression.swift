@@ -4,11 +4,11 @@ import CSnappy
 import CZlib
 import CZstandard
 
-/// The compression of a block, which the byte after it tells. LevelDB knows only the first.
+/// The compression of a block, given by the byte that follows it. LevelDB uses only Snappy.
 enum Compression {
     case snappy, zlib, bzip2, lz4, zstandard
 
-    /// Nil for a type that is not known here.
+    /// Returns nil for an unsupported type.
     init?(_ type: UInt8) {
         switch type {
         case 1: self = .snappy
@@ -20,14 +20,14 @@ enum Compression {
         }
     }
 
-    /// Of a type that is not known here, for messages.
+    /// Describes an unsupported type for error messages.
     static func name(of type: UInt8) -> String {
         type == 6 ? "the compression Xpress, which only Windows has" : "unknown compression \(type)"
     }
 
-    /// No honest block expands more than this: Snappy's densest element makes 64 bytes of 3, LZ4's longest match
-    /// takes a byte for 255, deflate's two bits for 258; a Zstandard block of 4 bytes can stand for 128 KiB, and
-    /// bzip2 comes close to that.
+    /// The largest expansion ratio of a valid block. Snappy's densest element yields 64 bytes from 3, LZ4
+    /// needs one byte per 255 bytes of a match, and deflate two bits per 258. A Zstandard block of 4 bytes
+    /// can stand for 128 KiB, and bzip2 comes close to that.
     var largestExpansion: Int {
         switch self {
         case .snappy: 64
@@ -38,7 +38,7 @@ enum Compression {
     }
 }
 
-/// Memory for the contents of one compressed block after the other.
+/// A reusable buffer into which blocks are decompressed, one at a time.
 final class BlockScratch {
     struct Problem: Error { let reason: String }
 
@@ -51,8 +51,8 @@ final class BlockScratch {
 
     var isUsed: Bool { buffer.capacity > 0 }
 
-    /// The contents of a compressed block; they stay until the next call.
-    /// - Throws: `Problem` for a damaged block.
+    /// Decompresses a block. The result is valid until the next call.
+    /// - Throws: `Problem` if the block is corrupt.
     func unpack(
         _ block: UnsafeBufferPointer<UInt8>, _ compression: Compression, hasSize: Bool, dictionary: [UInt8]?,
         file: String
@@ -77,14 +77,14 @@ final class BlockScratch {
         return UnsafeBufferPointer(start: buffer.base, count: size)
     }
 
-    /// Reads how large the contents are; nil where the block does not say.
+    /// Reads the uncompressed size, or returns nil if the block does not store it.
     private static func size(_ reader: inout ByteReader, _ compression: Compression, hasSize: Bool) throws
         -> Int?
     {
         let size: Int?
         switch compression {
         case .snappy:
-            // Its own form begins with the size, which stays for it to read.
+            // Snappy's own format begins with the size, so it is left in the input for the decompressor.
             var count = 0
             let isKnown = reader.position.withMemoryRebound(to: CChar.self, capacity: reader.remaining) {
                 snappy_uncompressed_length($0, reader.remaining, &count) == SNAPPY_OK
@@ -101,7 +101,7 @@ final class BlockScratch {
         return size
     }
 
-    /// Tries with more and more room.
+    /// Decompresses a block of unknown size, retrying with ever larger buffers.
     private func unpackWithoutSize(
         _ block: UnsafeBufferPointer<UInt8>, _ compression: Compression, _ dictionary: [UInt8], file: String
     ) throws -> UnsafeBufferPointer<UInt8> {
@@ -116,7 +116,8 @@ final class BlockScratch {
         throw Problem(reason: "\(compression) block with more than \(Self.largestBlock) bytes of contents")
     }
 
-    /// Answers how many bytes came out; nil if there is too little room, which a damaged block can also seem to need.
+    /// Returns the decompressed size, or nil if `room` is too small. A corrupt block can also appear to need
+    /// more space.
     private func run(
         _ compression: Compression, _ input: UnsafeBufferPointer<UInt8>, room: Int, _ dictionary: [UInt8]
     ) throws -> Int? {
@@ -179,7 +180,7 @@ final class BlockScratch {
         return Int(count)
     }
 
-    /// RocksDB stores deflate's bare stream, with a window of 2^14 bytes.
+    /// RocksDB stores a raw deflate stream, with a window of 2^14 bytes.
     private func inflate(_ input: UnsafeBufferPointer<UInt8>, _ room: Int, _ dictionary: [UInt8]) throws
         -> Int?
     {
@@ -204,7 +205,7 @@ final class BlockScratch {
     }
 }
 
-/// Restores the records of a log that RocksDB compresses (`wal_compression`): each is one Zstandard frame.
+/// Decompresses the records of a RocksDB log with `wal_compression`. Each record is one Zstandard frame.
 final class RecordUnpacker {
     private static let largestRecord = 1 << 30
 
@@ -232,7 +233,7 @@ final class RecordUnpacker {
 
     deinit { ZSTD_freeDCtx(context) }
 
-    /// The record's contents; they stay until the next call.
+    /// Decompresses a record. The result is valid until the next call.
     func unpack(_ record: UnsafeBufferPointer<UInt8>, file: String, offset: Int) throws
         -> UnsafeBufferPointer<UInt8>
     {
@@ -241,7 +242,7 @@ final class RecordUnpacker {
         var used = 0
         var left = record.count
         while left > 0 {
-            // Memory grows with what really comes out, not with what the frame claims.
+            // The buffer grows with the actual output, not with the size that the frame claims.
             guard used < Self.largestRecord else {
                 throw DatabaseReaderError(
                     .corruption, file: file, offset: offset,

@@ -2,15 +2,15 @@ import Glibc
 
 /// Walks a snapshot in ascending order of keys; deleted and overwritten entries are hidden.
 ///
-/// A cursor begins at no entry: call `seekToFirst` or `seek` first. After a method threw it is at
-/// no entry again. It keeps what it reads alive, and is for one thread at a time.
+/// A new cursor is not positioned: call `seekToFirst` or `seek` first. After a method throws, the cursor is
+/// invalid again. A cursor keeps the data that it reads alive, and is for one thread at a time.
 public final class DatabaseCursor {
     private let merged: MergingCursor
     private let lastSequence: UInt64
     private let deletedRangeSource: DeletedRangeSource
-    /// Nil if there are none, or the cursor has not been used yet.
+    /// The deleted ranges; nil if there are none or the cursor has not been positioned yet.
     private var deletedRanges: DeletedRanges?
-    /// The last key that was shown or that a deletion hides: older entries of it are passed over.
+    /// The last key that was returned or found deleted. Its older entries are skipped.
     private let passed = ByteBuffer()
     private var passedCount = 0
     private var hasPassed = false
@@ -45,7 +45,7 @@ public final class DatabaseCursor {
         }
     }
 
-    /// Moves to the next key; does nothing when the cursor is at no entry.
+    /// Moves to the next key; does nothing if the cursor is invalid.
     public func next() throws {
         guard isValid, let top = merged.top else { return }
         try settle {
@@ -54,20 +54,20 @@ public final class DatabaseCursor {
         }
     }
 
-    /// Lends the current key's bytes without a copy; they are valid during the call. No bytes when
-    /// the cursor is at no entry.
+    /// Calls `body` with the current key's bytes, which are not copied and are valid only during the call.
+    /// The buffer is empty if the cursor is invalid.
     public func withKey<R>(_ body: (UnsafeRawBufferPointer) throws -> R) rethrows -> R {
         try body(current.map { UnsafeRawBufferPointer($0.pointee.key.userBytes) } ?? Self.noBytes)
     }
 
-    /// Lends the current value's bytes without a copy; they are valid during the call. No bytes
-    /// when the cursor is at no entry.
+    /// Calls `body` with the current value's bytes, which are not copied and are valid only during the call.
+    /// The buffer is empty if the cursor is invalid.
     public func withValue<R>(_ body: (UnsafeRawBufferPointer) throws -> R) rethrows -> R {
         try body(current.map { UnsafeRawBufferPointer($0.pointee.value) } ?? Self.noBytes)
     }
 
-    /// Lends the current entry with its trailer (sequence number and kind, as in `InternalKeyView`), for
-    /// writing it to another table. Does nothing when the cursor is at no entry.
+    /// Calls `body` with the current key, trailer (sequence number and kind, as in `InternalKeyView`) and
+    /// value, for writing them to another table. Does nothing if the cursor is invalid.
     package func withEntry(_ body: (UnsafeRawBufferPointer, UInt64, UnsafeRawBufferPointer) throws -> Void)
         rethrows
     {
@@ -83,7 +83,7 @@ public final class DatabaseCursor {
 
     private var current: UnsafeMutablePointer<CurrentEntry>? { isValid ? merged.top : nil }
 
-    /// Moves, and then on to the next visible entry.
+    /// Runs `move`, then advances to the first visible entry from there.
     private func settle(after move: () throws -> Void) throws {
         isValid = false
         do {

@@ -5,7 +5,7 @@ public enum DatabaseEngine: Sendable {
 
 /// A file of a store.
 public struct DatabaseFileInfo: Sendable, Equatable {
-    /// Without the folder.
+    /// The file name, without the directory.
     public let name: String
     /// In bytes.
     public let size: UInt64
@@ -13,17 +13,17 @@ public struct DatabaseFileInfo: Sendable, Equatable {
 
 /// A live table of a store.
 public struct DatabaseTableInfo: Sendable, Equatable {
-    /// The one in its name.
+    /// The file number in the table's name.
     public let number: UInt64
     /// "000042.ldb", or "000042.sst" in old stores and RocksDB's.
     public let name: String
-    /// 0 to 6, unless RocksDB was told to have more.
+    /// The table's level: 0 to 6, unless RocksDB is configured with more levels.
     public let level: Int
-    /// In bytes, as the MANIFEST tells.
+    /// The size in bytes, according to the MANIFEST.
     public let size: UInt64
-    /// The first key in it, deleted ones included.
+    /// The first key in the table, including deleted keys.
     public let smallestKey: [UInt8]
-    /// The last key in it, deleted ones included.
+    /// The last key in the table, including deleted keys.
     public let largestKey: [UInt8]
 
     init(_ table: TableFile) {

@@ -1,14 +1,14 @@
 import HeapModule
 
-/// A range of keys that RocksDB deleted at once (`DeleteRange`): entries that are older than it are gone.
+/// A range of keys deleted by RocksDB's `DeleteRange`. It hides entries with lower sequence numbers.
 struct DeletedRange: Sendable {
     var start: [UInt8]
-    /// Not part of the range.
+    /// The exclusive upper bound.
     var end: [UInt8]
     let sequence: UInt64
 }
 
-/// All deleted ranges of a snapshot, cut where they overlap, so that of each key only the newest one is kept.
+/// All deleted ranges of a snapshot, split where they overlap so that only the newest range covers each key.
 struct DeletedRanges: Sendable {
     /// Ascending, without overlaps.
     private(set) var pieces: [DeletedRange] = []
@@ -41,7 +41,7 @@ struct DeletedRanges: Sendable {
         }
     }
 
-    /// Whether the entry is gone.
+    /// Whether a newer range deletion hides the entry.
     func hide(_ key: InternalKeyView) -> Bool {
         var low = 0
         var high = pieces.count
@@ -59,16 +59,16 @@ struct DeletedRanges: Sendable {
 }
 
 extension TableFile {
-    /// Entries share the beginnings of their keys, so that a small block can stand for any number of long ones.
+    /// A limit is needed because keys are prefix-compressed: a small block can expand to very many long keys.
     private static let mostRangeBytes = 256 << 20
 
-    /// The ranges that this table deletes. They count only between its first and its last key: beyond, another table
-    /// has the range too, or newer entries have lost their sequence numbers since.
+    /// Returns the ranges that this table deletes, clipped to its first and last key. Beyond those bounds,
+    /// either another table has the range too, or newer entries have had their sequence numbers zeroed.
     func deletedRanges(verifyChecksums: Bool) throws -> [DeletedRange] {
         let file = try open()
         let layout = try TableLayout(self, file, verifyChecksums: verifyChecksums)
         guard let block = layout.deletedRanges else { return [] }
-        // A last key of this trailer is itself the end of a range, and not part of the table.
+        // A largest key with this trailer is the exclusive end of a range, and not part of the table.
         let isOpen = meta.largest.trailer == maximumSequence << 8 | UInt64(EntryKind.rangeDeletion)
         let last = meta.largest.userKey + (isOpen ? [] : [0])
         var ranges: [DeletedRange] = []

@@ -4,9 +4,9 @@ import Glibc
 /// architecture Swift runs on (asm-generic/fcntl.h).
 private let openWithoutAccessTime: Int32 = 0o1000000
 
-/// Opens for reading without touching the access time; files of another owner refuse that with
-/// EPERM, and are then opened plainly. `O_NONBLOCK` keeps a FIFO in place of a file from
-/// blocking. Answers -1 with `errno` set on failure.
+/// Opens a file for reading without updating its access time. Another owner's file refuses that with EPERM,
+/// and is then opened normally. `O_NONBLOCK` keeps an unexpected FIFO from blocking. Returns -1 with `errno`
+/// set on failure.
 private func openForReading(_ name: String, in folder: Int32, flags: Int32 = 0) -> Int32 {
     let plain = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK | flags
     var mode = plain | openWithoutAccessTime
@@ -27,7 +27,7 @@ private func systemFailure(_ code: Int32, file: String, doing action: String) ->
         systemError: code)
 }
 
-/// The properties that distinguish one file from another, and the states of a growing file.
+/// A file's identity and size, which distinguish it from other files and from its own earlier states.
 struct FileStatus: Equatable, Sendable {
     let device: UInt64
     let inode: UInt64
@@ -40,13 +40,14 @@ struct FileStatus: Equatable, Sendable {
         size = max(0, Int(status.st_size))
     }
 
-    /// Whether both are of one file, whatever its size was.
+    /// Whether both statuses belong to the same file, regardless of size.
     func isSameFile(as other: FileStatus) -> Bool {
         device == other.device && inode == other.inode
     }
 }
 
-/// The first `limit` bytes of a small file, read without touching it; nil if it is absent or unreadable.
+/// Returns the first `limit` bytes of a small file, without updating its access time; nil if the file is
+/// missing or unreadable.
 package func contentsIfReadable(of path: String, limit: Int = 4096) -> [UInt8]? {
     let descriptor = openForReading(path, in: AT_FDCWD)
     guard descriptor >= 0 else { return nil }
@@ -56,13 +57,13 @@ package func contentsIfReadable(of path: String, limit: Int = 4096) -> [UInt8]? 
     return count >= 0 ? Array(bytes[..<count]) : nil
 }
 
-/// The names of all files in a folder, in no order.
+/// Returns the names of all files in a directory, in no particular order.
 package func namesOfFiles(in folder: String) throws -> [String] { try Folder(path: folder).names() }
 
 /// A regular file held open for positioned reads. It stays readable when its name is removed.
 final class ReadOnlyFile: Sendable {
     let descriptor: Int32
-    /// "folder/name", for messages.
+    /// "directory/name", for error messages.
     let displayName: String
     /// The file's status when it was opened.
     let status: FileStatus
@@ -88,7 +89,7 @@ final class ReadOnlyFile: Sendable {
     /// The file's size in bytes now.
     func currentSize() throws -> Int { FileStatus(try currentStatus()).size }
 
-    /// Whether the file is in some folder still, and not deleted.
+    /// Whether the file is still linked in some directory, that is, not deleted.
     func hasName() throws -> Bool { try currentStatus().st_nlink > 0 }
 
     private func currentStatus() throws -> stat {
@@ -117,10 +118,10 @@ final class ReadOnlyFile: Sendable {
     }
 }
 
-/// A store's folder, held open, so that all names are looked up in the very same folder.
+/// A store's directory, held open so that all names are resolved in the same directory even if it is renamed.
 final class Folder: Sendable {
     private let descriptor: Int32
-    /// The folder's last path component, for messages.
+    /// The directory's last path component, for error messages.
     let displayName: String
 
     init(path: String) throws {
@@ -142,7 +143,7 @@ final class Folder: Sendable {
 
     func displayName(of name: String) -> String { "\(displayName)/\(name)" }
 
-    /// The named file, open; nil if there is none.
+    /// Opens the named file, or returns nil if it does not exist.
     func openIfPresent(_ name: String) throws -> ReadOnlyFile? {
         let opened = openForReading(name, in: descriptor)
         guard opened >= 0 else {
@@ -162,15 +163,15 @@ final class Folder: Sendable {
         return FileStatus(status)
     }
 
-    /// Whether a file that was opened under that name has another one now.
+    /// Whether a file that was opened as `name` has since been renamed, as opposed to deleted.
     func hasRenamed(_ file: ReadOnlyFile, from name: String) throws -> Bool {
         if let status = try status(of: name), status.isSameFile(as: file.status) { return false }
         return try file.hasName()
     }
 
-    /// All names in the folder but "." and "..", in no order.
+    /// Returns all names in the directory except "." and "..", in no particular order.
     func names() throws -> [String] {
-        // A descriptor of its own: a folder's read position belongs to the open description.
+        // Use a separate descriptor, because the read position belongs to the open file description.
         let own = openForReading(".", in: descriptor, flags: O_DIRECTORY)
         guard own >= 0 else { throw systemFailure(errno, file: displayName, doing: "cannot list") }
         guard let listing = fdopendir(own) else {

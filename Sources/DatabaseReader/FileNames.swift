@@ -1,7 +1,7 @@
-/// LevelDB's names of files.
+/// LevelDB's file naming scheme.
 package enum FileNames {
     package static let current = "CURRENT"
-    /// RocksDB gives a store a name of its own, and writes it here.
+    /// The file in which RocksDB stores a database's unique id.
     static let identity = "IDENTITY"
     private static let manifestPrefix = "MANIFEST-"
 
@@ -28,8 +28,8 @@ package enum FileNames {
         name.hasPrefix(manifestPrefix) && number(name.dropFirst(manifestPrefix.count)) != nil
     }
 
-    /// The number in "000042.ldb", "000042.log", "000042.dbtmp" or "MANIFEST-000042": names that LevelDB gives,
-    /// and removes when it has no use for them any more. Nil for all others.
+    /// Returns the number in "000042.ldb", "000042.log", "000042.dbtmp" or "MANIFEST-000042": the files that
+    /// LevelDB creates, and deletes once they are obsolete. Returns nil for all other names.
     package static func number(inNameOfOwn name: String) -> UInt64? {
         if name.hasPrefix(manifestPrefix) { return number(name.dropFirst(manifestPrefix.count)) }
         guard let dot = name.lastIndex(of: "."), ownSuffixes.contains(name[dot...]) else { return nil }

@@ -1,15 +1,16 @@
-/// Tables that belong to a store although its MANIFEST does not know them: CURRENT names an old MANIFEST, or the end of it
-/// is gone. Without them old values would pass for the newest, and the database's own library would delete them.
+/// Detects tables that belong to a store but are missing from its MANIFEST, because CURRENT names an old
+/// MANIFEST or the MANIFEST is truncated. Without those tables, stale values would appear current, and
+/// LevelDB or RocksDB would delete the tables.
 enum ForgottenTables {
-    /// The first such table; nil if there is none.
+    /// Returns the name of the first table that the MANIFEST lacks, or nil.
     static func first(beside store: StoreFiles, _ logs: LogContents, in folder: Folder) throws -> String? {
-        // What a writer is about to put into a new table is in a log until the MANIFEST knows the table. So the logs go on
-        // where the known tables end.
+        // The contents of a new table stay in a log until the MANIFEST lists the table. If the logs continue
+        // where the listed tables end, nothing is missing.
         let last = store.version.lastSequence
         if let next = logs.firstSequence, next <= last &+ 1 { return nil }
         let known = Set(store.tables.joined().map(\.name))
         return try folder.names().sorted().first { name in
-            // Tables that were replaced can still lie there. They have nothing new.
+            // Obsolete tables may still exist, but they contain no newer sequence numbers.
             guard let number = FileNames.tableNumber(name), !known.contains(name) else { return false }
             return newestSequence(of: name, number, in: folder) > last
         }
@@ -23,7 +24,7 @@ enum ForgottenTables {
         )
     }
 
-    /// Of all changes in a table; 0 if none can be read.
+    /// Returns the highest sequence number in a table, or 0 if no entry can be read.
     static func newestSequence(of name: String, _ number: UInt64, in folder: Folder) -> UInt64 {
         guard let size = try? folder.status(of: name)?.size,
             let table = try? SalvagedTable(

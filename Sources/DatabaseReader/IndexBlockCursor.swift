@@ -1,16 +1,18 @@
-/// The form of the entries in a table's index. RocksDB's newer forms save space (table/format.h, `IndexValue`).
+/// The encoding of a table's index entries. RocksDB's newer encodings save space (table/format.h,
+/// `IndexValue`).
 struct IndexForm: Sendable {
-    /// Whether the index leads to blocks that are indexes themselves, and those to the data.
+    /// Whether the index has two levels: a top block that points to index blocks, which point to the data.
     var isPartitioned = false
     /// Whether keys are internal keys, with a sequence number.
     var hasInternalKeys = true
-    /// Whether a handle whose key shares bytes with the one before is only the change of size since that one.
+    /// Whether handles are delta-encoded: an entry that shares key bytes with the previous entry stores only
+    /// the difference in block size.
     var hasShortHandles = false
     /// Whether a block's first key follows its handle.
     var hasFirstKeys = false
 }
 
-/// Walks an index block: for each block of the table, in order, a key that is not before its last one, and where it is.
+/// Walks an index block. Each entry has a block's handle and a key that is not before that block's last key.
 final class IndexBlockCursor {
     /// Holds the key of the current entry.
     private let keyBuffer = ByteBuffer()
@@ -25,12 +27,12 @@ final class IndexBlockCursor {
     private var restartCount = 0
     private var nextEntry = 0
 
-    /// The place of the current entry's block; nil when the cursor is at no entry.
+    /// The handle of the current entry's block; nil if the cursor is invalid.
     private(set) var handle: BlockHandle?
 
     init() { base = UnsafePointer(keyBuffer.base) }
 
-    /// Turns to another block, without a current entry. The block's bytes must stay where they are.
+    /// Switches to another block and leaves the cursor invalid. The block's bytes must not move while in use.
     func attach(
         _ block: UnsafeBufferPointer<UInt8>, _ form: IndexForm, file: String, blockOffset: Int, limit: Int
     ) throws {
@@ -50,7 +52,7 @@ final class IndexBlockCursor {
         nextEntry = entriesEnd
     }
 
-    /// Forgets the block, whose bytes may go.
+    /// Releases the block, so that its bytes may be freed.
     func detach() {
         handle = nil
         (entriesEnd, restartCount, nextEntry) = (0, 0, 0)
@@ -90,7 +92,7 @@ final class IndexBlockCursor {
         try next()
     }
 
-    /// Moves to the next entry. After the last one the cursor is at none.
+    /// Moves to the next entry. After the last entry the cursor becomes invalid.
     func next() throws {
         let previous = handle
         handle = nil
@@ -120,7 +122,7 @@ final class IndexBlockCursor {
         nextEntry = reader.position - base
     }
 
-    /// Of a block that follows `previous`, with the change of size: least significant bit first the sign, then the amount.
+    /// Decodes the handle of the block after `previous` from a zigzag-encoded difference in size.
     private static func handle(after previous: BlockHandle, _ reader: inout ByteReader, limit: Int)
         -> BlockHandle?
     {
@@ -139,7 +141,7 @@ final class IndexBlockCursor {
         return header
     }
 
-    /// Nil for a key that is too short to have a sequence number.
+    /// Compares an index key with `target`. Returns nil if an internal key is too short to have a trailer.
     private func compare(_ key: UnsafePointer<UInt8>, _ count: Int, _ target: InternalKeyView) -> Int? {
         guard form.hasInternalKeys else { return compareBytes(key, count, target.userKey, target.userCount) }
         return count >= 8 ? InternalKeyView(encoded: key, count: count).compare(target) : nil

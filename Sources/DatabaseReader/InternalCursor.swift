@@ -4,10 +4,10 @@ struct CurrentEntry {
     var key: InternalKeyView
     var value = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
 
-    /// Allocates a place for an entry, without an entry in it.
+    /// Allocates storage for an entry, initially invalid.
     static func makePlace() -> UnsafeMutablePointer<CurrentEntry> {
         let place = UnsafeMutablePointer<CurrentEntry>.allocate(capacity: 1)
-        // The key of no bytes needs some address: the place's own will do.
+        // An empty key still needs a non-nil address, so it borrows the allocation's own.
         let somewhere = UnsafeRawPointer(place).assumingMemoryBound(to: UInt8.self)
         let key = InternalKeyView(userKey: somewhere, userCount: 0, trailer: 0)
         place.initialize(to: CurrentEntry(key: key))
@@ -20,7 +20,7 @@ struct CurrentEntry {
 class InternalCursor {
     final let entry: UnsafeMutablePointer<CurrentEntry>
 
-    /// Takes over a place made by `CurrentEntry.makePlace`.
+    /// Takes ownership of storage from `CurrentEntry.makePlace`.
     init(place: UnsafeMutablePointer<CurrentEntry>) {
         entry = place
     }
@@ -48,6 +48,6 @@ class InternalCursor {
     /// Moves to the first entry at or after `target`.
     func seek(_ target: InternalKeyView) throws {}
 
-    /// Moves on; the cursor is valid.
+    /// Moves to the next entry. The cursor must be valid.
     func next() throws {}
 }

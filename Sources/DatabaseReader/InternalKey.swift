@@ -5,11 +5,11 @@ enum EntryKind {
     static let deletion: UInt8 = 0
     static let value: UInt8 = 1
     static let merge: UInt8 = 2
-    /// Of a key that was written once: to a reader the same as another deletion.
+    /// Deletes a key that was written only once. Readers treat it like any other deletion.
     static let singleDeletion: UInt8 = 7
     static let rangeDeletion: UInt8 = 15
 
-    /// An entry of another kind in words, for messages.
+    /// Describes an unsupported entry kind for error messages.
     static func name(of kind: UInt8) -> String {
         switch kind {
         case merge: "a merge operand, which only the program that wrote it can apply"

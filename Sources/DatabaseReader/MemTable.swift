@@ -50,7 +50,7 @@ final class MemTable: @unchecked Sendable {
         used += bytes.count
     }
 
-    /// Call once, when all is added.
+    /// Sorts the entries. Call this once, after all entries are added.
     func sort() {
         let start = UnsafePointer(arena.base)
         entries.sort { Self.key($0, start).compare(Self.key($1, start)) < 0 }

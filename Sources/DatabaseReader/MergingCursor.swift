@@ -1,7 +1,7 @@
 /// Merges cursors into one order of internal keys. The children that have an entry are kept
 /// sorted: in a run of entries from one child each step costs a single comparison.
 final class MergingCursor {
-    /// A child without a count of references; `all` keeps it alive.
+    /// An unretained child cursor; `all` keeps it alive.
     private struct Child {
         let cursor: Unmanaged<InternalCursor>
         let entry: UnsafeMutablePointer<CurrentEntry>
@@ -13,7 +13,7 @@ final class MergingCursor {
     }
 
     private let all: [InternalCursor]
-    /// Room for a child each; the first `count` have an entry.
+    /// One slot per child. The first `count` slots hold the valid children, in key order.
     private let sorted: UnsafeMutablePointer<Child>
     private var count = 0
 
@@ -55,7 +55,7 @@ final class MergingCursor {
         }
     }
 
-    /// After an error the cursor is at no entry.
+    /// Invalidates the cursor, for use after an error.
     func invalidate() {
         count = 0
     }
@@ -68,7 +68,7 @@ final class MergingCursor {
         count = ordered.count
     }
 
-    /// Puts the first child, which now belongs after the second, in its place.
+    /// Moves the first child, which now sorts after the second, to its sorted position.
     private func resettleFirst(_ first: Child) {
         let key = first.entry.pointee.key
         var low = 2

@@ -5,7 +5,7 @@ struct MetaBlockReader {
     let file: ReadOnlyFile
     let decoder: BlockDecoder
 
-    /// Lends the contents of a block.
+    /// Calls `body` with the decoded contents of a block, which are valid only during the call.
     func withContents<R>(of block: BlockHandle, _ body: (UnsafeBufferPointer<UInt8>) throws -> R) throws -> R
     {
         let (stored, scratch) = (ByteBuffer(), BlockScratch())
@@ -20,8 +20,8 @@ struct MetaBlockReader {
         try withContents(of: block) { try forEachEntry(in: $0, at: block.offset, body) }
     }
 
-    /// The same for properties, one of which RocksDB can have set to another number after it had written the block:
-    /// the checksum is that of the block with a 0 there.
+    /// Calls `body` for each entry of a properties block. RocksDB may overwrite the property `changed` after
+    /// writing the block; the checksum then matches the block with 0 in that property.
     func forEachProperty(
         in block: BlockHandle, changing changed: String,
         _ body: (String, UnsafeBufferPointer<UInt8>) throws -> Void

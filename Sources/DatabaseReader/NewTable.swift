@@ -5,12 +5,12 @@ struct TableMeta: Sendable {
     let size: Int
     let smallest: InternalKey
     let largest: InternalKey
-    /// The newest sequence number in it, where the MANIFEST tells: RocksDB's does.
+    /// The highest sequence number in the table. Only RocksDB's MANIFEST records it.
     let largestSequence: UInt64?
 }
 
 extension TableMeta {
-    /// A table that no MANIFEST describes: it may hold any key.
+    /// Describes a table that no MANIFEST lists, with bounds that allow any key.
     init(number: UInt64, size: Int) {
         let last = InternalKey(userKey: [UInt8](repeating: 0xff, count: 64), trailer: 0)
         self.init(
@@ -21,11 +21,12 @@ extension TableMeta {
 
 /// The number of levels in every LevelDB store, and in a RocksDB store unless its options say otherwise.
 let levelCount = 7
-/// No store has more.
+/// An upper bound on the number of levels in any store.
 let mostLevels = 64
 
 extension VersionEdit {
-    /// Fields that only the newest form has: a tag, a length and as many bytes, up to the first tag.
+    /// Custom fields of the newest new-file encoding. Each is a tag, a length and that many bytes; the tag
+    /// `end` terminates the list.
     private enum Field {
         static let end: UInt32 = 1
         static let oldestLogNumber: UInt32 = 3
@@ -35,7 +36,8 @@ extension VersionEdit {
         static let path: UInt32 = 65
     }
 
-    /// Level, number, size and bounds; in RocksDB's forms then the range of sequence numbers.
+    /// Decodes a new table's level, number, size and key bounds and, in RocksDB's encodings, its range of
+    /// sequence numbers.
     mutating func decodeNewFile(_ tag: UInt32, from reader: inout ByteReader) throws {
         let level = try Self.level(from: &reader)
         let number = try Self.require(reader.varint64(), "new file's number")

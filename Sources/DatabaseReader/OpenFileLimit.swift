@@ -6,7 +6,7 @@ package enum OpenFileLimit {
     private static let reserve = 128
 
     /// Raises the soft limit to `wanted`, or as far as the hard one allows.
-    /// - Returns: the limit from now on; nil if the system does not tell.
+    /// - Returns: the resulting limit, or nil if it cannot be read.
     package static func raise(to wanted: Int) -> Int? {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()
@@ -16,7 +16,7 @@ package enum OpenFileLimit {
         return Int(clamping: limit.rlim_cur)
     }
 
-    /// As many as a process may have by the kernel's default (`fs.nr_open`).
+    /// The kernel's default ceiling on open files per process (`fs.nr_open`).
     package static let highest = 1 << 20
 
     /// How many tables can be held open, after raising the limit if `wanted` tables would not fit otherwise.

@@ -1,9 +1,10 @@
-/// RocksDB's options, which it writes beside the store: "OPTIONS-000012", and in it lines like "  wal_dir=/fast".
+/// The file in which RocksDB records its options: "OPTIONS-000012", with lines like "wal_dir=/fast".
 enum OptionsFile {
     private static let prefix = "OPTIONS-"
     private static let largest = 1 << 20
 
-    /// Logs can be kept in another folder. Without them the newest changes are missing, and nothing else tells.
+    /// Throws if the logs are kept in another directory. The newest changes would otherwise be missing
+    /// without any sign.
     static func requireLogs(in folder: Folder, names: [String]) throws {
         // Numbers have leading zeros, so the last name is the newest file's.
         guard let name = names.filter({ $0.hasPrefix(prefix) }).max(),
@@ -17,7 +18,8 @@ enum OptionsFile {
         let logs = text.split(separator: "\n").lazy.map { $0.drop { $0 == " " } }.first {
             $0.hasPrefix("wal_dir=")
         }
-        // Older versions name the store's own folder here; it may have been moved since, and keep its name.
+        // Older versions record the store's own directory here. The store may have moved since, so only the
+        // last path component is compared.
         guard let path = logs?.dropFirst("wal_dir=".count), !path.isEmpty,
             path.split(separator: "/").last.map(String.init) != folder.displayName
         else { return }

@@ -11,7 +11,7 @@ struct PointLookup {
         if isHit(cursor) { return try value(of: cursor) }
         if let hit = try newestInLevel0(tables[0]) { return try value(of: hit) }
         for level in tables.dropFirst() {
-            // Usually one: RocksDB can put the entries of a key into neighbouring tables.
+            // Usually only one table matches, but RocksDB can split a key's entries across adjacent tables.
             for table in level[level.firstIndex(notBefore: target)...] {
                 guard mayHold(table) else { break }
                 if let hit = try search(table) { return try value(of: hit) }

@@ -1,5 +1,5 @@
-/// A reused piece of a file in memory. Reads that follow one another make it read ahead, up to
-/// `maximumReadahead`; reads that jump fetch only what they ask for.
+/// A reusable buffer over part of a file. Sequential reads trigger readahead of up to `maximumReadahead`
+/// bytes; random reads fetch only what they request.
 final class ReadWindow {
     /// 256 KiB: large enough for the cost of a system call to vanish, small enough for the cache.
     static let usualReadahead = 256 << 10
@@ -18,8 +18,8 @@ final class ReadWindow {
         self.maximumReadahead = maximumReadahead
     }
 
-    /// Turns to another file, of which the first `limit` bytes are of interest. A read at its
-    /// beginning counts as the continuation of reads so far.
+    /// Switches to another file, of which only the first `limit` bytes are read. A read at offset 0 counts as
+    /// sequential with the reads so far.
     func attach(_ file: ReadOnlyFile, limit: Int) {
         self.file = file
         self.limit = limit

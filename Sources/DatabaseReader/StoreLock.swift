@@ -1,7 +1,7 @@
 import Glibc
 import Synchronization
 
-/// Tells whether a writer holds a store's LOCK file, without locking anything.
+/// Reports whether a writer holds a store's LOCK file, without locking anything.
 package enum StoreLock {
     /// Linux's `F_OFD_GETLK` (uapi/asm-generic/fcntl.h). Unlike `F_GETLK` it also reports locks of
     /// this very process.
@@ -12,7 +12,7 @@ package enum StoreLock {
     /// LevelDB that the same process has open.
     private static let opened = Mutex<[[UInt64]: ReadOnlyFile]>([:])
 
-    /// The process that has the database in the folder `path` open for writing, or nil.
+    /// Returns the pid of the process that has the database in the directory `path` open for writing, or nil.
     package static func holder(of path: String) throws -> Int32? {
         try holder(in: Folder(path: path))
     }

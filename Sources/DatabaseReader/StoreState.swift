@@ -1,13 +1,13 @@
-/// The state by which changes of a store's set of files are noticed: every such change appends to the
-/// MANIFEST or replaces it with a new one.
+/// The MANIFEST's name and status, compared to detect changes in a store's set of files. Every such change
+/// appends to the MANIFEST or replaces it.
 struct StoreState: Equatable {
-    /// LevelDB's own names have some 20 bytes.
+    /// The size limit for CURRENT. The names that LevelDB writes there have about 20 bytes.
     private static let longestCurrent = 1024
     /// The bytes that RocksDB's encryption puts before the contents of every file.
     private static let encryptedHeader = 4096
 
     let manifestName: String
-    /// Nil if there is no such file (any more).
+    /// The MANIFEST's status; nil if the file does not exist, or no longer does.
     let manifest: FileStatus?
 
     init(of folder: Folder) throws {

@@ -25,15 +25,15 @@ final class TableFile: Sendable {
     }
 }
 
-/// A table with its index block in memory. The table is as long as the MANIFEST says, as for
-/// LevelDB. Of an index in parts only the part that leads to the others is kept.
+/// A table with its index block in memory. As in LevelDB, the table's size is taken from the MANIFEST. For a
+/// partitioned index, only the top-level block is kept.
 ///
 /// Not changed after `init`, hence safe to share between threads.
 final class TableReader: @unchecked Sendable {
     let file: ReadOnlyFile
     let layout: TableLayout
     let index: UnsafeBufferPointer<UInt8>
-    /// Hold the bytes of `index`.
+    /// The buffers that own the bytes of `index`.
     private let stored = ByteBuffer()
     private let scratch = BlockScratch()
 
@@ -48,7 +48,7 @@ final class TableReader: @unchecked Sendable {
         index = try layout.decoder.decode(UnsafePointer(stored.base), layout.index, scratch: scratch)
     }
 
-    /// Where in the table entries of `target` would be, to a block's accuracy.
+    /// Returns the offset of the block that would contain `target`.
     func approximateOffset(of target: InternalKeyView) throws -> Int {
         let cursor = TableIndexCursor()
         try cursor.attach(self)

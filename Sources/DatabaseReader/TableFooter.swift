@@ -5,15 +5,15 @@ struct TableFooter {
     private static let sizeOfRocksDB = 53
     private static let magicOfRocksDB: UInt64 = 0x88e2_41b7_85f4_cff7
     private static let newestFormat: UInt32 = 7
-    /// Stands in the place of the older formats' handles, and is no valid handle.
+    /// Takes the place of the older formats' block handles, and is not a valid handle itself.
     private static let extendedMagic: UInt32 = 0x007a_003e
 
     let start: Int
-    /// LevelDB's is 0, and so was RocksDB's at first.
+    /// The table format version: 0 for LevelDB and for early RocksDB.
     let format: UInt32
     let checksum: BlockChecksum
     let metaindex: BlockHandle
-    /// Since format 6 the metaindex has it.
+    /// The index block; nil since format 6, which lists it in the metaindex.
     let index: BlockHandle?
 
     init(_ file: ReadOnlyFile, size: Int) throws {
@@ -56,7 +56,7 @@ struct TableFooter {
                 checksum = BlockChecksum(kind: kind, context: loadFixed32(place + 8))
                 let metaindexSize = Int(loadFixed32(place + 12))
                 let stored = loadFixed32(place + 4)
-                // It counts as zeros in its own checksum.
+                // The checksum field counts as zeros when the footer's checksum is computed.
                 for index in 5..<9 { buffer.base[index] = 0 }
                 guard
                     kind == .none || checksum.compute(UnsafePointer(buffer.base), count, at: start) == stored

@@ -1,17 +1,17 @@
-/// Walks the index of a table, whether it is one block or many that one leads to.
+/// Walks the index of a table, whether it is a single block or partitioned.
 final class TableIndexCursor {
     private let top = IndexBlockCursor()
-    /// Of an index in parts: the part that `top` is at.
+    /// For a partitioned index, the partition that `top` points to.
     private let part = IndexBlockCursor()
     private let stored = ByteBuffer()
     private let scratch = BlockScratch()
     private var reader: TableReader?
     private var isPartitioned = false
 
-    /// The place of the current data block; nil when the cursor is at none.
+    /// The handle of the current data block; nil if the cursor is invalid.
     var handle: BlockHandle? { isPartitioned ? part.handle : top.handle }
 
-    /// Turns to another table, without a current entry.
+    /// Switches to another table and leaves the cursor invalid.
     func attach(_ reader: TableReader) throws {
         self.reader = reader
         let layout = reader.layout
@@ -35,7 +35,7 @@ final class TableIndexCursor {
         try skipEmptyParts()
     }
 
-    /// Moves to the next data block. After the last one the cursor is at none.
+    /// Moves to the next data block. After the last block the cursor becomes invalid.
     func next() throws {
         guard isPartitioned else { return try top.next() }
         try part.next()

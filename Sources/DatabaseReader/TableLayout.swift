@@ -1,17 +1,18 @@
-/// The places and forms of a table's parts.
+/// The locations and encodings of a table's parts.
 ///
-/// A table ends with a footer. LevelDB's has 48 bytes: handles of the metaindex and index blocks, padding, and a
-/// magic number (LevelDB doc/table_format.md). RocksDB's has 53, and another magic number: the kind of checksum,
-/// the handles or what stands for them since format 6, and the format's number (table/format.cc). Its metaindex
-/// leads to properties, some of which are needed for reading (table/meta_blocks.cc).
+/// A table ends with a footer. LevelDB's has 48 bytes: the handles of the metaindex and index blocks,
+/// padding, and a magic number (LevelDB doc/table_format.md). RocksDB's has 53 bytes and another magic
+/// number: the checksum kind, the handles (or their replacement since format 6), and the format version
+/// (table/format.cc). RocksDB's metaindex points to properties, some of which are needed for reading
+/// (table/meta_blocks.cc).
 struct TableLayout {
     let decoder: BlockDecoder
-    /// Blocks end before this.
+    /// The offset of the footer, before which all blocks end.
     let limit: Int
     let metaindex: BlockHandle
     let index: BlockHandle
     var indexForm = IndexForm()
-    /// The sequence number of all entries, where the table was made elsewhere and then added; or 0.
+    /// The global sequence number of all entries in an ingested table; 0 for other tables.
     var commonSequence: UInt64 = 0
     /// The block with ranges of deleted keys.
     var deletedRanges: BlockHandle?
@@ -83,7 +84,7 @@ struct TableLayout {
             default: break
             }
         }
-        // 0 is a plain index, 1 has a hash table beside it that is not needed.
+        // Type 0 is a plain index. Type 1 adds a hash table, which a reader can ignore.
         guard indexType <= 3 else {
             throw DatabaseReaderError(
                 .unsupported, file: parts.file.displayName, offset: block.offset,

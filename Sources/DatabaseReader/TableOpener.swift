@@ -1,5 +1,5 @@
 extension Folder {
-    /// What a table that is gone was called: it had the suffix that the others have.
+    /// Returns the name of a missing table, inferring its suffix from the other files in the directory.
     func displayName(ofMissingTable number: UInt64) -> String {
         let others = (try? names()) ?? []
         let isRocksDB = others.contains { $0.hasSuffix(".sst") || $0.hasPrefix("OPTIONS-") }
@@ -12,7 +12,7 @@ final class TableOpener {
     private let folder: Folder
     /// How many tables to hold open at most; nil for what the process is allowed.
     private let limit: Int?
-    /// Whether this process holds the folder's lock, and changes nothing.
+    /// Whether this process holds the directory's lock and is not writing to the store.
     private let isLocked: Bool
     /// The tables that the last call opened. A writer never reuses a table's number.
     private var held: [UInt64: (name: String, file: ReadOnlyFile)] = [:]
@@ -23,15 +23,15 @@ final class TableOpener {
         self.isLocked = isLocked
     }
 
-    /// The tables by level. All are held open if possible. If not, they are opened when needed,
-    /// which is safe only while nobody writes.
+    /// Returns the tables by level, all held open if the descriptor limit allows. Otherwise they are opened
+    /// on demand, which is safe only while no process writes to the store.
     func open(_ version: StoreVersion) throws -> [[TableFile]] {
         let count = version.levels.reduce(0) { $0 + $1.count }
         if count <= limit ?? OpenFileLimit.tables(wanted: count) {
             do {
                 return try openAll(version, holding: true)
             } catch let error as DatabaseReaderError where error.isOutOfDescriptors {
-                // Others in the process have more files open than was reckoned with.
+                // The rest of the process has more files open than the reserve allows for.
             }
         }
         guard try isLocked || !StoreLock.isHeld(in: folder) else {
@@ -75,7 +75,7 @@ final class TableOpener {
             reason: "no such file, but the store's MANIFEST names it in level \(level)")
     }
 
-    /// Like LevelDB, ignores bytes beyond the size that the MANIFEST tells.
+    /// Checks a table's size. As in LevelDB, bytes beyond the size in the MANIFEST are ignored.
     private func check(_ status: FileStatus, _ meta: TableMeta, _ name: String) throws {
         guard status.size >= meta.size else {
             throw DatabaseReaderError(

@@ -6,7 +6,7 @@ final class TableRunCursor: InternalCursor {
     private let window: ReadWindow
     private let scratch = BlockScratch()
     private let index = TableIndexCursor()
-    /// Keeps its entry in this cursor's own place, so that nothing is copied between the two.
+    /// Shares this cursor's entry storage, so that no entry is copied between the two cursors.
     private let data: BlockCursor
     private var position = 0
     private var reader: TableReader?
@@ -59,7 +59,7 @@ final class TableRunCursor: InternalCursor {
         return reader
     }
 
-    /// Reads the data block that the index stands at, if it stands at one.
+    /// Reads the data block that the index cursor points to, if any.
     private func loadFromIndex(_ reader: TableReader, then move: () throws -> Void) throws {
         guard let handle = index.handle else { return }
         let stored = try window.bytes(at: handle.offset, count: handle.size + BlockHandle.trailerSize)

@@ -23,7 +23,7 @@ struct VersionEdit {
         static let inAtomicGroup: UInt32 = 300
         static let blobFile: UInt32 = 400
         static let blobFileGarbage: UInt32 = 401
-        /// Every tag with this bit can be passed over; all but the four below have a length.
+        /// Fields whose tag has this bit can be skipped. All but the four below are length-prefixed.
         static let ignorable: UInt32 = 1 << 13
         static let firstBlobFile: UInt32 = ignorable + 2
         static let firstBlobFileGarbage: UInt32 = ignorable + 3
@@ -31,7 +31,7 @@ struct VersionEdit {
         static let firstLogDeletion: UInt32 = ignorable + 5
     }
 
-    /// Why a record is no version edit.
+    /// The reason why a record cannot be decoded as a version edit.
     struct Damage: Error {
         let kind: DatabaseReaderError.Kind
         let reason: String
@@ -47,7 +47,7 @@ struct VersionEdit {
 
     /// No log with a lower number is needed by any column family.
     var oldestLogNumber: UInt64?
-    /// The column family that the edit is about: 0 is the one that every store has.
+    /// The column family that the edit applies to; 0 is the default column family.
     private(set) var columnFamily: UInt32 = 0
     private(set) var addedColumnFamily: String?
     private(set) var dropsColumnFamily = false
@@ -56,7 +56,7 @@ struct VersionEdit {
     /// Whether the edit has a field that LevelDB does not write.
     private(set) var isOfRocksDB = false
 
-    /// Throws `Damage` for anything that is not a whole version edit.
+    /// Throws `Damage` unless the record is a complete, valid version edit.
     init(decoding record: UnsafeBufferPointer<UInt8>) throws {
         guard let start = record.baseAddress, record.count > 0 else { return }
         var reader = ByteReader(start, count: record.count)

@@ -2,7 +2,8 @@ import Synchronization
 
 extension InternalCursor {
     /// Whether the current entry gives its key a value, and does not delete it.
-    /// - Throws: ``DatabaseReaderError`` for an entry that only RocksDB can make sense of, or nobody.
+    /// - Throws: ``DatabaseReaderError`` for an entry whose kind is unknown, or specific to RocksDB and
+    ///   unsupported.
     static func isValue(
         _ key: InternalKeyView, at location: @autoclosure () -> (file: String, offset: Int?)
     ) throws -> Bool {
@@ -21,7 +22,7 @@ extension InternalCursor {
 /// The ranges of keys that a snapshot's logs and tables delete, collected when they are first needed.
 final class DeletedRangeSource: Sendable {
     private let logged: [DeletedRange]
-    /// Those that can have some.
+    /// The tables that may contain range deletions.
     private let tables: [TableFile]
     private let lastSequence: UInt64
     private let verifyChecksums: Bool
@@ -34,7 +35,7 @@ final class DeletedRangeSource: Sendable {
         self.verifyChecksums = verifyChecksums
     }
 
-    /// Nil if there are none.
+    /// Returns the deleted ranges, or nil if there are none.
     func ranges() throws -> DeletedRanges? {
         if tables.isEmpty, logged.isEmpty { return nil }
         let ranges = try collected.withLock { collected in

@@ -1,16 +1,16 @@
-/// Replays a log's records into a `MemTable`. Each record is one batch, applied as a whole: the
-/// sequence number of its first operation (8 bytes), the number of operations (4), and per
-/// operation its kind (1 byte), key and, unless it deletes, value, both with varint lengths.
+/// Replays a log's records into a `MemTable`. Each record is one atomic batch: the sequence number of its
+/// first operation (8 bytes), the number of operations (4), and per operation its kind (1 byte), key and,
+/// unless it deletes, value, both with varint lengths.
 ///
-/// RocksDB has more kinds, most of them also with a column family before the key (db/write_batch.cc), and
-/// notes that are no operations and not counted.
+/// RocksDB has more kinds, most of them also in a variant with a column family before the key
+/// (db/write_batch.cc). It also has annotations, which the operation count excludes.
 struct WriteBatchReplay {
     static let headerSize = 12
 
     let table: MemTable
-    /// For messages.
+    /// The file name for error messages.
     let file: String
-    /// Of the first operation, and of the last one; nil before there is one.
+    /// The sequence numbers of the first and last operations replayed; nil until there is one.
     private(set) var firstSequence: UInt64?
     private(set) var lastSequence: UInt64?
 
@@ -82,7 +82,7 @@ struct WriteBatchReplay {
             }
             value = bytes
         }
-        // A store with further column families is refused: this one was dropped.
+        // Stores with additional column families are rejected, so any other family here has been dropped.
         guard let entry = kind.entry, columnFamily == 0 else { return }
         switch entry {
         case EntryKind.value, EntryKind.deletion, EntryKind.singleDeletion:

@@ -1,25 +1,25 @@
-/// Everything that can be read of a damaged LevelDB or RocksDB folder. Nothing counts without its checksum, and nothing in
-/// the folder is changed.
+/// The readable contents of a corrupt LevelDB or RocksDB database. Only data with a valid checksum is used,
+/// and nothing in the directory is changed.
 ///
-/// Where the newest change of a key is lost, an older value of it can appear. ``mayBeOld(sequence:)`` and ``hasLostTables``
-/// tell where that is possible.
+/// If the newest write to a key is lost, an older value can reappear. ``mayBeOld(sequence:)`` and
+/// ``hasLostTables`` report when that is possible.
 public final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []
     private var deletedRanges: [DeletedRange] = []
     private var found: [LostPart] = []
-    /// Changes before this one may be missing from the logs.
+    /// Writes with lower sequence numbers may be missing from the logs.
     private var oldestSafeSequence: UInt64 = 0
-    /// Whether a whole table, or a part of one, is missing.
+    /// Whether a table, or part of one, is missing or unreadable.
     public private(set) var hasLostTables = false
-    /// Lost parts by their place, because each cursor meets them again.
+    /// The file and offset of each lost part, to avoid duplicates when another cursor reaches it.
     private var places: Set<String> = []
 
-    /// What can't be read. Damaged blocks of tables are added while a cursor passes them.
+    /// The parts that cannot be read. Corrupt table blocks are added as a cursor reaches them.
     public var lost: [LostPart] { found }
 
-    /// - Parameter path: the database's folder, in which no other process writes.
-    /// - Throws: ``DatabaseReaderError`` if the system refuses to read a file, or the store has a form that isn't read here.
+    /// - Parameter path: the database's directory. No other process may write to it.
+    /// - Throws: ``DatabaseReaderError`` if a file cannot be read, or the store uses an unsupported format.
     public init(path: String) throws {
         let folder = try Folder(path: path)
         let names = try folder.names()
@@ -30,10 +30,11 @@ public final class DatabaseSalvage {
         memTable.sort()
     }
 
-    /// Whether a newer change of a key may be lost from the logs, if its newest readable one has this sequence number.
+    /// Whether a newer write to a key may have been lost from the logs, given the sequence number of its
+    /// newest readable write.
     public func mayBeOld(sequence: UInt64) -> Bool { sequence < oldestSafeSequence }
 
-    /// A cursor for one walk from the first key to the last: it can't seek.
+    /// Returns a cursor for a single pass from the first key to the last. The cursor cannot seek.
     public func makeCursor() -> DatabaseCursor {
         let logged: [InternalCursor] = memTable.entries.isEmpty ? [] : [MemTableCursor(memTable)]
         let children = tables.map { table in
@@ -85,7 +86,8 @@ public final class DatabaseSalvage {
         let table = try SalvagedTable(file, in: folder)
         tables.append(table)
         var lost = table.lost
-        // A backup that was restored by halves leaves such: each of its blocks is whole, and what came later is not there.
+        // A partly restored backup can leave an older table under this name. Its blocks are intact, but the
+        // later writes are missing, so only the size reveals it.
         let size = table.file.status.size
         if lost.isEmpty, size != file.meta.size {
             lost.append(
@@ -133,12 +135,12 @@ public final class DatabaseSalvage {
     }
 }
 
-/// Finds out which damaged parts of the logs held changes: the sequence numbers around them tell.
+/// Determines which corrupt parts of the logs contained writes, from the sequence numbers around them.
 private struct LogGaps {
     private struct Gap {
         let file: String
         let offset: Int
-        /// Nil for what a crash can leave at a log's end.
+        /// The cause; nil for zeros or a truncated record, which a crash can leave at the end of a log.
         let reason: String?
         let keys: [[UInt8]]
     }
@@ -155,7 +157,7 @@ private struct LogGaps {
         gaps.append(Gap(file: file, offset: range.lowerBound, reason: reason, keys: keys))
     }
 
-    /// Continues with the next readable changes.
+    /// Ends the open gaps at the next readable batch, and reports them if sequence numbers are missing.
     mutating func close(before first: UInt64?, last: UInt64?) {
         guard let first, let last else { return }
         defer {
@@ -169,7 +171,7 @@ private struct LogGaps {
         report(count.map { "\($0) changes are missing" } ?? "changes are missing")
     }
 
-    /// No more changes follow: only what can't be the remains of a crash is a loss.
+    /// Ends the open gaps at the end of the logs. They count as a loss only if a crash cannot explain them.
     mutating func finish() {
         guard gaps.contains(where: { $0.reason != nil }) else { return }
         oldestSafeSequence = .max

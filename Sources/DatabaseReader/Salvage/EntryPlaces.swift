@@ -1,7 +1,7 @@
-/// Where the newest change of every key stands in an undamaged store. Tests damage such places, and know from this what a
-/// salvage must find.
+/// The location of the newest write to every key in an intact store. Tests corrupt these locations, and
+/// derive from them what a salvage must find.
 package struct EntryPlaces {
-    /// The record of a log or the block of a table that holds it.
+    /// The log record or table block that holds a write.
     package struct Place: Sendable {
         package let file: String
         package let bytes: Range<Int>
@@ -10,7 +10,7 @@ package struct EntryPlaces {
     package private(set) var places: [[UInt8]: Place] = [:]
     private var trailers: [[UInt8]: UInt64] = [:]
 
-    /// - Parameter path: the database's folder.
+    /// - Parameter path: the database's directory.
     package init(path: String) throws {
         let folder = try Folder(path: path)
         let names = try folder.names()

@@ -1,12 +1,13 @@
-/// Finds the whole records of a damaged log or MANIFEST (`LogFile` explains the format). After damage the next piece
-/// with the right checksum counts, wherever it begins, unless the damaged one's own contents or length tell where it ends.
+/// Finds the intact records of a corrupt log or MANIFEST (`LogFile` documents the format). After a corrupt
+/// fragment, reading resumes where that fragment's contents or length say it ends or, failing that, at the
+/// next fragment with a valid checksum.
 struct LogSalvage {
     enum Part {
         /// A record's bytes, valid during the call.
         case record(UnsafeBufferPointer<UInt8>)
-        /// Bytes that are no record.
+        /// Corrupt bytes that do not form a record.
         case damage(Range<Int>, reason: String)
-        /// Zeros, or a record that the end of the file cuts short: crashes leave that, and so can damage.
+        /// Zeros, or a record truncated by the end of the file. Either a crash or corruption can cause this.
         case unwritten(Range<Int>)
     }
 
@@ -16,13 +17,14 @@ struct LogSalvage {
     private let number: UInt64?
     private let file: String
     private var pieces: RecordPieces
-    /// Where the record begins whose pieces are being put together, if there is one.
+    /// The offset of the record whose fragments are being assembled, if any.
     private var recordStart: Int?
     private var unpacker: RecordUnpacker?
-    /// Of the last whole record, and its end.
+    /// The last sequence number and the end offset of the last intact record.
     private var lastSequence: UInt64?
     private var lastEnd = 0
-    /// The end of the last block in which pieces had to be searched: those after the first one found are not trusted more.
+    /// The end of the last block that had to be searched for fragments. All later fragments in that block
+    /// must pass the same plausibility check as the first one found.
     private var searchedBlockEnd = 0
     /// Whether the log was written over an old one.
     private var isRecycled = false
@@ -33,7 +35,7 @@ struct LogSalvage {
         pieces = RecordPieces(file: file)
     }
 
-    /// Calls `body` with all parts of the log in their order, and the place of each.
+    /// Calls `body` with each part of the log, in order, and its offset.
     mutating func forEachPart(_ body: (Part, Int) throws -> Void) throws {
         var offset = 0
         while offset < bytes.count {
@@ -55,7 +57,8 @@ struct LogSalvage {
         if let recordStart { try body(.unwritten(recordStart..<bytes.count), recordStart) }
     }
 
-    /// RocksDB writes new logs over old ones, whose remains have another number, or none.
+    /// Whether a fragment belongs to this log. RocksDB recycles log files, and leftover fragments have
+    /// another log number, or none.
     private mutating func isOwn(_ piece: LogPiece) -> Bool {
         guard piece.isNumbered else { return !isRecycled }
         guard piece.isOf(number, available: piece.size) else { return false }
@@ -67,7 +70,7 @@ struct LogSalvage {
         min(offset - offset % LogFile.blockSize + LogFile.blockSize, bytes.count)
     }
 
-    /// Whether the range is a block's end that has no room for another piece.
+    /// Whether the range is padding at the end of a block, too short for another fragment.
     private func isPadding(_ range: Range<Int>) -> Bool {
         guard range.upperBound % LogFile.blockSize == 0 || range.upperBound == bytes.count else {
             return false
@@ -76,7 +79,7 @@ struct LogSalvage {
             || range.count < LogPiece.numberedHeaderSize && bytes[range].allSatisfy { $0 == 0 }
     }
 
-    /// The whole piece at a place, if its checksum is right.
+    /// Returns the fragment at `offset` if it is complete and its checksum is valid.
     private func piece(at offset: Int) -> LogPiece? {
         let available = blockEnd(offset) - offset
         guard available >= LogPiece.headerSize else { return nil }
@@ -90,8 +93,8 @@ struct LogSalvage {
         return try pieces.mended(at: start + offset, available: available, isOfLog: number != nil)
     }
 
-    /// Where to go on after a damaged piece. A value may contain what looks like a piece, so none is looked for in what the
-    /// damaged one's batch covers.
+    /// Returns the offset at which to resume after a corrupt fragment. A value may contain bytes that look
+    /// like a fragment, so the search skips everything that the corrupt fragment's batch covers.
     private mutating func endOfDamage(at offset: Int) throws -> Int {
         let blockEnd = blockEnd(offset)
         let available = blockEnd - offset
@@ -107,13 +110,13 @@ struct LogSalvage {
             case .whole(let count):
                 let end = payload + count
                 if end <= blockEnd, end == declared || isBoundary(end, in: blockEnd) { return end }
-            // These fill their block.
+            // First and middle fragments always fill their block.
             case .cutOff where piece.kind == .first || piece.kind == .middle: return blockEnd
             case .cutOff where try isCutOff(piece, offset..<blockEnd): return blockEnd
             case .cutOff, .unknown: break
             }
         }
-        // The type may be what is damaged, and it tells how long the header is.
+        // The type determines the header's size but may itself be corrupt, so try both sizes.
         let ends = [LogPiece.headerSize, LogPiece.numberedHeaderSize].map {
             offset + $0 + piece.payload.count
         }
@@ -131,7 +134,7 @@ struct LogSalvage {
             && pieces.overrun(of: piece, available: place.count, room: room) == .isCutOff
     }
 
-    /// Whether a piece, padding or nothing begins at a place of the same block, or the next block does.
+    /// Whether `offset` is the end of the block, or the start of a valid fragment or of padding.
     private func isBoundary(_ offset: Int, in blockEnd: Int) -> Bool {
         guard offset < blockEnd else { return offset == blockEnd }
         return blockEnd - offset < LogPiece.headerSize || piece(at: offset) != nil
@@ -144,8 +147,8 @@ struct LogSalvage {
         } ?? blockEnd
     }
 
-    /// Whether a piece that was found by searching can be one of this place. Where it begins in the middle of a block, so
-    /// does its record, and each change before it took a byte at least.
+    /// Whether a fragment found by searching is plausible at this offset. A fragment in the middle of a block
+    /// must start a record, and its sequence number can have advanced by at most one per byte skipped.
     private func follows(_ piece: LogPiece, at offset: Int) -> Bool {
         let room = LogFile.blockSize - offset % LogFile.blockSize
         guard piece.kind == .full || piece.kind == .first && piece.size == room else { return false }
@@ -174,12 +177,12 @@ struct LogSalvage {
         try body(.damage(range, reason: reason), range.lowerBound)
     }
 
-    /// Gives up a record whose other pieces did not follow.
+    /// Discards the record being assembled, because its remaining fragments did not follow.
     private mutating func dropRecord(before offset: Int, _ body: (Part, Int) throws -> Void) throws {
         guard let start = recordStart else { return }
         defer { pieces.clear() }
         recordStart = nil
-        // Old writers left an empty first piece at a block's end.
+        // Old writers left an empty first fragment at the end of a block.
         guard pieces.count > 0 else { return }
         try body(.damage(start..<offset, reason: "record without an end"), start)
     }

@@ -1,10 +1,10 @@
 /// A part of a store's files that can't be read.
 public struct LostPart: Sendable, CustomStringConvertible {
-    /// As "store.db/000006.log".
+    /// The file's name, such as "store.db/000006.log".
     public let file: String
-    /// The place of its first byte, where there is one.
+    /// The offset of the part's first byte, if known.
     public let offset: Int?
-    /// What is wrong there.
+    /// The reason why the part cannot be read.
     public let reason: String
     /// The keys that were written or deleted there, as far as their names can be read.
     public let keys: [[UInt8]]
@@ -23,8 +23,8 @@ public struct LostPart: Sendable, CustomStringConvertible {
     }
 }
 
-/// Finds the names of a monitor's keys in the bytes of a damaged log: the kind of change, the key's length, and the key,
-/// in which one zero byte separates readable parts.
+/// Recovers the names of a monitor's keys from the bytes of a corrupt log. It looks for an operation type, a
+/// key length, and a key made of two printable parts separated by one zero byte.
 enum LostNames {
     private static let longest = 1000
     private static let most = 10_000

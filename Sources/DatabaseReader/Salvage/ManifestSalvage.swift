@@ -1,10 +1,10 @@
-/// The files that belong to a damaged store, as far as a MANIFEST tells.
+/// The files that belong to a corrupt store, according to the readable parts of its MANIFEST.
 struct ManifestSalvage {
     private(set) var tables: [UInt64: (level: Int, meta: TableMeta)] = [:]
     /// Tables that the store has replaced by others.
     private(set) var replaced: Set<UInt64> = []
     private(set) var nextFileNumber: UInt64 = 0
-    /// The newest in the tables that it knows.
+    /// The last sequence number that the MANIFEST records.
     private var lastSequence: UInt64 = 0
     private(set) var lost: [LostPart] = []
     private var logNumber: UInt64 = 0
@@ -15,7 +15,7 @@ struct ManifestSalvage {
             lost.append(LostPart(file: folder.displayName, reason: "no MANIFEST, all files were read"))
             return
         }
-        // CURRENT can name an old one, as after a restored backup.
+        // CURRENT can name an old MANIFEST, for example after a backup was restored.
         if let newest = Self.newest(names), newest != name {
             let other = try Self(newest, in: folder)
             if other.isWhole(names) {
@@ -28,7 +28,7 @@ struct ManifestSalvage {
 
     private init(_ name: String, in folder: Folder) throws { try read(name, in: folder) }
 
-    /// Whether it has everything that a MANIFEST in use has, and all of its tables are there.
+    /// Whether the MANIFEST is intact and complete, and all of its tables exist.
     private func isWhole(_ names: [String]) -> Bool {
         let present = Set(names.compactMap(FileNames.tableNumber))
         return lost.isEmpty && nextFileNumber > 0 && !tables.isEmpty
@@ -61,13 +61,14 @@ struct ManifestSalvage {
         number >= logNumber || (number == previousLogNumber && number != 0)
     }
 
-    /// Whether a table that the MANIFEST does not name can belong to the store: it is newer, or what names it is damaged.
+    /// Whether an unlisted table may belong to the store, because it is newer than the MANIFEST or the
+    /// MANIFEST is corrupt.
     func mayNeedTable(_ number: UInt64, newest: @autoclosure () -> UInt64) -> Bool {
         !replaced.contains(number)
             && (!lost.isEmpty || number >= nextFileNumber || newest() > lastSequence)
     }
 
-    /// The one that CURRENT names, or the newest.
+    /// Returns the MANIFEST that CURRENT names or, failing that, the newest MANIFEST.
     private mutating func manifestName(_ folder: Folder, _ names: [String]) -> String? {
         do {
             let state = try StoreState(of: folder)
@@ -96,11 +97,11 @@ struct ManifestSalvage {
     }
 }
 
-/// A whole file in memory.
+/// The entire contents of a file, in memory.
 final class FileContents {
     private static let largest = 4 << 30
 
-    /// For messages.
+    /// The file name for error messages.
     let file: String
     private let buffer = ByteBuffer()
     private let count: Int

@@ -1,4 +1,4 @@
-/// The data blocks of a table, found by its index, or where that is damaged, by themselves.
+/// The data blocks of a table, located through its index or, if the index is corrupt, by scanning the file.
 final class SalvagedTable {
     let file: ReadOnlyFile
     let decoder: BlockDecoder
@@ -36,7 +36,8 @@ final class SalvagedTable {
         }
     }
 
-    /// The ways to read the blocks: as the footer says, or else as LevelDB and the releases of RocksDB do.
+    /// Returns the decoders to try: the one that the footer specifies or, without a footer, the defaults of
+    /// LevelDB and of RocksDB's releases.
     private static func decoders(of table: TableFile, _ file: ReadOnlyFile) -> [BlockDecoder] {
         if let footer = try? TableFooter(file, size: table.meta.size) {
             return [

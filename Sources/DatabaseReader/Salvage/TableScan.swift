@@ -1,17 +1,18 @@
 import CCRC32C
 
-/// Finds the data blocks of a table whose index can't be read. Nothing lies between blocks, and the checksum after each
-/// tells where it ends.
+/// Finds the data blocks of a table whose index cannot be read. Blocks are contiguous, and the checksum after
+/// each block identifies its end.
 struct TableScan {
-    /// Of a block whose entries begin with their sizes and keys: a larger one is not searched for.
+    /// The size of the largest block that the scan looks for.
     private static let largestBlock = 64 << 20
-    /// Index blocks have the highest sequence number in some of their keys; no store comes near to this one.
+    /// Some index keys carry the maximum sequence number, while no data entry comes near this limit.
     private static let largestSequence: UInt64 = 1 << 48
 
     private let bytes: UnsafeBufferPointer<UInt8>
     private let start: UnsafePointer<UInt8>
     private let decoder: BlockDecoder
-    /// How many bytes may be examined: damage can look like the beginning of a block at many places.
+    /// The remaining budget of bytes to examine. Corrupt data can look like the start of a block at many
+    /// offsets.
     private var allowance: Int
     private(set) var blocks: [BlockHandle] = []
     private(set) var lost: [Range<Int>] = []
@@ -46,7 +47,7 @@ struct TableScan {
         }
     }
 
-    /// The size of the block that begins at a place, if one does.
+    /// Returns the size of the block that begins at `offset`, or nil if none does.
     private mutating func blockSize(at offset: Int) -> Int? {
         let room = min(bytes.count - offset - BlockHandle.trailerSize, Self.largestBlock, allowance)
         guard room >= 4 else { return nil }
@@ -71,8 +72,8 @@ struct TableScan {
         return nil
     }
 
-    /// The same for checksums that can't be continued from one size to the next. The entries lead to the end, so only blocks
-    /// without compression are found.
+    /// Finds a block's size when the checksum cannot be computed incrementally. This follows the entries to
+    /// the block's end, so it finds only uncompressed blocks.
     private mutating func plainSize(at offset: Int, _ room: Int) -> Int? {
         let block = start + offset
         var position = 0
@@ -91,7 +92,8 @@ struct TableScan {
         return nil
     }
 
-    /// Where the list of entries' places ends, if it begins here: 0 first, each larger than the one before, and their number.
+    /// Returns the end of the restart array if one begins at `position`: increasing offsets that start with
+    /// 0, followed by their count.
     private func endOfPlaces(_ block: UnsafePointer<UInt8>, _ position: Int, _ room: Int) -> Int? {
         guard loadFixed32(block + position) == 0 else { return nil }
         var (last, count) = (UInt32(0), 1)
@@ -104,7 +106,7 @@ struct TableScan {
         return nil
     }
 
-    /// Whether an uncompressed block can end here: with the places of its entries, the first of which is 0.
+    /// Whether an uncompressed block can end here, that is, with a restart array whose first offset is 0.
     private func endsPlainly(_ block: UnsafePointer<UInt8>, _ size: Int) -> Bool {
         let count = Int(loadFixed32(block + size - 4))
         guard count > 0, count <= (size - 4) / 4 else { return false }
@@ -119,14 +121,14 @@ struct TableScan {
         return Self.isOfData(InternalKeyView(encoded: header.rest, count: header.unshared))
     }
 
-    /// The same for a block that Snappy has compressed. It begins with its size and some plain bytes, because there is nothing
-    /// yet that it could repeat.
+    /// Whether a Snappy-compressed block can begin here. Such a block starts with its size and a literal,
+    /// because there is no earlier data to copy yet.
     private func beginsCompressed(at offset: Int) -> Bool {
         var reader = ByteReader(start + offset, count: bytes.count - offset)
         guard let size = reader.varint32(), size > 16, let tag = reader.byte(), tag & 3 == 0 else {
             return false
         }
-        // The number of plain bytes, less one: in the tag, or in up to four bytes after it.
+        // The literal's length, minus one, is in the tag or in up to four bytes after it.
         if tag >> 2 > 59, reader.bytes(Int(tag >> 2) - 59) == nil { return false }
         guard reader.byte() == 0, let key = reader.varint32(), key > 8, key < size, reader.varint32() != nil,
             let first = reader.byte()
@@ -147,7 +149,7 @@ struct TableScan {
             header.unshared > 8
         else { return false }
         let key = InternalKeyView(encoded: header.rest, count: header.unshared)
-        // An index leads to the first block.
+        // An index block is recognized by its first entry, which points to the first data block.
         var value = ByteReader(header.rest + header.unshared, count: header.valueCount)
         let handle = BlockHandle(&value, limit: bytes.count)
         let isIndex = handle?.offset == 0 && handle?.size == blocks.first?.size && value.remaining == 0
