@@ -2,29 +2,29 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// The body of one wire message: what stands in its front segment (the payload) and, for a few, in its data
-/// segment (src/msg/Message.h).
+/// The body of one wire message: the contents of its front segment (the payload) and, for a few types, of its
+/// data segment (src/msg/Message.h).
 public protocol CephMessage: Sendable {
     /// `CEPH_MSG_…` or `MSG_…` (src/include/ceph_fs.h, src/msg/Message.h).
     static var type: MessageType { get }
-    /// The newest version that this side writes; 1 unless the message says otherwise.
+    /// The newest version that this implementation encodes; 1 unless the message overrides it.
     static var headVersion: UInt16 { get }
-    /// The oldest version whose readers understand what this side writes.
+    /// The oldest version of a decoder that understands this implementation's encoding.
     static var compatVersion: UInt16 { get }
-    /// Who may send it to a monitor.
+    /// The peers that may send this message to a monitor.
     static var access: MessageAccess { get }
 
     /// Reads the front segment.
     /// - Parameters:
-    ///   - decoder: over the front segment, with the connection's features.
+    ///   - decoder: a decoder over the front segment, with the connection's features.
     ///   - version: the header's version.
     init(from decoder: inout CephDecoder, version: UInt16) throws
 
-    /// Appends the front segment, in the form that a peer with `encoder.features` understands.
-    /// - Returns: the version of what was written, and the oldest reader of it.
+    /// Appends the front segment in the encoding that a peer with `encoder.features` understands.
+    /// - Returns: the version that was encoded, and the oldest version that can decode it.
     func encodePayload(into encoder: inout CephEncoder) -> MessageVersion
 
-    /// The data segment; empty for most.
+    /// The data segment; empty for most message types.
     var data: ByteBuffer { get set }
 }
 
@@ -37,7 +37,7 @@ extension CephMessage {
         set {}
     }
 
-    /// What `encodePayload` returns where features change nothing.
+    /// The versions that `encodePayload` returns if the encoding does not depend on the peer's features.
     public static var current: MessageVersion {
         MessageVersion(version: headVersion, compatible: compatVersion)
     }
@@ -54,7 +54,7 @@ public struct MessageVersion: Hashable, Sendable {
     }
 }
 
-/// The number that tells a message's kind.
+/// The number that identifies a message's type.
 public struct MessageType: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt16
 
@@ -62,17 +62,18 @@ public struct MessageType: RawRepresentable, Hashable, Sendable {
     public init(_ rawValue: UInt16) { self.rawValue = rawValue }
 }
 
-/// A message on its way: the body and what the header says of this one sending.
+/// A message in transit: its body, and the header fields that are specific to this transmission.
 public struct MessageEnvelope: Sendable {
-    /// Another body ends what ``original`` says.
+    /// The decoded message. Changing it discards ``original``.
     public var body: any CephMessage { didSet { original = nil } }
-    /// Chosen by who asks, repeated by who answers; 0 where no answer is expected.
+    /// The transaction id, chosen by the requester and echoed in the reply; 0 if no reply is expected.
     public var tid: UInt64
     /// `CEPH_MSG_PRIO_…`
     public var priority: UInt16
-    /// Who sends it: the header's source.
+    /// The sender, according to the header.
     public var source: EntityName
-    /// The message as it came, if it came from somebody: so it is passed on, with all that is unknown here.
+    /// The message as received, or nil if it was created locally. Forwarding uses these bytes, which
+    /// preserves unknown fields.
     public private(set) var original: OriginalMessage?
 
     public static let defaultPriority: UInt16 = 127
@@ -88,8 +89,8 @@ public struct MessageEnvelope: Sendable {
         self.source = source
     }
 
-    /// Reads a message that came.
-    /// - Throws: `CephDecodingError` for one that is damaged, or needs a newer reader.
+    /// Decodes a received message.
+    /// - Throws: `CephDecodingError` if the message is corrupt or needs a newer decoder.
     public init(
         _ original: OriginalMessage, tid: UInt64, priority: UInt16, source: EntityName
     ) throws {
@@ -97,7 +98,8 @@ public struct MessageEnvelope: Sendable {
         self.original = original
     }
 
-    /// The segments and their versions for a peer: as they came if it can read that, else made of ``body``.
+    /// Returns the segments and versions to send to a peer: the original bytes if the peer can decode them,
+    /// otherwise a new encoding of ``body``.
     public func encodedPayload(
         features: CephFeatures = .all
     ) -> (front: ByteBuffer, middle: ByteBuffer, data: ByteBuffer, version: MessageVersion) {

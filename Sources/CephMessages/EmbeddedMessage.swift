@@ -1,16 +1,17 @@
 import CephEncoding
 import NIOCore
 
-/// A whole message within another: what a peon forwards, and what the leader sends back through it.
+/// A complete message inside another: a request that a peon forwards, or the reply that the leader routes
+/// back.
 ///
-/// On the wire as `encode_message` (src/msg/Message.cc) writes it, which does not depend on the protocol
-/// between the two: the header of msgr v1 (53 bytes), the footer without signature (13 bytes: three checksums
-/// u32, flags u8), then front, middle and data segment, each after its length u32.
+/// The encoding is that of `encode_message` (src/msg/Message.cc), whichever protocol the two monitors use:
+/// the msgr v1 header (53 bytes), the footer without signature (13 bytes: three u32 checksums and u8 flags),
+/// then the front, middle and data segments, each prefixed with its u32 length.
 public struct EmbeddedMessage: Sendable {
     public var message: MessageEnvelope
-    /// The header's number of the message on its connection.
+    /// The message's sequence number on its connection, from the header.
     public var sequence: UInt64
-    /// The header's version of the message, where it was read.
+    /// The version in the message's header; nil unless the message was decoded.
     public private(set) var receivedVersion: UInt16?
 
     public init(_ message: MessageEnvelope, sequence: UInt64 = 0) {
@@ -31,11 +32,11 @@ private struct EmbeddedHeader {
 }
 
 extension EmbeddedMessage {
-    /// `CEPH_MSG_FOOTER_COMPLETE`: the writer did not give up half-way.
+    /// `CEPH_MSG_FOOTER_COMPLETE`: the sender did not abort the message.
     private static let footerComplete: UInt8 = 1
 
-    /// - Throws: `CephDecodingError`; also for a forwarded message in a forwarded one, which no monitor makes
-    ///   and which could be as deep as there are bytes.
+    /// - Throws: `CephDecodingError` if the message is corrupt or is itself a forwarding message. No monitor
+    ///   nests those, and nesting would let the input drive the recursion arbitrarily deep.
     public init(from decoder: inout CephDecoder) throws {
         let header = try decoder.field("header") { try EmbeddedHeader(from: &$0) }
         try decoder.field("footer") { try $0.skip(13) }
@@ -50,7 +51,8 @@ extension EmbeddedMessage {
             type: header.type, version: version, front: front, middle: middle, data: data,
             features: decoder.features)
         if let kind = MessageCatalog.message(of: header.type), header.compatible > kind.headVersion {
-            // Its sender is too new for this side. The monitor that passed it on is not to blame for that.
+            // The original sender is too new to decode. That must not fail the message of the monitor that
+            // forwarded it.
             let unknown = UnknownMessage(
                 header.type, version: header.version, compatible: header.compatible, front: front, data: data)
             message = MessageEnvelope(
@@ -63,7 +65,8 @@ extension EmbeddedMessage {
         receivedVersion = header.version
     }
 
-    /// - Parameter features: what its reader understands. A message that came from somebody goes on as it is, if he reads that.
+    /// - Parameter features: the receiver's features. A received message is forwarded as its original bytes
+    ///   if the receiver can decode them.
     public func encode(into encoder: inout CephEncoder, features: CephFeatures) {
         let (front, middle, data, version) = message.encodedPayload(features: features)
         let header = encoder.bytesWritten { part in
@@ -75,7 +78,7 @@ extension EmbeddedMessage {
             part.count(front.readableBytes)
             part.count(middle.readableBytes)
             part.count(data.readableBytes)
-            // data_off: how the data lay in pages.
+            // data_off: the page alignment of the data segment.
             part.integer(UInt16(0))
             part.encode(message.source)
             part.integer(version.compatible)
@@ -100,17 +103,17 @@ extension EmbeddedHeader {
         type = MessageType(try decoder.decode("type"))
         priority = try decoder.decode("priority")
         version = try decoder.decode("version")
-        // Three lengths, which the segments have themselves, and data_off.
+        // Skip data_off and the three segment lengths, which are repeated before the segments.
         try decoder.skip(14)
         source = try decoder.decode("src")
         compatible = try decoder.decode("compat_version")
-        // reserved, and the checksum that the outer message has as well.
+        // Skip the reserved field and the header checksum; the outer message is checksummed already.
         try decoder.skip(6)
     }
 }
 
 extension EmbeddedMessage: CustomStringConvertible {
-    /// As Ceph prints a message: what it says, and the version in its header.
+    /// The message as Ceph prints it: its contents, then the version in its header.
     public var description: String {
         let version = receivedVersion ?? message.body.encodedPayload().version.version
         return "\(message)" + (version == 0 ? "" : " v\(version)")

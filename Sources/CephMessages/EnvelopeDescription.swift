@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// A message that Ceph prints with something of its header.
+/// A message whose description in Ceph's logs includes fields of its header.
 protocol EnvelopeDescribed: CustomStringConvertible {
     func described(tid: UInt64, source: EntityName) -> String
 }
 
 extension EntityName {
-    /// Of a message that is not on its way.
+    /// The source of a message that has no envelope.
     static let unknown = EntityName(EntityType(rawValue: 0), 0)
 }
 

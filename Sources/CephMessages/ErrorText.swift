@@ -1,6 +1,6 @@
 import Glibc
 
-/// What the C library says of an error number.
+/// The C library's descriptions of error numbers.
 enum ErrorText {
     /// `(13) Permission denied` as `cpp_strerror` gives it, whatever the sign.
     static func text(of result: Int32) -> String {

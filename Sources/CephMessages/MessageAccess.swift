@@ -1,58 +1,60 @@
 import CephEncoding
 import CephTypes
 
-/// Who may send messages of a kind to a monitor. Each message declares it, and the monitor refuses all others before it
-/// looks at what they say. What a sender is, its key has proven.
+/// The peers that may send a message type to a monitor. Each type declares its rule, and the monitor rejects
+/// other senders before acting on the contents. A sender's identity comes from its authenticated cephx key.
 ///
-/// It asks for no less than Ceph's monitor does (`Monitor::dispatch_op` and the services' `preprocess_…`).
+/// The rules are at least as strict as those of Ceph's monitor (`Monitor::dispatch_op` and the services'
+/// `preprocess_…`).
 public struct MessageAccess: Hashable, Sendable {
-    /// The kinds of programs that may send it: a mask; 0 for none.
+    /// A mask of the entity types that may send the message; 0 for none.
     public let senders: EntityType
-    /// Whether it may come before the sender has proven who it is.
+    /// Whether an unauthenticated peer may send the message.
     public var isForStrangers = false
-    /// Whether a monitor has to be in the monmap; the others may ask to join it.
+    /// Whether the sender must be a monitor in the monmap. Monitors outside the monmap can still ask to join
+    /// it.
     public var isForMembers = false
-    /// Whose capability the sender needs, and which; `""` for none.
+    /// The service and permissions that the sender's caps must grant; `""` if no caps are required.
     public var service = ""
     public var permissions: CapPermissions = []
-    /// What else is asked for, once the message was read.
+    /// A description of any further requirements, which depend on the message's contents.
     public var further = ""
 
     private init(senders: EntityType) { self.senders = senders }
 
-    /// Monitors send it, or it goes to others.
+    /// No peer may send the message to a monitor: it is obsolete, or is only addressed to other programs.
     public static let nobody = MessageAccess(senders: EntityType(rawValue: 0))
 
-    /// It is how a peer proves who it is, or tells nothing.
+    /// Unauthenticated peers may send the message, as authentication and pings require.
     public static let strangers: MessageAccess = {
         var access = MessageAccess(senders: .any)
         access.isForStrangers = true
         return access
     }()
 
-    /// Other monitors: whoever has proven the key that they share.
+    /// Only monitors may send the message: peers that authenticated with the shared `mon.` key.
     public static let monitors = only(.mon, "mon", .execute)
 
-    /// Of these, the ones in the monmap.
+    /// Only monitors that are in the monmap may send the message.
     public static let members: MessageAccess = {
         var access = monitors
         access.isForMembers = true
         return access
     }()
 
-    /// Whoever has proven who it is. The message is looked at before it is known what it needs.
+    /// Any authenticated peer may send the message. The caps that it needs, if any, depend on its contents.
     public static func anyone(further: String = "") -> MessageAccess {
         var access = MessageAccess(senders: .any)
         access.further = further
         return access
     }
 
-    /// Whoever has a capability.
+    /// Any peer with the given caps may send the message.
     public static func anyone(_ service: String, _ permissions: CapPermissions) -> MessageAccess {
         only(.any, service, permissions)
     }
 
-    /// Daemons of one kind, with their capability.
+    /// Only entities of the given type, with the given caps, may send the message.
     public static func only(
         _ senders: EntityType, _ service: String, _ permissions: CapPermissions
     ) -> MessageAccess {
@@ -64,6 +66,7 @@ public struct MessageAccess: Hashable, Sendable {
 
     public func admits(_ kind: EntityType) -> Bool { senders.rawValue & kind.rawValue != 0 }
 
-    /// Whether a peon may give it to the leader in its sender's name. Monitors speak for themselves.
+    /// Whether a peon may forward the message to the leader on its sender's behalf. Messages between monitors
+    /// are never forwarded.
     public var isForwardable: Bool { !isForStrangers && senders != .mon && senders.rawValue != 0 }
 }

@@ -1,14 +1,14 @@
 import CephEncoding
 import NIOCore
 
-/// Every kind of message that this side reads.
+/// All message types that this module decodes.
 public enum MessageCatalog {
     public static let all: [any CephMessage.Type] = [
         QuorumMessages.all, ClientMessages.all, OSDMessages.all, MDSMessages.all, ManagerMessages.all,
         NVMeofMessages.all,
     ].flatMap(\.self)
 
-    /// By their numbers, which are small.
+    /// The message types, indexed by type number. The numbers are small enough for an array.
     private static let byType: [(any CephMessage.Type)?] = {
         var kinds: [(any CephMessage.Type)?] = []
         for kind in all {
@@ -19,21 +19,21 @@ public enum MessageCatalog {
         return kinds
     }()
 
-    /// The kind with that number, or nil.
+    /// Returns the message type with this number, or nil if the number is unknown.
     public static func message(of type: MessageType) -> (any CephMessage.Type)? {
         Int(type.rawValue) < byType.count ? byType[Int(type.rawValue)] : nil
     }
 
     /// Reads one message. Bytes after the fields of its version come from a newer writer, and are skipped.
     /// - Parameters:
-    ///   - type: the header's.
-    ///   - version: the header's.
-    ///   - compatible: the header's oldest version of a reader; 0 where that is not told.
+    ///   - type: the message type from the header.
+    ///   - version: the encoding version from the header.
+    ///   - compatible: the oldest version that can decode the message, from the header; 0 if unspecified.
     ///   - front: the front segment.
     ///   - data: the data segment.
-    ///   - features: what the writer's feature bits are.
+    ///   - features: the sender's feature bits.
     /// - Returns: an ``UnknownMessage`` for a type that is not in ``all``.
-    /// - Throws: `CephDecodingError` for one that is damaged, or needs a newer reader.
+    /// - Throws: `CephDecodingError` if the message is corrupt or needs a newer decoder.
     public static func decode(
         type: MessageType, version: UInt16, compatible: UInt16 = 0, front: ByteBuffer,
         data: ByteBuffer = ByteBuffer(), features: CephFeatures = .all
@@ -57,10 +57,10 @@ public enum MessageCatalog {
 }
 
 extension CephMessage {
-    /// The kind of this message: its type's, or what an ``UnknownMessage`` came as.
+    /// The message's type number. For an ``UnknownMessage``, this is the number that was received.
     public var messageType: MessageType { self.as(UnknownMessage.self)?.unknownType ?? Self.type }
 
-    /// What `as?` gives, without a dynamic cast: for the places that every request passes.
+    /// Equivalent to `as?` without the cost of a dynamic cast, for code that runs on every request.
     @inlinable
     package func `as`<Kind: CephMessage>(_ kind: Kind.Type) -> Kind? {
         guard Self.self == kind else { return nil }
@@ -70,7 +70,7 @@ extension CephMessage {
     /// The front segment for a peer with these features, and its versions.
     public func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
     {
-        // Most messages are shorter, and would grow to their size in six steps.
+        // Most messages fit in 512 bytes; reserving them avoids up to six reallocations.
         var encoder = CephEncoder(features: features, level: features.readableRelease, capacity: 512)
         let version = encodePayload(into: &encoder)
         return (encoder.buffer, version)

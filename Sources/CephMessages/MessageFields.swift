@@ -10,14 +10,14 @@ extension Pair where First == EntityName, Second == EntityAddress {
 }
 
 extension CephDecoder {
-    /// Refuses a form of which nothing is left that could be spoken with: Ceph itself would misread it.
+    /// Rejects versions older than `oldest`, which no supported peer sends and Ceph itself would misread.
     func require(_ version: UInt16, atLeast oldest: UInt16) throws {
         guard version >= oldest else {
             throw failure("version \(version) is older than any that can be understood, which is \(oldest)")
         }
     }
 
-    /// Reads what a message asks for: a number outside of those that there are is damage.
+    /// Decodes a message's operation code. An unknown code is a decoding error.
     mutating func operation<T: RawRepresentable>() throws -> T
     where T.RawValue: FixedWidthInteger & CephDecodable {
         let number = try decode("op", as: T.RawValue.self)
@@ -29,8 +29,8 @@ extension CephDecoder {
 }
 
 extension CephEncoder {
-    /// A monmap that was encoded with all features; encoded anew for a reader without `enough`. Bytes that
-    /// are no monmap stay as they are.
+    /// Appends a monmap that was encoded with all features, re-encoding it for a peer that lacks the features
+    /// in `enough`. Bytes that do not decode as a monmap are appended unchanged.
     mutating func monMap(_ bytes: ByteBuffer, unless enough: CephFeatures = [.monEnc, .msgAddr2]) {
         guard bytes.readableBytes > 0, !features.contains(enough), let map = try? MonMap.decode(from: bytes)
         else {
@@ -40,8 +40,8 @@ extension CephEncoder {
         encode(map.encoded(features: features))
     }
 
-    /// Appends a record that has a form of 14.2, for stores of 14.2: messages have 16.2's form of it for
-    /// 14.2, too.
+    /// Appends a record in at least its 16.2 encoding. The 14.2 encodings exist only for 14.2 stores;
+    /// messages use the 16.2 encoding even for a 14.2 peer.
     mutating func encodeAsPacific(_ value: some CephEncodable) {
         let (given, givenLevel) = (features, level)
         if given.areNautilus {
@@ -54,7 +54,7 @@ extension CephEncoder {
 }
 
 extension CephEncoder {
-    /// A vector of addresses, or the one of msgr v1 for a reader from before nautilus.
+    /// Appends an address vector, or only its msgr v1 address for a peer older than Nautilus.
     mutating func addresses(_ addresses: EntityAddressVector) {
         guard features.contains(.serverNautilus) else {
             encode(addresses.legacy ?? EntityAddress())

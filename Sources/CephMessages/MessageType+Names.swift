@@ -1,14 +1,14 @@
-// The numbers of src/include/ceph_fs.h and src/msg/Message.h that a monitor meets.
+// The message type numbers that a monitor uses, from src/include/ceph_fs.h and src/msg/Message.h.
 
 extension MessageType {
-    // Everyone
+    // All programs
     public static let shutdown = MessageType(1)
     public static let ping = MessageType(2)
     public static let nop = MessageType(0x607)
     public static let command = MessageType(97)
     public static let commandReply = MessageType(98)
 
-    // Clients and daemons with a monitor
+    // Between a monitor and clients or daemons
     public static let monMap = MessageType(4)
     public static let monGetMap = MessageType(5)
     public static let monGetOSDMap = MessageType(6)
@@ -69,7 +69,7 @@ extension MessageType {
     public static let osdPGReadyToMerge = MessageType(122)
     public static let osdMarkMeDead = MessageType(123)
 
-    // Metadata servers
+    // MDS daemons
     public static let mdsMap = MessageType(21)
     public static let fsMap = MessageType(45)
     public static let mdsBeacon = MessageType(100)

@@ -9,7 +9,7 @@ public final class OriginalMessage: Sendable {
     public let front: ByteBuffer
     public let middle: ByteBuffer
     public let data: ByteBuffer
-    /// What its sender had to expect of its reader.
+    /// The features that the sender encoded the message for.
     public let features: CephFeatures
 
     public init(
@@ -30,11 +30,11 @@ public final class OriginalMessage: Sendable {
             features: features)
     }
 
-    /// Whether somebody with these features reads these bytes: no record in them has a form that he lacks.
+    /// Whether a peer with these features can decode the original bytes.
     func isReadable(with features: CephFeatures) -> Bool {
         self.features.intersection(Self.formative).isSubset(of: features)
     }
 
-    /// The features that choose between forms of records.
+    /// The features that affect how records are encoded.
     private static let formative = OSDMap.significantFeatures.union(.monEnc)
 }

@@ -5,12 +5,13 @@ public protocol PaxosServiceMessage: CephMessage {
     var paxos: PaxosServiceHeader { get set }
 }
 
-/// What every ``PaxosServiceMessage`` begins with. On the wire: version u64, session_mon i16,
+/// The header that starts every ``PaxosServiceMessage``. On the wire: version u64, session_mon i16,
 /// session_mon_tid u64.
 public struct PaxosServiceHeader: Hashable, Sendable {
-    /// The version that the sender has of what it asks about; the service waits until it has one as new.
+    /// The sender's version of the service's state. The service defers the message until it has that version
+    /// or a newer one.
     public var version: UInt64
-    /// Which monitor forwarded it: no longer used, -1.
+    /// The monitor that forwarded the message. No longer used; always -1.
     public var sessionMon: Int16
     /// The tid of the forwarding monitor: no longer used, 0.
     public var sessionMonTid: UInt64

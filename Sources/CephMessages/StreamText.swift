@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Containers as C++ streams of Ceph print them (src/include/types.h).
+// Containers formatted as Ceph's C++ stream operators print them (src/include/types.h).
 
 extension CephMap where Key: CustomStringConvertible, Value: CustomStringConvertible {
     /// A std::map: `{a=1,b=2}`.

@@ -1,9 +1,9 @@
 import CephEncoding
 import NIOCore
 
-/// A message of a kind that this side does not read: kept as it came, so that it can be told of.
+/// A message that this module cannot decode, kept as received so that it can be reported.
 public struct UnknownMessage: CephMessage, Hashable {
-    /// No kind at all; what came is in ``unknownType``.
+    /// A placeholder. The type that was received is in ``unknownType``.
     public static let type = MessageType(0)
     public static let headVersion: UInt16 = 0
     public static let compatVersion: UInt16 = 0

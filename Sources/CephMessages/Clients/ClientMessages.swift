@@ -1,4 +1,4 @@
-/// What every kind of client, daemons among them, sends to a monitor and gets from it.
+/// The messages that all clients, including daemons, exchange with a monitor.
 public enum ClientMessages {
     public static let all: [any CephMessage.Type] = [
         MAuth.self, MAuthReply.self, MConfig.self, MGetConfig.self, MKVData.self, MLog.self, MLogAck.self,

@@ -1,13 +1,13 @@
 import CephEncoding
 import NIOCore
 
-/// What ``MCommand`` and ``MMgrCommand`` have in common.
+/// The fields shared by ``MCommand`` and ``MMgrCommand``.
 public protocol CommandMessage: CephMessage, CustomStringConvertible {
-    /// As Ceph calls it in logs.
+    /// The message's name in Ceph's logs.
     static var name: String { get }
 
     var fsid: CephUUID { get }
-    /// JSON.
+    /// The command, as JSON.
     var command: [String] { get }
 
     init(fsid: CephUUID, command: [String], data: ByteBuffer)
@@ -31,9 +31,9 @@ extension CommandMessage {
     public var description: String { described(tid: 0, source: .unknown) }
 }
 
-/// What ``MCommandReply`` and ``MMgrCommandReply`` have in common.
+/// The fields shared by ``MCommandReply`` and ``MMgrCommandReply``.
 public protocol CommandReplyMessage: CephMessage, CustomStringConvertible {
-    /// As Ceph calls it in logs.
+    /// The message's name in Ceph's logs.
     static var name: String { get }
 
     /// 0, or a negative error number.

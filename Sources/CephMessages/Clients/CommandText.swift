@@ -1,10 +1,11 @@
 import FoundationEssentials
 
-/// A command as it may stand in a trace.
+/// Redacts commands for logs and traces.
 enum CommandText {
-    /// `[{prefix=config set, name=…}]` in the place of a command that may hold a secret; nil for any other.
+    /// Returns a replacement such as `[{prefix=config set, name=…}]` for a command that may contain a secret,
+    /// or nil for any other command.
     static func redacted(_ command: [String]) -> String? {
-        // Most commands are not even parsed.
+        // A substring check spares most commands the JSON parsing.
         guard command.contains(where: { $0.contains("config") }),
             let fields = try? JSONDecoder().decode(Fields.self, from: Data(command.joined().utf8))
         else { return nil }
@@ -15,7 +16,7 @@ enum CommandText {
         }
     }
 
-    /// What is shown of a command, whatever else stands in it; a name that is no text is shown as none.
+    /// The fields of a command that are safe to log. A name or key that is not a string is logged as empty.
     private struct Fields: Decodable {
         let prefix: String
         let name: String

@@ -1,17 +1,17 @@
 import CephEncoding
 import NIOCore
 
-/// One step of authentication, of a client with msgr v1, and of any later for tickets and rotating keys
-/// (src/messages/MAuth.h).
+/// One step of authentication. Clients use it to authenticate over msgr v1 and, with either protocol, to
+/// renew tickets and rotating keys (src/messages/MAuth.h).
 public struct MAuth: PaxosServiceMessage, Equatable {
     public static let type = MessageType.auth
     public static let access = MessageAccess.strangers
 
     public var paxos: PaxosServiceHeader
-    /// `CEPH_AUTH_…`; 0 in the first step, whose payload lists those that the client knows.
+    /// `CEPH_AUTH_…`; 0 in the first step, whose payload lists the protocols that the client supports.
     public var protocolNumber: UInt32
     public var authPayload: ByteBuffer
-    /// Of the monmap that the client has.
+    /// The epoch of the client's monmap.
     public var monMapEpoch: UInt32
 
     public init(

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Answers ``MAuth`` (src/messages/MAuthReply.h).
+/// The reply to ``MAuth`` (src/messages/MAuthReply.h).
 public struct MAuthReply: CephMessage, Equatable {
     public static let type = MessageType.authReply
     public static let access = MessageAccess.nobody
@@ -9,7 +9,7 @@ public struct MAuthReply: CephMessage, Equatable {
     public var protocolNumber: UInt32
     /// 0, or a negative error number.
     public var result: Int32
-    /// The client's number.
+    /// The global id assigned to the client.
     public var globalID: UInt64
     public var resultPayload: ByteBuffer
     public var resultMessage: String

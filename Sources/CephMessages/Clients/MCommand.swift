@@ -8,9 +8,9 @@ public struct MCommand: CommandMessage, EnvelopeDescribed, Equatable {
     public static let access = MessageAccess.anyone(further: "`mon` `rwx`, or the command by name")
 
     public var fsid: CephUUID
-    /// JSON.
+    /// The command, as JSON.
     public var command: [String]
-    /// What goes with the command.
+    /// The command's input data.
     public var data: ByteBuffer
 
     public init(

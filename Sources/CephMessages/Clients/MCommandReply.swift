@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Answers ``MCommand`` (src/messages/MCommandReply.h).
+/// The reply to ``MCommand`` (src/messages/MCommandReply.h).
 public struct MCommandReply: CommandReplyMessage, EnvelopeDescribed, Equatable {
     public static let name = "command_reply"
     public static let type = MessageType.commandReply
@@ -10,7 +10,7 @@ public struct MCommandReply: CommandReplyMessage, EnvelopeDescribed, Equatable {
     /// 0, or a negative error number.
     public var result: Int32
     public var resultString: String
-    /// What the command puts out.
+    /// The command's output.
     public var data: ByteBuffer
 
     public init(

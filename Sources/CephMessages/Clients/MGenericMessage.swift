@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A message without content: nobody sends `CEPH_MSG_SHUTDOWN` any more (src/messages/MGenericMessage.h).
+/// A message without a payload, used for the obsolete `CEPH_MSG_SHUTDOWN` (src/messages/MGenericMessage.h).
 public struct MGenericMessage: CephMessage, Equatable {
     public static let type = MessageType.shutdown
     public static let access = MessageAccess.nobody

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Asks for a program's options before it has its key (src/messages/MGetConfig.h).
+/// Requests the configuration options that apply to the named entity (src/messages/MGetConfig.h).
 public struct MGetConfig: CephMessage, Equatable {
     public static let type = MessageType.getConfig
     public static let access = MessageAccess.anyone()

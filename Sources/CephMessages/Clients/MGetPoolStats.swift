@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// How full are these pools? (src/messages/MGetPoolStats.h)
+/// Requests the usage statistics of pools (src/messages/MGetPoolStats.h).
 public struct MGetPoolStats: PaxosServiceMessage, Equatable {
     public static let type = MessageType.getPoolStats
     public static let access = MessageAccess.anyone("pg", .read)
 
     public var paxos: PaxosServiceHeader
     public var fsid: CephUUID
-    /// Names.
+    /// The names of the pools.
     public var pools: [String]
 
     public init(

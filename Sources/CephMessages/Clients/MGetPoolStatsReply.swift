@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Answers ``MGetPoolStats`` (src/messages/MGetPoolStatsReply.h).
+/// The reply to ``MGetPoolStats`` (src/messages/MGetPoolStatsReply.h).
 public struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {
     public static let type = MessageType.getPoolStatsReply
     public static let headVersion: UInt16 = 2
@@ -11,7 +11,7 @@ public struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {
     public var paxos: PaxosServiceHeader
     public var fsid: CephUUID
     public var poolStats: CephMap<String, PoolStat>
-    /// Whether OSDs count bytes by pool.
+    /// Whether the OSDs track usage per pool.
     public var isPerPool: Bool
 
     public init(

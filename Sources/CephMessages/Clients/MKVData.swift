@@ -9,9 +9,9 @@ public struct MKVData: CephMessage, Equatable {
 
     public var version: UInt64
     public var prefix: String
-    /// Whether ``values`` are changes, or all there is.
+    /// Whether ``values`` holds only the changes, rather than all keys under the prefix.
     public var isIncremental: Bool
-    /// nil for a key that was removed.
+    /// The values by key; nil for a key that was removed.
     public var values: CephMap<String, ByteBuffer?>
 
     public init(

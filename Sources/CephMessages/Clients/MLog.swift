@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Lines for the cluster log (src/messages/MLog.h).
+/// Entries for the cluster log (src/messages/MLog.h).
 public struct MLog: PaxosServiceMessage, Equatable {
     public static let type = MessageType.log
     public static let access = MessageAccess.anyone("log", .write)

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// Answers ``MLog``: these lines are kept (src/messages/MLogAck.h).
+/// Acknowledges that the entries of an ``MLog`` are stored (src/messages/MLogAck.h).
 public struct MLogAck: CephMessage, Equatable {
     public static let type = MessageType.logAck
     public static let access = MessageAccess.members
 
     public var fsid: CephUUID
-    /// The sequence number of the last line that is kept.
+    /// The sequence number of the last stored entry.
     public var last: UInt64
     public var channel: String
 

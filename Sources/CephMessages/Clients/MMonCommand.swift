@@ -8,9 +8,9 @@ public struct MMonCommand: PaxosServiceMessage, Equatable {
 
     public var paxos: PaxosServiceHeader
     public var fsid: CephUUID
-    /// JSON, most often one string; each further one is appended.
+    /// The command as JSON, usually in one string. Several strings are concatenated.
     public var command: [String]
-    /// What goes with the command: a map, a keyring, a key's value.
+    /// The command's input data, such as a map, a keyring or a key's value.
     public var data: ByteBuffer
 
     public init(
@@ -41,7 +41,7 @@ extension MMonCommand {
 }
 
 extension MMonCommand: CustomStringConvertible {
-    /// Without the value of an option or key, which may be a secret.
+    /// A summary for logs. It omits the values of options and config keys, which may be secrets.
     public var description: String {
         let words = CommandText.redacted(command) ?? command.joined(separator: " ")
         return "mon_command(\(words) v \(paxos.version))"

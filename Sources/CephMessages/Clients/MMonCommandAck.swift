@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Answers ``MMonCommand`` (src/messages/MMonCommandAck.h).
+/// The reply to ``MMonCommand`` (src/messages/MMonCommandAck.h).
 public struct MMonCommandAck: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monCommandAck
     public static let access = MessageAccess.nobody
@@ -9,11 +9,11 @@ public struct MMonCommandAck: PaxosServiceMessage, Equatable {
     public var paxos: PaxosServiceHeader
     /// 0, or a negative error number.
     public var result: Int32
-    /// What is said to the user.
+    /// The status or error message for the user.
     public var resultString: String
-    /// The command that it answers.
+    /// The command that this message replies to.
     public var command: [String]
-    /// What the command puts out.
+    /// The command's output.
     public var data: ByteBuffer
 
     public init(
@@ -47,7 +47,7 @@ extension MMonCommandAck {
 }
 
 extension MMonCommandAck: CustomStringConvertible {
-    /// Without the value of an option or key, which may be a secret.
+    /// A summary for logs. It omits the values of options and config keys, which may be secrets.
     public var description: String {
         let words = CommandText.redacted(command) ?? command.streamText
         return "mon_command_ack(\(words)=\(result) \(resultString) v\(paxos.version))"

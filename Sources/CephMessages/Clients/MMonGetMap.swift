@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Who are the monitors? Answered without authentication (src/messages/MMonGetMap.h).
+/// Requests the monmap (src/messages/MMonGetMap.h).
 public struct MMonGetMap: CephMessage, Equatable {
     public static let type = MessageType.monGetMap
     public static let access = MessageAccess.anyone()

@@ -1,15 +1,15 @@
 import CephEncoding
 
-/// Asks for OSD maps that the sender lacks (src/messages/MMonGetOSDMap.h).
+/// Requests osdmaps that the sender lacks (src/messages/MMonGetOSDMap.h).
 public struct MMonGetOSDMap: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monGetOSDMap
     public static let access = MessageAccess.anyone("osd", .read)
 
     public var paxos: PaxosServiceHeader
-    /// Epochs of whole maps; 0 for none.
+    /// The first and last epochs of the full maps requested; 0 for none.
     public var fullFirst: UInt32
     public var fullLast: UInt32
-    /// Epochs of incrementals; 0 for none.
+    /// The first and last epochs of the incrementals requested; 0 for none.
     public var incrementalFirst: UInt32
     public var incrementalLast: UInt32
 

@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// Which versions of a map are there? (src/messages/MMonGetVersion.h)
+/// Requests the oldest and newest versions of a map (src/messages/MMonGetVersion.h).
 public struct MMonGetVersion: CephMessage, Equatable {
     public static let type = MessageType.monGetVersion
     public static let access = MessageAccess.anyone("mon", .read)
 
-    /// Repeated in the reply.
+    /// A request id that the reply echoes.
     public var handle: UInt64
-    /// `osdmap`, `mdsmap`, `monmap`.
+    /// The map's name: `osdmap`, `mdsmap` or `monmap`.
     public var what: String
 
     public init(

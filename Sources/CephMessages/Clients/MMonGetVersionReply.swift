@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Answers ``MMonGetVersion`` (src/messages/MMonGetVersionReply.h).
+/// The reply to ``MMonGetVersion`` (src/messages/MMonGetVersionReply.h).
 public struct MMonGetVersionReply: CephMessage, Equatable {
     public static let type = MessageType.monGetVersionReply
     public static let headVersion: UInt16 = 2
@@ -8,7 +8,7 @@ public struct MMonGetVersionReply: CephMessage, Equatable {
     public static let access = MessageAccess.members
 
     public var handle: UInt64
-    /// The newest.
+    /// The newest version of the map.
     public var version: UInt64
     public var oldestVersion: UInt64
 

@@ -1,12 +1,12 @@
 import CephEncoding
 import NIOCore
 
-/// The monmap, for who subscribed to it or asked for it (src/messages/MMonMap.h).
+/// The monmap, sent to a subscriber or in reply to a request (src/messages/MMonMap.h).
 public struct MMonMap: CephMessage, Equatable {
     public static let type = MessageType.monMap
     public static let access = MessageAccess.nobody
 
-    /// Encoded with all features.
+    /// The monmap, encoded with all features.
     public var monMap: ByteBuffer
 
     public init(

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Which maps the sender wants to be told of (src/messages/MMonSubscribe.h).
+/// Subscribes the sender to updates of maps (src/messages/MMonSubscribe.h).
 public struct MMonSubscribe: CephMessage, Equatable {
     public static let type = MessageType.monSubscribe
     public static let headVersion: UInt16 = 3
@@ -9,9 +9,9 @@ public struct MMonSubscribe: CephMessage, Equatable {
 
     /// `struct ceph_mon_subscribe_item`
     public struct Item: Hashable, Sendable {
-        /// The first version that is wanted.
+        /// The first version that the subscriber wants.
         public var start: UInt64
-        /// Whether one is enough (`CEPH_SUBSCRIBE_ONETIME`).
+        /// Subscription flags. `CEPH_SUBSCRIBE_ONETIME` ends the subscription after one update.
         public var flags: UInt8
 
         public static let oneTime: UInt8 = 1
@@ -24,7 +24,7 @@ public struct MMonSubscribe: CephMessage, Equatable {
         public var isOneTime: Bool { flags & Self.oneTime != 0 }
     }
 
-    /// By name: `osdmap`, `monmap`, `mgrmap`, …
+    /// The subscriptions by name: `osdmap`, `monmap`, `mgrmap`, …
     public var what: CephMap<String, Item>
     public var hostname: String
 
@@ -38,7 +38,7 @@ public struct MMonSubscribe: CephMessage, Equatable {
 
 extension MMonSubscribe {
     public init(from decoder: inout CephDecoder, version: UInt16) throws {
-        // 0 is what the oldest form was sent as, too.
+        // The oldest encoding was sent as version 0 as well as 1.
         if version < 2 {
             what = try decoder.decode("what", as: CephMap<String, OldItem>.self).mapValues(\.item)
         } else {
@@ -78,7 +78,8 @@ extension MMonSubscribe.Item: CustomStringConvertible {
     public var description: String { "\(start)\(isOneTime ? "" : "+")" }
 }
 
-/// `struct ceph_mon_subscribe_item_old`: it said which version its sender has.
+/// `struct ceph_mon_subscribe_item_old`, which gives the version that the sender has instead of the first
+/// that it wants.
 private struct OldItem: CephCodable {
     var have: UInt64
     var isOneTime: Bool

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Answers ``MMonSubscribe``, for those from before `MON_STATEFUL_SUB` (src/messages/MMonSubscribeAck.h).
+/// The reply to ``MMonSubscribe`` for clients without `MON_STATEFUL_SUB` (src/messages/MMonSubscribeAck.h).
 public struct MMonSubscribeAck: CephMessage, Equatable {
     public static let type = MessageType.monSubscribeAck
     public static let access = MessageAccess.nobody

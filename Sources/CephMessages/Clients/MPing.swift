@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// Is there anybody? A monitor answers anyone, authenticated or not, with the same kind
+/// A liveness check. A monitor replies to any peer, authenticated or not, with the same message type
 /// (src/messages/MPing.h).
 public struct MPing: CephMessage, Equatable {
     public static let type = MessageType.ping
     public static let access = MessageAccess.strangers
 
-    /// In a monitor's answer: what its health and `mon_status` say, as JSON.
+    /// In a monitor's reply, its health and `mon_status` as JSON.
     public var status: String?
 
     public init(
@@ -24,7 +24,7 @@ extension MPing {
     public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         guard let status else { return Self.current }
         encoder.encode(status)
-        // Ceph puts the answer there without telling a version.
+        // Ceph sets the reply's payload directly, which leaves the compat version at 0.
         return MessageVersion(version: 1, compatible: 0)
     }
 }

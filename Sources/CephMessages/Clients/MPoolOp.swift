@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// librados makes or removes a pool or a snapshot (src/messages/MPoolOp.h).
+/// A librados request to create or remove a pool or a snapshot (src/messages/MPoolOp.h).
 public struct MPoolOp: PaxosServiceMessage, Equatable {
     public static let type = MessageType.poolOp
     public static let headVersion: UInt16 = 4
@@ -34,11 +34,11 @@ public struct MPoolOp: PaxosServiceMessage, Equatable {
     public var paxos: PaxosServiceHeader
     public var fsid: CephUUID
     public var pool: UInt32
-    /// `POOL_OP_…`, see ``Op``; the monitor answers numbers that it does not know.
+    /// The `POOL_OP_…` code (see ``Op``), kept as a number so that the monitor can reply to unknown codes.
     public var op: UInt32
     public var snapID: UInt64
     public var name: String
-    /// -1 for the default.
+    /// The CRUSH rule of a new pool; -1 for the default rule.
     public var crushRule: Int16
 
     public init(
@@ -62,7 +62,7 @@ extension MPoolOp {
         pool = try decoder.decode("pool")
         let oldName = version < 2 ? try decoder.decode("name", as: String.self) : nil
         op = try decoder.decode("op")
-        // The owner of a pool, as there was one before luminous.
+        // Skip the obsolete auid of the pool's owner.
         try decoder.skip(8)
         snapID = try decoder.decode("snapid")
         name = try oldName ?? decoder.decode("name")
@@ -93,7 +93,7 @@ extension MPoolOp: EnvelopeDescribed {
 }
 
 extension MPoolOp {
-    /// Version 3 had one byte for it, which stays as padding.
+    /// Decodes the CRUSH rule. Version 3 stored it in one byte, which later versions keep as padding.
     private static func crushRule(version: UInt16, from decoder: inout CephDecoder) throws -> Int16 {
         guard version >= 3 else { return -1 }
         let narrow: UInt8 = try decoder.decode("pad")

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Answers ``MPoolOp`` (src/messages/MPoolOpReply.h).
+/// The reply to ``MPoolOp`` (src/messages/MPoolOpReply.h).
 public struct MPoolOpReply: PaxosServiceMessage, Equatable {
     public static let type = MessageType.poolOpReply
     public static let access = MessageAccess.nobody
@@ -10,9 +10,9 @@ public struct MPoolOpReply: PaxosServiceMessage, Equatable {
     public var fsid: CephUUID
     /// 0, or a negative error number (as 32 bits).
     public var replyCode: UInt32
-    /// The OSD map that has the change.
+    /// The osdmap epoch that contains the change.
     public var epoch: UInt32
-    /// An encoded snapshot id, where one was made.
+    /// The encoded snapshot id, if the operation created one.
     public var response: ByteBuffer?
 
     public init(

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// How full is the cluster, or one pool? (src/messages/MStatfs.h)
+/// Requests the capacity and usage of the cluster or of one pool (src/messages/MStatfs.h).
 public struct MStatfs: PaxosServiceMessage, Equatable {
     public static let type = MessageType.statfs
     public static let headVersion: UInt16 = 2
@@ -9,7 +9,7 @@ public struct MStatfs: PaxosServiceMessage, Equatable {
 
     public var paxos: PaxosServiceHeader
     public var fsid: CephUUID
-    /// nil for the whole cluster.
+    /// The pool to report on; nil for the entire cluster.
     public var dataPool: Int64?
 
     public init(

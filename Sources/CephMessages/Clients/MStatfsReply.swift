@@ -1,18 +1,18 @@
 import CephEncoding
 
-/// Answers ``MStatfs`` (src/messages/MStatfsReply.h).
+/// The reply to ``MStatfs`` (src/messages/MStatfsReply.h).
 public struct MStatfsReply: CephMessage, Equatable {
     public static let type = MessageType.statfsReply
     public static let access = MessageAccess.nobody
 
     public var fsid: CephUUID
-    /// Of the statistics.
+    /// The version of the statistics.
     public var version: UInt64
-    /// KiB.
+    /// The total capacity in KiB.
     public var total: UInt64
-    /// KiB.
+    /// The used space in KiB.
     public var used: UInt64
-    /// KiB.
+    /// The free space in KiB.
     public var available: UInt64
     public var objectCount: UInt64
 

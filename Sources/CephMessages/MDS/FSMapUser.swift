@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// The names of the file systems, for those that need no more of them (src/mds/FSMapUser.h).
+/// The names and ids of the file systems, for clients that do not need the full FSMap (src/mds/FSMapUser.h).
 public struct FSMapUser: Hashable, Sendable {
     public var epoch: UInt32
-    /// The number of the file system that clients get which name none; -1 for none.
+    /// The id of the default file system, for clients that name none; -1 if there is no default.
     public var legacyClientFSCID: Int32
-    /// By number.
+    /// The names of the file systems, by id.
     public var filesystems: CephMap<Int32, String>
 
     public init(

@@ -1,4 +1,4 @@
-/// What metadata servers send to a monitor, and what monitors tell of file systems.
+/// The messages that MDS daemons send to a monitor, and the file system maps that monitors publish.
 public enum MDSMessages {
     public static let all: [any CephMessage.Type] = [
         MFSMap.self, MFSMapUser.self, MMDSBeacon.self, MMDSLoadTargets.self, MMDSMap.self,

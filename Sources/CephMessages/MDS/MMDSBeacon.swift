@@ -1,8 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// A metadata server is alive, and tells what it does (src/messages/MMDSBeacon.h); the monitor sends it back
-/// as its answer. Its ``PaxosServiceHeader/version`` is the epoch that it has.
+/// An MDS's periodic report of its state (src/messages/MMDSBeacon.h). The monitor acknowledges it with the
+/// same message type. ``PaxosServiceHeader/version`` is the sender's map epoch.
 public struct MMDSBeacon: PaxosServiceMessage, Equatable {
     public static let type = MessageType.mdsBeacon
     public static let headVersion: UInt16 = 8
@@ -15,17 +15,17 @@ public struct MMDSBeacon: PaxosServiceMessage, Equatable {
     public var state: MDSState
     public var sequence: UInt64
     public var name: String
-    /// Of metadata servers before nautilus: for whom it stands by.
+    /// The rank that a standby follows. Only MDS daemons before Nautilus set it.
     public var standbyForRank: Int32
     public var standbyForName: String
     public var compat: CompatSet
     public var health: MDSHealth
-    /// While it boots: its metadata.
+    /// The daemon's metadata, sent only in the `boot` state.
     public var systemInfo: CephMap<String, String>
     public var features: UInt64
     public var standbyForFSCID: Int32
     public var standbyReplay: Bool
-    /// The file system that it would rather serve.
+    /// The file system that the MDS prefers to serve.
     public var fsName: String
 
     public init(

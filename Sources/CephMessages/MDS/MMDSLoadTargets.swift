@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// To which ranks a metadata server may move parts of the tree (src/messages/MMDSLoadTargets.h).
+/// The ranks to which an MDS may export subtrees (src/messages/MMDSLoadTargets.h).
 public struct MMDSLoadTargets: PaxosServiceMessage, Equatable {
     public static let type = MessageType.mdsOffloadTargets
     public static let access = MessageAccess.only(.mds, "mds", .execute)

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// One file system, for its clients and metadata servers (src/messages/MMDSMap.h).
+/// The map of one file system, for its clients and MDS daemons (src/messages/MMDSMap.h).
 public struct MMDSMap: CephMessage, Equatable {
     public static let type = MessageType.mdsMap
     public static let headVersion: UInt16 = 2
@@ -13,7 +13,7 @@ public struct MMDSMap: CephMessage, Equatable {
     public var epoch: UInt32
     /// An `MDSMap`, encoded with all features.
     public var encoded: ByteBuffer
-    /// Of the file system.
+    /// The file system's name.
     public var fsName: String
 
     public init(
@@ -48,7 +48,8 @@ extension MMDSMap: CustomStringConvertible {
 }
 
 extension MMDSMap {
-    /// The map in the form that the reader understands; bytes that are no map stay as they are.
+    /// Re-encodes the map for a peer that lacks features. Bytes that do not decode as a map are returned
+    /// unchanged.
     private static func map(_ bytes: ByteBuffer, for features: CephFeatures) -> ByteBuffer {
         guard !features.contains([.pgID64, .mdsEnc, .msgAddr2, .serverNautilus]),
             var map = try? MDSMap.decode(from: bytes)

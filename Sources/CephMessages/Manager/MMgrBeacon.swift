@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// A manager is alive (src/messages/MMgrBeacon.h).
+/// A manager's periodic report of its state (src/messages/MMgrBeacon.h).
 public struct MMgrBeacon: PaxosServiceMessage, Equatable {
     public static let type = MessageType.mgrBeacon
     public static let headVersion: UInt16 = 11
@@ -11,19 +11,19 @@ public struct MMgrBeacon: PaxosServiceMessage, Equatable {
     public var paxos: PaxosServiceHeader
     public var serverAddresses: EntityAddressVector
     public var gid: UInt64
-    /// Whether its modules run.
+    /// Whether the manager has finished starting its modules.
     public var isAvailable: Bool
     public var name: String
     public var fsid: CephUUID
-    /// While it becomes active: the commands that it has.
+    /// The commands that the manager offers, sent while it becomes active.
     public var commands: [CommandDescription]
     public var metadata: CephMap<String, String>
-    /// Addresses of what its modules serve.
+    /// The URIs of the services that the modules provide, by module.
     public var services: CephMap<String, String>
-    /// Those that it has.
+    /// The modules that are installed on this manager.
     public var modules: [ModuleInfo]
     public var features: UInt64
-    /// Its own connections to OSDs, to be shut out when another manager takes over.
+    /// The manager's own RADOS clients, which are blocklisted when another manager takes over.
     public var clients: [MgrMap.Client]
 
     public init(
@@ -95,7 +95,7 @@ extension MMgrBeacon: CustomStringConvertible {
 }
 
 extension MMgrBeacon {
-    /// Version 10 did not have their names.
+    /// Decodes the manager's clients. Version 10 has only their addresses, not their names.
     private static func clients(version: UInt16, from decoder: inout CephDecoder) throws -> [MgrMap.Client] {
         let addresses: [EntityAddressVector] = try decoder.decode("clients_addrs")
         guard version >= 11 else { return addresses.map { MgrMap.Client(name: "", addresses: $0) } }

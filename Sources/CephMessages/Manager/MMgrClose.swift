@@ -1,6 +1,7 @@
 import CephEncoding
 
-/// A daemon leaves the manager; sent back as the answer (src/messages/MMgrClose.h).
+/// Ends a daemon's session with the manager, which acknowledges it with the same message type
+/// (src/messages/MMgrClose.h).
 public struct MMgrClose: CephMessage, Equatable {
     public static let type = MessageType.mgrClose
     public static let access = MessageAccess.nobody

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Answers ``MMgrCommand`` (src/messages/MMgrCommandReply.h).
+/// The reply to ``MMgrCommand`` (src/messages/MMgrCommandReply.h).
 public struct MMgrCommandReply: CommandReplyMessage, EnvelopeDescribed, Equatable {
     public static let name = "mgr_command_reply"
     public static let type = MessageType.mgrCommandReply
@@ -10,7 +10,7 @@ public struct MMgrCommandReply: CommandReplyMessage, EnvelopeDescribed, Equatabl
     /// 0, or a negative error number.
     public var result: Int32
     public var resultString: String
-    /// What the command puts out.
+    /// The command's output.
     public var data: ByteBuffer
 
     public init(

@@ -1,22 +1,22 @@
 import CephEncoding
 import NIOCore
 
-/// The manager tells a daemon what to report (src/messages/MMgrConfigure.h).
+/// The manager's instructions to a daemon on what to report (src/messages/MMgrConfigure.h).
 public struct MMgrConfigure: CephMessage, Equatable {
     public static let type = MessageType.mgrConfigure
     public static let headVersion: UInt16 = 4
     public static let compatVersion: UInt16 = 1
     public static let access = MessageAccess.nobody
 
-    /// No queries, no metrics.
+    /// The encoding of ``queries`` with no queries and no metric configuration.
     public static let noQueries = ByteBuffer(repeating: 0, count: 5)
 
     /// Seconds between reports; 0 for none.
     public var statsPeriod: UInt32
-    /// The least priority of counters that are reported.
+    /// The lowest priority of perf counter to report.
     public var statsThreshold: UInt32
-    /// What OSDs and metadata servers are asked for besides, as it came: queries (a std::map) and metrics (a
-    /// std::optional).
+    /// Additional requests for OSDs and MDS daemons, left undecoded: perf queries (a std::map) and metric
+    /// configuration (a std::optional).
     public var queries: ByteBuffer
 
     public init(

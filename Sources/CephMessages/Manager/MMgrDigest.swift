@@ -1,14 +1,15 @@
 import CephEncoding
 import NIOCore
 
-/// What the manager can't know itself, for its modules (src/messages/MMgrDigest.h).
+/// The monitor status and cluster health, which monitors send to the manager for its modules
+/// (src/messages/MMgrDigest.h).
 public struct MMgrDigest: CephMessage, Equatable {
     public static let type = MessageType.mgrDigest
     public static let access = MessageAccess.nobody
 
-    /// JSON: what `mon_status` says.
+    /// The output of `mon_status`, as JSON.
     public var monStatus: ByteBuffer
-    /// JSON: what `health` says.
+    /// The output of `health`, as JSON.
     public var health: ByteBuffer
 
     public init(

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Which manager is active, for who subscribed to it (src/messages/MMgrMap.h).
+/// The mgrmap, which names the active manager, sent to its subscribers (src/messages/MMgrMap.h).
 public struct MMgrMap: CephMessage, Equatable {
     public static let type = MessageType.mgrMap
     public static let access = MessageAccess.nobody

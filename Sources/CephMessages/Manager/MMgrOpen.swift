@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// A daemon, monitors among them, connects to the manager (src/messages/MMgrOpen.h).
+/// Opens the session of a daemon, such as a monitor, with the manager (src/messages/MMgrOpen.h).
 public struct MMgrOpen: CephMessage, Equatable {
     public static let type = MessageType.mgrOpen
     public static let headVersion: UInt16 = 3
@@ -19,13 +19,13 @@ public struct MMgrOpen: CephMessage, Equatable {
     }
 
     public var daemonName: String
-    /// Empty for a daemon whose type says it.
+    /// The service's name; empty if the daemon's entity type identifies it.
     public var serviceName: String
-    /// What it says of itself, if it is a service (a gateway, say).
+    /// The metadata and status of a service daemon, such as RGW; nil for other daemons.
     public var service: Service?
-    /// Its options by name and by where they come from: std::map<string,map<int32_t,string>>.
+    /// The daemon's option values by name and source, encoded as a std::map<string,map<int32_t,string>>.
     public var config: ByteBuffer
-    /// Compiled-in values: std::map<string,string>.
+    /// The compiled-in defaults, encoded as a std::map<string,string>.
     public var configDefaults: ByteBuffer
 
     public init(

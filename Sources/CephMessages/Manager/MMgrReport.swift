@@ -8,10 +8,11 @@ public struct MMgrReport: CephMessage, Equatable {
     public static let compatVersion: UInt16 = 1
     public static let access = MessageAccess.nobody
 
-    /// No answers, no tasks, no metrics.
+    /// The encoding of ``reports`` with no query results, task status or metrics.
     public static let noReports = reports(taskStatus: nil)
 
-    /// What a daemon reports that has nothing but tasks: 16.2's give an empty map where they have none.
+    /// Encodes ``reports`` for a daemon that has only a task status. Daemons of 16.2 send an empty map if
+    /// they have no tasks.
     public static func reports(taskStatus: CephMap<String, String>?) -> ByteBuffer {
         var encoder = CephEncoder()
         encoder.count(0)
@@ -36,9 +37,10 @@ public struct MMgrReport: CephMessage, Equatable {
 
     /// `DaemonHealthMetric`
     public struct HealthMetric: Hashable, Sendable {
-        /// 0: slow operations; 1: placement groups that wait for being created.
+        /// The metric's type: 0 for slow operations, 1 for PGs that wait to be created.
         public var kind: UInt8
-        /// One number, or two of 32 bits (the first in the lower half): the oldest's age in seconds is the second.
+        /// One 64-bit number, or two 32-bit numbers with the first in the lower half. For slow operations,
+        /// the second is the age in seconds of the oldest.
         public var value: UInt64
 
         public init(kind: UInt8 = 2, value: UInt64 = 0) {
@@ -57,10 +59,10 @@ public struct MMgrReport: CephMessage, Equatable {
     public var serviceName: String
     public var daemonStatus: CephMap<String, String>?
     public var healthMetrics: [HealthMetric]
-    /// As in ``MMgrOpen/config``, where it has changed.
+    /// The daemon's option values, as in ``MMgrOpen/config``; empty unless they have changed.
     public var config: ByteBuffer
-    /// What OSDs and metadata servers report besides, as it came: answers to queries (a std::map), status of
-    /// tasks and metrics (each a std::optional).
+    /// Additional reports of OSDs and MDS daemons, left undecoded: perf query results (a std::map), then task
+    /// status and metrics (each a std::optional).
     public var reports: ByteBuffer
 
     public init(

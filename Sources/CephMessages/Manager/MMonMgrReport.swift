@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// What the manager made of all statistics (src/messages/MMonMgrReport.h). The data segment is an encoded
-/// `PGMapDigest`.
+/// The manager's summary of the cluster's statistics (src/messages/MMonMgrReport.h). The data segment is an
+/// encoded `PGMapDigest`.
 public struct MMonMgrReport: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monMgrReport
     public static let headVersion: UInt16 = 3
@@ -15,7 +15,7 @@ public struct MMonMgrReport: PaxosServiceMessage, Equatable {
     /// An encoded `ServiceMap`.
     public var serviceMap: ByteBuffer
     public var progressEvents: CephMap<String, ProgressEvent>
-    /// The manager's.
+    /// The global id of the reporting manager.
     public var gid: UInt64
     /// An encoded `PGMapDigest`.
     public var data: ByteBuffer

@@ -1,7 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// Daemons that are neither OSDs nor monitors, for who subscribed to it (src/messages/MServiceMap.h).
+/// The map of service daemons, such as RGW and rbd-mirror, sent to its subscribers
+/// (src/messages/MServiceMap.h).
 public struct MServiceMap: CephMessage, Equatable {
     public static let type = MessageType.serviceMap
     public static let access = MessageAccess.nobody

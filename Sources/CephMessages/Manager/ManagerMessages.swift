@@ -1,4 +1,5 @@
-/// What managers send to a monitor and get from it, and what a monitor reports to the manager as any daemon.
+/// The messages between managers and monitors, including those with which a monitor reports to the manager
+/// like any other daemon.
 public enum ManagerMessages {
     public static let all: [any CephMessage.Type] = [
         MMgrBeacon.self, MMgrClose.self, MMgrCommand.self, MMgrCommandReply.self, MMgrConfigure.self,

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// An NVMe-oF gateway is alive (src/messages/MNVMeofGwBeacon.h). It comes every second.
+/// An NVMe-oF gateway's periodic report of its state (src/messages/MNVMeofGwBeacon.h).
 public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
     public static let type = MessageType.nvmeofGatewayBeacon
     public static let headVersion: UInt16 = 2
@@ -11,16 +11,16 @@ public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
     public var paxos: PaxosServiceHeader
     public var gateway: String
     public var group: NVMeofMap.GroupKey
-    /// What it offers; only what is new, where gateways tell what changed.
+    /// The subsystems that the gateway exports; only the changed ones if beacons are differential.
     public var subsystems: [NVMeofSubsystem]
     public var availability: NVMeofGateway.Availability
-    /// Of the OSD map that it has.
+    /// The epoch of the gateway's osdmap.
     public var osdEpoch: UInt32
-    /// Of the gateway map that it has.
+    /// The epoch of the gateway's NVMe-oF map.
     public var mapEpoch: UInt32
-    /// Counts beacons from 0; since 20.2.
+    /// The beacon's sequence number, counted from 0; since 20.2.
     public var sequence: UInt64
-    /// What is new about each of the ``subsystems``; since 20.2.
+    /// The kind of change to each of the ``subsystems``; since 20.2.
     public var changes: NVMeofSubsystemChanges
 
     public init(

@@ -1,15 +1,16 @@
 import CephEncoding
 import CephTypes
 
-/// Which ANA groups a gateway serves, for that gateway (src/messages/MNVMeofGwMap.h). An empty map tells it to end.
+/// The ANA groups that a gateway serves, sent to that gateway (src/messages/MNVMeofGwMap.h). An empty map
+/// makes the gateway exit.
 public struct MNVMeofGwMap: CephMessage, Equatable {
     public static let type = MessageType.nvmeofGatewayMap
     public static let access = MessageAccess.nobody
 
-    /// What a gateway does for an ANA group.
+    /// A gateway's state for one ANA group.
     public struct GroupState: Hashable, Sendable {
         public var isOptimized: Bool
-        /// The OSD map with which the clients of the gateway before it are blocklisted; 0 for none.
+        /// The osdmap epoch that blocklists the clients of the group's previous gateway; 0 for none.
         public var osdEpoch: UInt32
 
         public init(isOptimized: Bool = false, osdEpoch: UInt32 = 0) {
@@ -18,24 +19,24 @@ public struct MNVMeofGwMap: CephMessage, Equatable {
         }
     }
 
-    /// Of all ANA groups from 0 on.
+    /// The states of all ANA groups, indexed from 0.
     public struct GroupStates: Hashable, Sendable {
         public var states: [GroupState]
         public init(_ states: [GroupState] = []) { self.states = states }
     }
 
     public struct Gateway: Hashable, Sendable {
-        /// The ANA group of its own, from 0.
+        /// The gateway's own ANA group, counted from 0.
         public var groupID: UInt32 = 0
         public var epoch: UInt32 = 0
-        /// By the subsystem's name.
+        /// The ANA group states, by subsystem name.
         public var subsystems: CephMap<String, GroupStates> = [:]
         public var availability = NVMeofGateway.Availability.created
-        /// The last beacon that came in its turn.
+        /// The sequence number of the last beacon that arrived in order.
         public var sequence: UInt64 = 0
-        /// A beacon was missed: the next one must tell everything.
+        /// Whether a beacon was missed, so that the next beacon must carry the full state.
         public var mustTellAll = false
-        /// Whether beacons tell what changed.
+        /// Nonzero if beacons are differential, that is, carry only changes.
         public var tellsDifferences: UInt64 = 0
 
         public init() {}

@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// Which snapshots were purged? An OSD asks from time to time, to look whether anything of them is left
-/// (src/messages/MMonGetPurgedSnaps.h).
+/// Requests the snapshots that were purged in a range of epochs. An OSD does this periodically, to check that
+/// none of their objects remain (src/messages/MMonGetPurgedSnaps.h).
 public struct MMonGetPurgedSnaps: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monGetPurgedSnaps
     public static let access = MessageAccess.only(.osd, "osd", .read)
 
     public var paxos: PaxosServiceHeader
-    /// Epochs: from ``start`` up to, and without, ``last``.
+    /// The range of epochs: after ``start``, up to and including ``last``.
     public var start: UInt32
     public var last: UInt32
 

@@ -1,16 +1,16 @@
 import CephEncoding
 import CephTypes
 
-/// Answers ``MMonGetPurgedSnaps`` (src/messages/MMonGetPurgedSnapsReply.h).
+/// The reply to ``MMonGetPurgedSnaps`` (src/messages/MMonGetPurgedSnapsReply.h).
 public struct MMonGetPurgedSnapsReply: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monGetPurgedSnapsReply
     public static let access = MessageAccess.nobody
 
     public var paxos: PaxosServiceHeader
     public var start: UInt32
-    /// The last epoch that was looked at.
+    /// The last epoch that the monitor examined.
     public var last: UInt32
-    /// By epoch and pool.
+    /// The purged snapshots, by epoch and pool.
     public var purgedSnaps: CephMap<UInt32, CephMap<Int64, SnapIntervalSet>>
 
     public init(

@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// An OSD asks for its `up_thru` to be raised, so that it can serve what it peered
-/// (src/messages/MOSDAlive.h). Its ``PaxosServiceHeader/version`` is the epoch that it has.
+/// An OSD's request to raise its `up_thru`, so that the PGs it has peered can become active
+/// (src/messages/MOSDAlive.h). ``PaxosServiceHeader/version`` is the OSD's osdmap epoch.
 public struct MOSDAlive: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdAlive
     public static let access = MessageAccess.only(.osd, "osd", .execute)
 
     public var paxos: PaxosServiceHeader
-    /// The epoch up to which it wants to have been up.
+    /// The requested `up_thru` epoch.
     public var want: UInt32
 
     public init(

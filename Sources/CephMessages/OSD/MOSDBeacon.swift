@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// An OSD is alive, which luminous and later OSDs tell the monitors so (src/messages/MOSDBeacon.h).
+/// An OSD's periodic liveness report to the monitors, since Luminous (src/messages/MOSDBeacon.h).
 public struct MOSDBeacon: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdBeacon
     public static let headVersion: UInt16 = 3
@@ -9,12 +9,12 @@ public struct MOSDBeacon: PaxosServiceMessage, Equatable {
     public static let access = MessageAccess.only(.osd, "osd", .execute)
 
     public var paxos: PaxosServiceHeader
-    /// Those that it is the primary of.
+    /// The PGs for which the OSD is primary.
     public var pgs: [PGID]
-    /// Of ``pgs``: OSD maps before it are no longer needed for them.
+    /// The lowest `last_epoch_clean` of ``pgs``. These PGs no longer need older osdmaps.
     public var minLastEpochClean: UInt32
     public var lastPurgedSnapsScrub: UTime
-    /// Seconds.
+    /// The interval between the OSD's beacons, in seconds.
     public var reportInterval: Int32
 
     public init(

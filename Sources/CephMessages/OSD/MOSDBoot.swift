@@ -12,7 +12,7 @@ public struct MOSDBoot: PaxosServiceMessage, Equatable {
     public var superblock: OSDSuperblock
     public var heartbeatBackAddresses: EntityAddressVector
     public var clusterAddresses: EntityAddressVector
-    /// When this life of the OSD was marked up before; 0 for not yet.
+    /// The epoch in which this OSD process was previously marked up; 0 if it never was.
     public var bootEpoch: UInt32
     public var heartbeatFrontAddresses: EntityAddressVector
     public var metadata: CephMap<String, String>
@@ -40,7 +40,7 @@ extension MOSDBoot {
     public init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         superblock = try decoder.decode("sb")
-        // Before nautilus an address, which a vector's decoder reads as well.
+        // Before Nautilus this was a single address, which the vector's decoder also accepts.
         heartbeatBackAddresses = try decoder.decode("hb_back_addrs")
         clusterAddresses = version >= 2 ? try decoder.decode("cluster_addrs") : EntityAddressVector()
         bootEpoch = version >= 3 ? try decoder.decode("boot_epoch") : 0

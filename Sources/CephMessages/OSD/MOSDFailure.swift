@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// An OSD no longer hears from another, or hears it again (src/messages/MOSDFailure.h).
+/// An OSD's report that another OSD has stopped responding, or has recovered (src/messages/MOSDFailure.h).
 public struct MOSDFailure: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdFailure
     public static let headVersion: UInt16 = 4
@@ -11,9 +11,9 @@ public struct MOSDFailure: PaxosServiceMessage, Equatable {
         public let rawValue: UInt8
         public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-        /// Without it, the sender takes back what it said.
+        /// The target has failed. Without this flag, the message cancels an earlier report.
         public static let failed = Flags(rawValue: 1)
-        /// Nobody listens there: no further reporter is needed.
+        /// The target refused the connection, so no further reporters are needed.
         public static let immediate = Flags(rawValue: 2)
     }
 
@@ -21,10 +21,10 @@ public struct MOSDFailure: PaxosServiceMessage, Equatable {
     public var fsid: CephUUID
     public var targetOSD: Int32
     public var targetAddresses: EntityAddressVector
-    /// The map that the sender has.
+    /// The sender's osdmap epoch.
     public var epoch: UInt32
     public var flags: Flags
-    /// Seconds since it was last heard.
+    /// The number of seconds since the target last responded.
     public var failedFor: Int32
 
     public init(

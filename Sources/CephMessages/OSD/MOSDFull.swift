@@ -1,13 +1,13 @@
 import CephEncoding
 import CephTypes
 
-/// An OSD tells that its disk is nearly full, full, or no longer (src/messages/MOSDFull.h).
+/// An OSD's report that its disk is nearly full, full, or no longer full (src/messages/MOSDFull.h).
 public struct MOSDFull: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdFull
     public static let access = MessageAccess.only(.osd, "osd", .execute)
 
     public var paxos: PaxosServiceHeader
-    /// The map that the sender has.
+    /// The sender's osdmap epoch.
     public var mapEpoch: UInt32
     /// `CEPH_OSD_NEARFULL`, `_BACKFILLFULL`, `_FULL`, as in the map.
     public var state: UInt32

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// OSD maps and the incrementals that lead from one to the next (src/messages/MOSDMap.h).
+/// Full and incremental osdmaps (src/messages/MOSDMap.h).
 public struct MOSDMap: CephMessage, Equatable {
     public static let type = MessageType.osdMap
     public static let headVersion: UInt16 = 4
@@ -10,8 +10,8 @@ public struct MOSDMap: CephMessage, Equatable {
     public static let access = MessageAccess.nobody
 
     public var fsid: CephUUID
-    /// What ``maps`` and ``incrementalMaps`` were encoded with: they are encoded anew for a reader whose
-    /// features would have given another form.
+    /// The features with which ``maps`` and ``incrementalMaps`` were encoded. The maps are re-encoded for a
+    /// peer that lacks a feature which affects the encoding.
     public var encodeFeatures: CephFeatures
     /// Encoded `OSDMap::Incremental`s by epoch.
     public var incrementalMaps: CephMap<UInt32, ByteBuffer>
@@ -20,10 +20,10 @@ public struct MOSDMap: CephMessage, Equatable {
     /// The first and the last epoch that the sender has.
     public var oldestMap: UInt32
     public var newestMap: UInt32
-    /// By pool: snapshots that went in epochs which the sender no longer has. 14.2 fills it; 16.2 leaves it
-    /// empty and does not read it.
+    /// The snapshots, by pool, that were removed in epochs that the sender has trimmed. Ceph 14.2 fills this
+    /// field; 16.2 leaves it empty and ignores it.
     public var gapRemovedSnaps: CephMap<Int64, SnapIntervalSet>
-    /// The maps as older peers need them, where the message goes to many.
+    /// A cache of the maps as re-encoded for older peers, for a message that is sent to many peers.
     public var forms: OSDMapForms?
 
     public init(
@@ -40,19 +40,19 @@ public struct MOSDMap: CephMessage, Equatable {
         self.gapRemovedSnaps = gapRemovedSnaps
     }
 
-    /// The first epoch in it, or 0.
+    /// The first epoch in the message, or 0 if it is empty.
     public var firstEpoch: UInt32 {
         [incrementalMaps.first?.key, maps.first?.key].compactMap(\.self).min() ?? 0
     }
 
-    /// The last epoch in it, or 0.
+    /// The last epoch in the message, or 0 if it is empty.
     public var lastEpoch: UInt32 {
         [incrementalMaps.last?.key, maps.last?.key].compactMap(\.self).max() ?? 0
     }
 }
 
 extension MOSDMap {
-    /// Whether two messages say the same. Their ``forms`` do not count.
+    /// Whether two messages have the same contents. The ``forms`` cache is ignored.
     public static func == (left: MOSDMap, right: MOSDMap) -> Bool {
         left.fsid == right.fsid && left.encodeFeatures == right.encodeFeatures
             && left.incrementalMaps == right.incrementalMaps && left.maps == right.maps
@@ -90,7 +90,7 @@ extension MOSDMap {
         return version
     }
 
-    /// The maps as a peer needs them that lacks some of the features they were encoded with.
+    /// Re-encodes the maps for a peer that lacks some of the features they were encoded with.
     private func older(_ features: CephFeatures) -> OSDMapForms.Form {
         (
             incrementalMaps.mapValues { Self.incremental($0, for: features) },
@@ -98,7 +98,8 @@ extension MOSDMap {
         )
     }
 
-    /// Clients without `PGID64` or `PGPOOL3` are of version 1, those without `OSDENC` of version 2.
+    /// Returns the message version: 1 for clients without `PGID64` or `PGPOOL3`, 2 for clients without
+    /// `OSDENC`.
     private static func version(
         for features: CephFeatures, encodedWith encodeFeatures: CephFeatures
     ) -> MessageVersion {
@@ -114,8 +115,8 @@ extension MOSDMap {
         return !needed.isEmpty && needed.isSubset(of: features)
     }
 
-    /// The incremental in the form for `features`, never with more than it was first encoded with; bytes that
-    /// are no incremental stay as they are.
+    /// Re-encodes an incremental for `features`, never adding features that it was not encoded with. Bytes
+    /// that do not decode as an incremental are returned unchanged.
     private static func incremental(_ bytes: ByteBuffer, for features: CephFeatures) -> ByteBuffer {
         guard var incremental = try? OSDMap.Incremental.decode(from: bytes) else { return bytes }
         let common = incremental.encodeFeatures.intersection(features)
@@ -132,7 +133,7 @@ extension MOSDMap {
         return incremental.encodedWithCRC(features: common).bytes
     }
 
-    /// The map in the form for `features`, never with more than the monitors encode it with.
+    /// Re-encodes a full map for `features`, never adding features that the monitors do not encode it with.
     private static func fullMap(_ bytes: ByteBuffer, for features: CephFeatures) -> ByteBuffer {
         guard let map = try? OSDMap.decode(from: bytes) else { return bytes }
         return map.encodedWithCRC(features: map.encodingFeatures.intersection(features)).bytes

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// An OSD, back after a while, tells that it served nothing since the epoch when it was marked down
+/// An OSD's confirmation that it has stopped serving requests after being marked down
 /// (src/messages/MOSDMarkMeDead.h).
 public struct MOSDMarkMeDead: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdMarkMeDead

@@ -11,11 +11,11 @@ public struct MOSDMarkMeDown: PaxosServiceMessage, Equatable {
     public var fsid: CephUUID
     public var targetOSD: Int32
     public var targetAddresses: EntityAddressVector
-    /// The map that the sender has.
+    /// The sender's osdmap epoch.
     public var epoch: UInt32
-    /// Whether it waits for the same message as an answer.
+    /// Whether the OSD waits for an acknowledgment, which has the same message type.
     public var requestAck: Bool
-    /// Whether it is certain to serve nothing any more.
+    /// Whether the OSD guarantees that it serves no more requests.
     public var downAndDead: Bool
 
     public init(

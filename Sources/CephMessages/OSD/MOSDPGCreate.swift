@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Tells an OSD from before mimic to create placement groups (src/messages/MOSDPGCreate.h).
+/// Instructs an OSD older than Mimic to create PGs (src/messages/MOSDPGCreate.h).
 public struct MOSDPGCreate: CephMessage, Equatable {
     public static let type = MessageType.osdPGCreate
     public static let headVersion: UInt16 = 3
@@ -10,9 +10,9 @@ public struct MOSDPGCreate: CephMessage, Equatable {
 
     /// `pg_create_t`
     public struct Creation: Hashable, Sendable {
-        /// The epoch since which it should be there.
+        /// The epoch in which the PG was created.
         public var created: UInt32
-        /// The one that was split, and into how many bits' worth of pieces: no longer used.
+        /// The parent PG and the number of split bits, for a PG created by splitting. No longer used.
         public var parent: PGID
         public var splitBits: Int32
 
@@ -23,7 +23,7 @@ public struct MOSDPGCreate: CephMessage, Equatable {
         }
     }
 
-    /// The map that asks for them.
+    /// The osdmap epoch of the request.
     public var epoch: UInt64
     public var pgs: CephMap<PGID, Creation>
     public var creationTimes: CephMap<PGID, UTime>

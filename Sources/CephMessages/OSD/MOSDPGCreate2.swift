@@ -1,18 +1,18 @@
 import CephEncoding
 import CephTypes
 
-/// Tells an OSD to create placement groups (src/messages/MOSDPGCreate2.h).
+/// Instructs an OSD to create PGs (src/messages/MOSDPGCreate2.h).
 public struct MOSDPGCreate2: CephMessage, Equatable {
     public static let type = MessageType.osdPGCreate2
     public static let headVersion: UInt16 = 2
     public static let compatVersion: UInt16 = 1
     public static let access = MessageAccess.nobody
 
-    /// The map that asks for them.
+    /// The osdmap epoch of the request.
     public var epoch: UInt32
-    /// The epoch and the time since which it should be there.
+    /// The creation epoch and time of each PG.
     public var pgs: CephMap<ShardedPGID, Pair<UInt32, UTime>>
-    /// What is known of who served it before it was there.
+    /// The history and past intervals that each PG accumulated while it was waiting to be created.
     public var pgExtra: CephMap<ShardedPGID, Pair<PGHistory, PastIntervals>>
 
     public init(

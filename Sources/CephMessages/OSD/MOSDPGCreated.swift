@@ -1,7 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// A placement group is there, and the monitor need not ask for it any more (src/messages/MOSDPGCreated.h).
+/// An OSD's report that it has created a PG, so the monitor can stop requesting it
+/// (src/messages/MOSDPGCreated.h).
 public struct MOSDPGCreated: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdPGCreated
     public static let access = MessageAccess.only(.osd, "osd", .execute)

@@ -1,13 +1,14 @@
 import CephEncoding
 import CephTypes
 
-/// The two placement groups of a merge stand still, or can't (src/messages/MOSDPGReadyToMerge.h).
+/// An OSD's report on whether the two PGs of a merge are quiesced and ready
+/// (src/messages/MOSDPGReadyToMerge.h).
 public struct MOSDPGReadyToMerge: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdPGReadyToMerge
     public static let access = MessageAccess.only(.osd, "osd", .execute)
 
     public var paxos: PaxosServiceHeader
-    /// The one that goes into the other.
+    /// The source PG, which is merged into the target.
     public var pgid: PGID
     public var sourceVersion: EVersion
     public var targetVersion: EVersion

@@ -1,7 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// An OSD asks for other OSDs than CRUSH's to serve placement groups for a time (src/messages/MOSDPGTemp.h).
+/// An OSD's request for pg_temp mappings, which temporarily override the acting set that CRUSH gives a PG
+/// (src/messages/MOSDPGTemp.h).
 public struct MOSDPGTemp: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdPGTemp
     public static let headVersion: UInt16 = 2
@@ -9,11 +10,11 @@ public struct MOSDPGTemp: PaxosServiceMessage, Equatable {
     public static let access = MessageAccess.only(.osd, "osd", .execute)
 
     public var paxos: PaxosServiceHeader
-    /// The map that the sender has.
+    /// The sender's osdmap epoch.
     public var mapEpoch: UInt32
-    /// OSDs; none for CRUSH's again.
+    /// The requested OSDs for each PG. An empty list removes the PG's pg_temp.
     public var pgTemp: CephMap<PGID, [Int32]>
-    /// Whether to set what is no different from CRUSH's, too.
+    /// Whether to apply the request even if it does not change the mapping.
     public var forced: Bool
 
     public init(

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// An OSD's statistics of its placement groups and of itself, for the manager, and before luminous for the
+/// An OSD's statistics for its PGs and itself. They go to the manager, and before Luminous went to the
 /// monitors (src/messages/MPGStats.h).
 public struct MPGStats: PaxosServiceMessage, Equatable {
     public static let type = MessageType.pgStats

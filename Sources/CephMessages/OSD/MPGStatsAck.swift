@@ -1,12 +1,12 @@
 import CephEncoding
 import CephTypes
 
-/// Answers ``MPGStats`` (src/messages/MPGStatsAck.h).
+/// The reply to ``MPGStats`` (src/messages/MPGStatsAck.h).
 public struct MPGStatsAck: CephMessage, Equatable {
     public static let type = MessageType.pgStatsAck
     public static let access = MessageAccess.nobody
 
-    /// Version and epoch of what was kept.
+    /// The version and epoch of the statistics that were stored for each PG.
     public var pgStat: CephMap<PGID, Pair<UInt64, UInt32>>
 
     public init(

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// A metadata server removes snapshots of its pools (src/messages/MRemoveSnaps.h).
+/// An MDS's request to remove snapshots from its pools (src/messages/MRemoveSnaps.h).
 public struct MRemoveSnaps: PaxosServiceMessage, Equatable {
     public static let type = MessageType.removeSnaps
     public static let access = MessageAccess.anyone(further: "`osd` `rw`, or the command `osd pool rmsnap`")
 
     public var paxos: PaxosServiceHeader
-    /// By pool.
+    /// The snapshot ids, by pool.
     public var snaps: CephMap<Int32, [UInt64]>
 
     public init(

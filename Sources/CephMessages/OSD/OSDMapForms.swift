@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 import Synchronization
 
-/// The maps of a message in the forms that older peers need, such as clients in a kernel. They are decoded and encoded
-/// once for all who have the same features, while the message is the newest.
+/// Caches a message's maps as re-encoded for older peers, such as kernel clients. While the message is the
+/// newest, its maps are re-encoded only once for each set of features.
 public final class OSDMapForms: Sendable {
     typealias Form = (incrementalMaps: CephMap<UInt32, ByteBuffer>, maps: CephMap<UInt32, ByteBuffer>)
 
     private struct State {
         var isRetired = false
-        /// The newest last.
+        /// The cached encodings, oldest first.
         var known: [(features: CephFeatures, form: Form)] = []
     }
 
-    /// Peers choose their features, and maps are large.
+    /// The cache is bounded because peers choose their own features, and maps are large.
     private static let most = 4
     private let state = Mutex(State())
 
@@ -21,7 +21,7 @@ public final class OSDMapForms: Sendable {
 
     func form(for features: CephFeatures, make: () -> Form) -> Form {
         if let known = state.withLock({ $0.known.first { $0.features == features } }) { return known.form }
-        // Not under the lock: others have their form already.
+        // Encode outside the lock, so that peers with a cached encoding do not wait.
         let form = make()
         state.withLock { state in
             guard !state.isRetired, !state.known.contains(where: { $0.features == features }) else { return }
@@ -31,6 +31,7 @@ public final class OSDMapForms: Sendable {
         return form
     }
 
-    /// Forgets all forms, since no budget counts them. For a peer that takes the message later, its form is made again.
+    /// Empties and disables the cache, because no memory budget accounts for it. A peer that takes the
+    /// message later has the maps re-encoded again.
     public func retire() { state.withLock { $0 = State(isRetired: true) } }
 }

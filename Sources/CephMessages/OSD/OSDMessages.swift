@@ -1,4 +1,4 @@
-/// What OSDs send to a monitor, and what monitors tell of OSDs.
+/// The messages between OSDs and monitors, including the osdmap updates that clients also receive.
 public enum OSDMessages {
     public static let all: [any CephMessage.Type] = [
         MMonGetPurgedSnaps.self, MMonGetPurgedSnapsReply.self, MOSDAlive.self, MOSDBeacon.self, MOSDBoot.self,

@@ -1,37 +1,38 @@
 import CephEncoding
 import CephTypes
 
-/// What an OSD keeps of itself on its disk, and tells when it boots (src/osd/osd_types.h).
+/// The state that an OSD stores about itself on disk, and sends when it boots (src/osd/osd_types.h).
 ///
-/// On the wire: envelope since version 5; before it a version byte alone. Since version 11 (20.2) the epochs of its maps
-/// stand at the end, and the fields that had them say 0.
+/// The encoding has an envelope since version 5, and only a version byte before. Since version 11 (20.2), the
+/// epochs of the OSD's maps are at the end, and the former fields for them are 0.
 public struct OSDSuperblock: Hashable, Sendable {
     public var clusterFSID: CephUUID = .zero
     public var osdFSID: CephUUID = .zero
-    /// The OSD's number.
+    /// The OSD's id.
     public var whoami: Int32 = -1
     public var currentEpoch: UInt32 = 0
-    /// The first and the last OSD map that it has; 0 for none. Ask ``hasMaps`` where "none" decides something.
+    /// The oldest and newest osdmap epochs that the OSD has; 0 for none. To decide whether it has no maps,
+    /// use ``hasMaps``.
     public var oldestMap: UInt32 = 0
     public var newestMap: UInt32 = 0
-    /// The epochs between them that it lacks: the first of each run, and how many they are.
+    /// The gaps between the oldest and newest map, as first epoch and length.
     public var missingMaps: CephMap<UInt32, UInt32> = [:]
     public var weight: Double = 0
     public var compatFeatures = CompatSet()
-    /// When it was mounted last, and up to when it was clean then.
+    /// The OSD's last interval: it was mounted in epoch ``mounted``, and clean through this epoch.
     public var cleanThrough: UInt32 = 0
     public var mounted: UInt32 = 0
-    /// The last epoch whose purged snapshots it knows.
+    /// The last epoch for which the OSD has recorded the purged snapshots.
     public var purgedSnapsLast: UInt32 = 0
     public var lastPurgedSnapsScrub: UTime = .zero
-    /// Maps before it are not needed by anyone in the cluster.
+    /// The epoch before which nothing in the cluster needs osdmaps.
     public var clusterTrimLowerBound: UInt32 = 0
     public var unknownTail = UnknownTail.none
 
     public init() {}
 
-    /// Whether the OSD has any OSD map. One without is new, and its old data is lost. Nil where a newer OSD may tell of its
-    /// maps in a way that is unknown here.
+    /// Whether the OSD has any osdmap. An OSD without one is new, and any data it had is lost. Nil if a newer
+    /// OSD may describe its maps in fields that this version cannot decode.
     public var hasMaps: Bool? {
         if newestMap != 0 { return true }
         return unknownTail.isEmpty ? false : nil
@@ -46,7 +47,7 @@ extension OSDSuperblock: CephCodable, TailKeeping {
     }
 
     private init(version: UInt8, bodyFrom decoder: inout CephDecoder) throws {
-        // It began with a magic string.
+        // The oldest versions began with a magic string.
         if version < 3 { _ = try decoder.decode("magic", as: String.self) }
         clusterFSID = try decoder.decode("cluster_fsid")
         whoami = try decoder.decode("whoami")
@@ -58,7 +59,8 @@ extension OSDSuperblock: CephCodable, TailKeeping {
         cleanThrough = try decoder.decode("clean_thru")
         mounted = try decoder.decode("mounted")
         if version >= 4 { osdFSID = try decoder.decode("osd_fsid") }
-        // Versions 6 and 7 told which pools were full in which map.
+        // Versions 6 and 7 added the epochs in which the cluster and each pool were last full; both are
+        // obsolete.
         if version >= 6 { _ = try decoder.decode("last_map_marked_full", as: UInt32.self) }
         if version >= 7 {
             _ = try decoder.decode("pool_last_map_marked_full", as: CephMap<Int64, UInt32>.self)
@@ -71,7 +73,7 @@ extension OSDSuperblock: CephCodable, TailKeeping {
         if version >= 11 { heldMaps = try decoder.decode("maps") }
     }
 
-    /// The runs of epochs whose maps it has: the first of each, and how many they are.
+    /// The ranges of epochs whose maps the OSD has, as first epoch and length.
     private var heldMaps: CephMap<UInt32, UInt32> {
         get {
             var runs: CephMap<UInt32, UInt32> = [:]

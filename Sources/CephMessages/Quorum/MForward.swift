@@ -1,19 +1,19 @@
 import CephEncoding
 import CephTypes
 
-/// A peon gives a client's message to the leader, with what the leader must know of the client to judge
-/// what it may (src/messages/MForward.h).
+/// A client's message that a peon forwards to the leader, with the client's identity and caps for
+/// authorization (src/messages/MForward.h).
 public struct MForward: CephMessage {
     public static let type = MessageType.forward
     public static let headVersion: UInt16 = 4
     public static let compatVersion: UInt16 = 4
     public static let access = MessageAccess.members
 
-    /// The peon's number of it; ``MRoute`` repeats it.
+    /// The peon's id for the forwarded request, which ``MRoute`` echoes.
     public var tid: UInt64
     public var clientType: EntityType
     public var clientAddresses: EntityAddressVector
-    /// From where the peon sees the client come.
+    /// The client's address as the peon sees it.
     public var clientSocketAddress: EntityAddress
     public var clientCaps: MonCap
     /// The feature bits of the client's connection.
@@ -56,7 +56,7 @@ extension MForward {
         message = try decoder.field("msg") { try EmbeddedMessage(from: &$0) }
         let features: UInt64 = version >= 2 ? try decoder.decode("con_features") : 0
         connectionFeatures = CephFeatures(rawValue: features)
-        // Older peons did not tell the name.
+        // Older peons did not send the name.
         entityName = version >= 3 ? try decoder.decode("entity_name") : AuthEntityName(clientType, "?")
     }
 

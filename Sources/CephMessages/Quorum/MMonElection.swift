@@ -33,23 +33,25 @@ public struct MMonElection: CephMessage, Equatable {
     public var monMap: ByteBuffer
     /// In ``Op/victory``: the ranks of the quorum.
     public var quorum: CephSet<Int32>
-    /// Feature bits: of the sender, or in ``Op/victory`` those that all of the quorum have.
+    /// The sender's feature bits or, in ``Op/victory``, the bits that all quorum members have.
     public var quorumFeatures: UInt64
-    /// In ``Op/ack``, from monitors of this program: one more than how often they have doubled the length of short leases; 0
-    /// from those that know none. In ``Op/victory`` the largest number of all, or 0. Ceph writes 0 here and in ``leaseLeft``,
+    /// The short-lease level. In ``Op/ack`` it is one plus the number of times the sender has doubled its
+    /// short lease length, or 0 if the sender does not support short leases. In ``Op/victory`` it is the
+    /// largest value of all voters, or 0 if short leases are off. Ceph writes 0 here and in ``leaseLeft``,
     /// and reads neither.
     public var patience: UInt64
-    /// In ``Op/ack``: for how many nanoseconds leases may hold that rest on what the sender has acknowledged.
+    /// In ``Op/ack``: the nanoseconds for which leases that depend on the sender's acknowledgments may still
+    /// be valid.
     public var leaseLeft: UInt64
     /// In ``Op/nak``: the encoded features that the leader requires.
     public var sharing: ByteBuffer
     public var monFeatures: MonFeatures
-    /// In ``Op/ack``: what the peon says of itself.
+    /// In ``Op/ack``: the peon's metadata.
     public var metadata: CephMap<String, String>
     public var monRelease: CephRelease
-    /// An encoded `ConnectionTracker`: how the sender sees its connections.
+    /// An encoded `ConnectionTracker` with the sender's connectivity scores.
     public var scoring: ByteBuffer
-    /// By which rule the sender elects.
+    /// The sender's election strategy.
     public var strategy: MonMap.ElectionStrategy
 
     public init(
@@ -99,7 +101,7 @@ extension MMonElection {
         encoder.encode(fsid)
         encoder.integer(op.rawValue)
         encoder.integer(epoch)
-        // The whole form is given to all that know it, whatever protocol they speak.
+        // Every peer that can decode the full encoding gets it, whichever messenger protocol it uses.
         encoder.monMap(monMap, unless: [.monNames, .monEnc, .serverNautilus])
         encoder.encode(quorum)
         encoder.integer(quorumFeatures)

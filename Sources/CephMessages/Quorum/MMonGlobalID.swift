@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// A peon asks the leader for more numbers for sessions (src/messages/MMonGlobalID.h).
+/// A peon's request to the leader for more global ids (src/messages/MMonGlobalID.h).
 public struct MMonGlobalID: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monGlobalID
     public static let access = MessageAccess.members
 
     public var paxos: PaxosServiceHeader
-    /// The highest that the peon may give out now.
+    /// The highest global id that the peon may currently assign.
     public var oldMaxID: UInt64
 
     public init(

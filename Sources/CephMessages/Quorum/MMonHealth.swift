@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// How full the sender's data folder is, before luminous (src/messages/MMonHealth.h).
+/// The usage of the sender's data directory, sent by monitors before Luminous (src/messages/MMonHealth.h).
 public struct MMonHealth: CephMessage, Equatable {
     public static let type = MessageType.monHealth
     public static let access = MessageAccess.nobody

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// A monitor tells the leader what it finds wrong with itself (src/messages/MMonHealthChecks.h).
+/// A monitor's own health checks, reported to the leader (src/messages/MMonHealthChecks.h).
 public struct MMonHealthChecks: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monHealthChecks
     public static let access = MessageAccess.members

@@ -11,7 +11,7 @@ public struct MMonJoin: PaxosServiceMessage, Equatable {
     public var fsid: CephUUID
     public var name: String
     public var addresses: EntityAddressVector
-    /// For stretch mode: where it is, bucket type to name.
+    /// The monitor's CRUSH location for stretch mode, as bucket names by bucket type.
     public var crushLocation: CephMap<String, String>
     /// Whether ``crushLocation`` replaces what the monmap has.
     public var forceLocation: Bool

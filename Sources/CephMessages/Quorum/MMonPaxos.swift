@@ -9,19 +9,19 @@ public struct MMonPaxos: CephMessage, Equatable {
     public static let access = MessageAccess.members
 
     public enum Op: Int32, CustomStringConvertible, Sendable {
-        /// Leader: who has accepted what, under a higher number?
+        /// From the leader: starts recovery with a new proposal number, and requests each peon's state.
         case collect = 1
-        /// Peon: this is what I have.
+        /// From a peon: the reply to `collect`, with its last committed version and any uncommitted value.
         case last = 2
-        /// Leader: accept this value.
+        /// From the leader: proposes a value.
         case begin = 3
-        /// Peon: accepted.
+        /// From a peon: accepts the proposed value.
         case accept = 4
-        /// Leader: the value is agreed.
+        /// From the leader: announces that a value is committed.
         case commit = 5
-        /// Leader: you may serve reads until then.
+        /// From the leader: grants a lease, during which the peon may serve reads.
         case lease = 6
-        /// Peon: heard it.
+        /// From a peon: acknowledges the lease.
         case leaseAck = 7
 
         public var description: String {
@@ -38,25 +38,25 @@ public struct MMonPaxos: CephMessage, Equatable {
     }
 
     public var op: Op
-    /// The election epoch it is said in.
+    /// The election epoch in which the message was sent.
     public var epoch: UInt32
     public var firstCommitted: UInt64
     public var lastCommitted: UInt64
-    /// Leaders of this program name here how long their leases are, in nanoseconds; 0 stands for `mon_lease`. Ceph has a
-    /// number for its log here (`pn_from`).
+    /// The length of the leader's leases in nanoseconds, set by swift-ceph-mon leaders; 0 means `mon_lease`.
+    /// Ceph uses this field (`pn_from`) only for logging.
     public var leaseLength: UInt64
-    /// The proposal number that this is about. In ``Op/lease``, if its length is named: for how many nanoseconds the lease
-    /// holds, from the time of the peon's own that the leader returns.
+    /// The proposal number. In ``Op/lease`` with a nonzero ``leaseLength``, it is instead the lease's
+    /// validity in nanoseconds, measured from the peon's own timestamp, which the leader echoes.
     public var pn: UInt64
-    /// In ``Op/last``: under which number the value was proposed that was not committed; else 0.
+    /// In ``Op/last``: the proposal number of the peon's uncommitted value; otherwise 0.
     public var uncommittedPN: UInt64
-    /// Until when the lease holds, by the leader's clock.
+    /// The time at which the lease expires, by the leader's clock.
     public var leaseTimestamp: UTime
     public var sentTimestamp: UTime
     /// The version whose full value is in ``latestValue``; 0 for none.
     public var latestVersion: UInt64
     public var latestValue: ByteBuffer
-    /// Store transactions by version: what is proposed, committed, or shared with one that lacks it.
+    /// Store transactions by version: proposed, committed, or shared with a monitor that lacks them.
     public var values: CephMap<UInt64, ByteBuffer>
     /// In ``Op/leaseAck``: the encoded feature map of the peon's sessions.
     public var featureMap: ByteBuffer

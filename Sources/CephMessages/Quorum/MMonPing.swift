@@ -1,7 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// Monitors watch their connections for elections by connectivity (src/messages/MMonPing.h).
+/// A ping between monitors, which measures their connections for the connectivity election strategy
+/// (src/messages/MMonPing.h).
 public struct MMonPing: CephMessage, Equatable {
     public static let type = MessageType.monPing
     public static let access = MessageAccess.members
@@ -14,11 +15,12 @@ public struct MMonPing: CephMessage, Equatable {
     }
 
     public var op: Op
-    /// When the ping was sent; a reply repeats it.
+    /// The time at which the ping was sent. A reply echoes it.
     public var stamp: UTime
     /// An encoded `ConnectionTracker`.
     public var tracker: ByteBuffer
-    /// Zeros fill the message to as many bytes, so that a network that loses large packets is noticed.
+    /// The size in bytes to which the message is padded with zeros, to detect a network that drops large
+    /// packets.
     public var minimumSize: UInt32
 
     public init(

@@ -41,7 +41,7 @@ public struct MMonProbe: CephMessage, Equatable {
     public var hasEverJoined: Bool
     public var paxosFirstVersion: UInt64
     public var paxosLastVersion: UInt64
-    /// Feature bits without which nobody can join the sender's quorum.
+    /// The feature bits that a monitor needs to join the sender's quorum.
     public var requiredFeatures: UInt64
     public var monRelease: CephRelease
     /// The leader's rank; -1 where there is none.

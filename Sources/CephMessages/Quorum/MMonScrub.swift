@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// The leader has the peons compare their stores (src/messages/MMonScrub.h).
+/// The leader's request for checksums of a peon's store, or the peon's result (src/messages/MMonScrub.h).
 public struct MMonScrub: CephMessage, Equatable {
     public static let type = MessageType.monScrub
     public static let headVersion: UInt16 = 2
@@ -18,7 +18,7 @@ public struct MMonScrub: CephMessage, Equatable {
     public var op: Op
     /// The Paxos version whose state is compared.
     public var version: UInt64
-    /// In ``Op/result``: what the peon found.
+    /// In ``Op/result``: the peon's checksums and key counts.
     public var result: ScrubResult
     /// How many keys are read at once; -1 for all.
     public var keyCount: Int32

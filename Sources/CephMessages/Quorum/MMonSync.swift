@@ -1,7 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// A monitor copies another's store (src/messages/MMonSync.h).
+/// One step of a store synchronization, in which a monitor copies another monitor's store
+/// (src/messages/MMonSync.h).
 public struct MMonSync: CephMessage, Equatable {
     public static let type = MessageType.monSync
     public static let headVersion: UInt16 = 2
@@ -9,16 +10,16 @@ public struct MMonSync: CephMessage, Equatable {
     public static let access = MessageAccess.monitors
 
     public enum Op: UInt32, CustomStringConvertible, Sendable {
-        /// Requester: I want everything.
+        /// From the requester: starts a sync of the entire store.
         case getCookieFull = 1
-        /// Requester: I want the recent Paxos versions.
+        /// From the requester: starts a sync of only the recent Paxos versions.
         case getCookieRecent = 2
-        /// Provider: ask with this cookie.
+        /// From the provider: the cookie with which to request chunks.
         case cookie = 3
         case getChunk = 4
         case chunk = 5
         case lastChunk = 6
-        /// Provider: I know no such copying, or can't serve.
+        /// From the provider: the cookie is unknown, or the provider cannot serve the sync.
         case noCookie = 8
 
         public var description: String {
@@ -35,9 +36,9 @@ public struct MMonSync: CephMessage, Equatable {
     }
 
     public var op: Op
-    /// Which copying this is: chosen by the provider.
+    /// The id of this sync, chosen by the provider.
     public var cookie: UInt64
-    /// The Paxos version that what was copied so far belongs to.
+    /// The Paxos version that the data copied so far corresponds to.
     public var lastCommitted: UInt64
     /// Prefix and key of the last key in ``chunk``.
     public var lastKey: Pair<String, String>

@@ -1,8 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// A peon tells the leader of clients that have used their pending keys, which now take the old ones' place
-/// (src/messages/MMonUsedPendingKeys.h); since 17.2.
+/// A peon's report to the leader of clients that have used their pending keys, which then replace their old
+/// keys (src/messages/MMonUsedPendingKeys.h); since 17.2.
 public struct MMonUsedPendingKeys: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monUsedPendingKeys
     public static let access = MessageAccess.members

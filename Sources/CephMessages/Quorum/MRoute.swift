@@ -1,17 +1,17 @@
 import CephEncoding
 
-/// The leader's answer to a message that a peon forwarded, for the peon's client (src/messages/MRoute.h).
+/// The leader's reply to a forwarded message, which the peon relays to its client (src/messages/MRoute.h).
 public struct MRoute: CephMessage {
     public static let type = MessageType.route
     public static let headVersion: UInt16 = 3
     public static let compatVersion: UInt16 = 3
     public static let access = MessageAccess.members
 
-    /// The peon's number of what it forwarded; 0 where this answers nothing that was forwarded.
+    /// The peon's id for the forwarded request; 0 if this message does not reply to one.
     public var sessionMonTid: UInt64
-    /// nil: there is nothing to answer.
+    /// The reply for the client; nil if there is no reply.
     public var message: EmbeddedMessage?
-    /// The peon shall send the client OSD maps from this epoch on; 0 for none.
+    /// The first epoch of the osdmaps that the peon should send to the client; 0 for none.
     public var sendOSDMapFirst: UInt32
 
     public init(sessionMonTid: UInt64 = 0, message: EmbeddedMessage? = nil, sendOSDMapFirst: UInt32 = 0) {
@@ -24,7 +24,7 @@ public struct MRoute: CephMessage {
 extension MRoute {
     public init(from decoder: inout CephDecoder, version: UInt16) throws {
         sessionMonTid = try decoder.decode("session_mon_tid")
-        // The client, which nobody looks at any more.
+        // Skip the destination, which is no longer used.
         _ = try decoder.decode("dest", as: EntityInstance.self)
         // Up to version 1 there always was a message.
         let hasMessage = version >= 2 ? try decoder.decode("has_msg", as: Bool.self) : true

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// ``MTimeCheck2`` as it was before nautilus, with addresses in the place of ranks
+/// The predecessor of ``MTimeCheck2`` before Nautilus, with addresses instead of ranks
 /// (src/messages/MTimeCheck.h).
 public struct MTimeCheck: TimeCheckMessage, Equatable {
     public static let type = MessageType.timeCheck
@@ -12,9 +12,9 @@ public struct MTimeCheck: TimeCheckMessage, Equatable {
     public var round: UInt64
     /// In a pong: the peon's clock.
     public var timestamp: UTime
-    /// In a report: seconds.
+    /// In a report: each monitor's clock skew in seconds.
     public var skews: CephMap<EntityInstance, Double>
-    /// In a report: seconds.
+    /// In a report: each monitor's latency in seconds.
     public var latencies: CephMap<EntityInstance, Double>
 
     public init(

@@ -11,9 +11,9 @@ public struct MTimeCheck2: TimeCheckMessage, Equatable {
     public var round: UInt64
     /// In a pong: the peon's clock.
     public var timestamp: UTime
-    /// In a report, by rank: seconds.
+    /// In a report: the clock skews in seconds, by rank.
     public var skews: CephMap<Int32, Double>
-    /// In a report, by rank: seconds.
+    /// In a report: the latencies in seconds, by rank.
     public var latencies: CephMap<Int32, Double>
 
     public init(

@@ -1,4 +1,4 @@
-/// What monitors send to each other.
+/// The messages that monitors send to each other.
 public enum QuorumMessages {
     public static let all: [any CephMessage.Type] = [
         MForward.self, MMonElection.self, MMonGlobalID.self, MMonHealth.self, MMonHealthChecks.self,

@@ -1,8 +1,9 @@
 import CephEncoding
 
-/// What ``MTimeCheck2`` and ``MTimeCheck`` have in common: the leader compares the peons' clocks with its own.
+/// The fields shared by ``MTimeCheck2`` and ``MTimeCheck``, with which the leader compares the peons' clocks
+/// with its own.
 public protocol TimeCheckMessage: CephMessage, CustomStringConvertible {
-    /// By what a monitor is named in a report.
+    /// The type that identifies a monitor in a report.
     associatedtype Peer: CephCodable & CephOrdered & Hashable & Sendable
 
     var op: TimeCheckOperation { get }
@@ -11,9 +12,9 @@ public protocol TimeCheckMessage: CephMessage, CustomStringConvertible {
     var round: UInt64 { get }
     /// In a pong: the peon's clock.
     var timestamp: UTime { get }
-    /// In a report: seconds.
+    /// In a report: each monitor's clock skew in seconds.
     var skews: CephMap<Peer, Double> { get }
-    /// In a report: seconds.
+    /// In a report: each monitor's latency in seconds.
     var latencies: CephMap<Peer, Double> { get }
 
     init(
