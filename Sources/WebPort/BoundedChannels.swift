@@ -1,7 +1,7 @@
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// The connections of a small server: so many at a time. The next one takes the place of the one that came first.
+/// Limits the number of open connections of a small server. At the limit, a new connection closes the oldest.
 package final class BoundedChannels: Sendable {
     private let limit: Int
     private let open = NIOLockedValueBox(CircularBuffer<any Channel>())

@@ -2,7 +2,8 @@ import NIOCore
 import NIOHTTP1
 
 package struct WebAnswer: Sendable {
-    /// Nothing but what stands in a page itself runs there or is asked.
+    /// The Content-Security-Policy: only inline styles and scripts, and requests only to the page's own
+    /// origin.
     private static let securityPolicy =
         "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; connect-src 'self'"
 

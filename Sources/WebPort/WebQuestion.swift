@@ -1,14 +1,14 @@
 import NIOCore
 
-/// What a client asks for.
+/// An HTTP request: its path, query parameters and Host header.
 package struct WebQuestion: Sendable {
     package let path: String
     private let query: [String: String]
-    /// Whom the question was sent to, as it says itself.
+    /// The request's Host header, which the client controls.
     private let host: String?
     private let isOpen: @Sendable () -> Bool
 
-    /// - Parameter isOpen: whether somebody still waits for the answer.
+    /// - Parameter isOpen: returns whether the client is still waiting for the response.
     package init(_ uri: String, host: String?, isOpen: @escaping @Sendable () -> Bool = { true }) {
         let parts = uri.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         path = parts.first.map(String.init) ?? ""
@@ -26,13 +26,13 @@ package struct WebQuestion: Sendable {
 
     package func has(_ name: String) -> Bool { query[name] != nil }
 
-    /// Seconds since 1970 in the query; nil if there are none.
+    /// Returns a query parameter as seconds since 1970, or nil if it is missing or invalid.
     package func time(_ name: String) -> Double? {
         query[name].flatMap(Double.init).flatMap { (0..<Double(UInt32.max)).contains($0) ? $0 : nil }
     }
 
-    /// Whether a browser on this host was told to ask this host. Any site can have a name of its own lead here, and would
-    /// read what a visitor's browser gets from it.
+    /// Whether the Host header is absent, `localhost` or an IP address. This prevents DNS rebinding, in which
+    /// a site points its own name at this host to read the page through a visitor's browser.
     package var isToOwnName: Bool {
         guard let host else { return true }
         let end = host.lastIndex(of: "]").map { host.index(after: $0) } ?? host.lastIndex(of: ":")
@@ -41,7 +41,7 @@ package struct WebQuestion: Sendable {
     }
 }
 
-/// Where a ``WebServer`` listens.
+/// The address on which a ``WebServer`` listens.
 package struct WebAddress: Sendable {
     package let host: String
     package let port: Int
@@ -55,7 +55,7 @@ package struct WebAddress: Sendable {
         self.port = Int(port)
     }
 
-    /// Whether only this host can connect to it.
+    /// Whether this is a loopback address, to which only this host can connect.
     package var isPrivate: Bool { host == "localhost" || host == "::1" || host.hasPrefix("127.") }
 
     fileprivate static func withoutBrackets(_ host: Substring) -> String {
@@ -63,14 +63,14 @@ package struct WebAddress: Sendable {
     }
 }
 
-/// Who may see a page that tells much of a cluster.
+/// The clients that may see a page with detailed information about the cluster.
 package enum WebAudience: Sendable {
     case everybody
-    /// Who asks from this host.
+    /// Only clients on this host.
     case thisHost
     case nobody
 
-    /// - Parameter isPublic: whether the operator wants others to see it too.
+    /// - Parameter isPublic: whether the operator has opened the page to other hosts.
     package init(at address: WebAddress, isPublic: Bool) {
         self = isPublic ? .everybody : address.isPrivate ? .thisHost : .nobody
     }

@@ -2,7 +2,8 @@ import NIOCore
 import NIOHTTP1
 import NIOPosix
 
-/// Answers anybody who can connect, with little for each: one answer a connection, and few connections at a time.
+/// A minimal HTTP server for unauthenticated clients. To bound their cost, it serves one request per
+/// connection and few connections at a time.
 package final class WebServer: Sendable {
     package typealias Answers = @Sendable (WebQuestion) -> EventLoopFuture<WebAnswer>
 
@@ -10,7 +11,7 @@ package final class WebServer: Sendable {
 
     private init(_ channel: any Channel) { self.channel = channel }
 
-    /// - Parameter longest: how long a connection lasts at most.
+    /// - Parameter longest: the maximum lifetime of a connection.
     package static func open(
         _ address: WebAddress, on loop: any EventLoop, longest: TimeAmount = .seconds(10),
         answers: @escaping Answers
@@ -24,12 +25,12 @@ package final class WebServer: Sendable {
                     try channel.pipeline.syncOperations.addHandler(PacedAccept())
                 }
             }
-            // A question fits into it; what comes after the first is not read.
+            // A typical request fits in this buffer. Nothing is read after the first request.
             .childChannelOption(.recvAllocator, value: FixedSizeRecvByteBufferAllocator(capacity: 1024))
             .childChannelOption(.maxMessagesPerRead, value: 1)
             .childChannelInitializer { channel in
                 clients.add(channel)
-                // Closes connections that ask nothing or do not read their answer.
+                // Close connections that send no request or do not read the response.
                 channel.eventLoop.scheduleTask(in: longest) { channel.close(promise: nil) }
                 return channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.configureHTTPServerPipeline(withErrorHandling: true)
@@ -43,7 +44,7 @@ package final class WebServer: Sendable {
 
     package func close() async throws { try await channel.close().get() }
 
-    /// Is done when the server has ended.
+    /// A future that completes when the server has stopped listening.
     package var end: EventLoopFuture<Void> { channel.closeFuture }
 
     private final class Handler: ChannelInboundHandler {
@@ -77,8 +78,8 @@ package final class WebServer: Sendable {
     }
 }
 
-/// Takes connections one by one, with a pause between them. Others wait in the kernel, where they cost the program
-/// nothing.
+/// Accepts connections one at a time, with a pause between them. The others wait in the kernel's backlog,
+/// where they cost the process nothing.
 private final class PacedAccept: ChannelOutboundHandler {
     typealias OutboundIn = any Channel
 
