@@ -1,6 +1,6 @@
 extension SeededRandom {
-    /// One of the ways in which bytes go wrong: bits flipped, bytes set, cut off, doubled, removed, or a
-    /// length in the middle made huge.
+    /// Returns `bytes` with up to three random mutations: a flipped bit, a truncation, bytes that are
+    /// overwritten, inserted, duplicated or removed, or four bytes of 0xff that look like a huge length.
     public mutating func damage(_ bytes: [UInt8]) -> [UInt8] {
         guard !bytes.isEmpty else { return [UInt8.random(in: 0...255, using: &self)] }
         var result = bytes
@@ -22,7 +22,7 @@ extension SeededRandom {
         return result
     }
 
-    /// Damage that leaves every byte's place: most of what it is done to can still be read.
+    /// Returns `bytes` with random mutations that move no byte, so that most of the input still decodes.
     public mutating func damageInPlace(_ bytes: [UInt8]) -> [UInt8] {
         guard !bytes.isEmpty else { return bytes }
         var result = bytes
@@ -42,8 +42,8 @@ extension SeededRandom {
 }
 
 extension SeededRandom {
-    /// One of the ways in which text goes wrong: as bytes do, or words and lines doubled, many times over,
-    /// removed, exchanged for others, or for numbers at the ends of their ranges.
+    /// Returns `text` with up to four random mutations. Besides the byte mutations, words and lines are
+    /// duplicated, repeated many times, removed, or replaced with other words or with extreme numbers.
     public mutating func damageText(_ text: [UInt8]) -> [UInt8] {
         var result = text
         for _ in 0..<Int.random(in: 1...4, using: &self) {
@@ -75,7 +75,7 @@ extension SeededRandom {
         "\u{0}",
     ]
 
-    /// The word or line around a place, with the white space after it.
+    /// Returns the range of the word or line at `place`, including the whitespace that ends it.
     private static func piece(of text: [UInt8], at place: Int, _ isLine: Bool) -> Range<Int> {
         func ends(_ byte: UInt8) -> Bool { byte == 0x0a || (!isLine && (byte == 0x20 || byte == 0x09)) }
         let start = text[..<place].lastIndex(where: ends).map { $0 + 1 } ?? 0
