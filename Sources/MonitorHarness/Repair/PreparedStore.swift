@@ -7,9 +7,10 @@ import NIOCore
 
 /// A small store with the contents of a real one, and files like a monitor's: tables, and a log with the last commits.
 package struct PreparedStore {
-    /// Of each service, and of Paxos.
+    /// The number of versions kept for each service and for Paxos.
     private static let versionsKept: UInt64 = 24
-    /// Of them, those whose commits are in the log.
+    /// The number of most recent Paxos versions that are committed again through the database, to fill its
+    /// log.
     private static let versionsLogged: UInt64 = 10
 
     package let name: String
@@ -17,14 +18,14 @@ package struct PreparedStore {
     /// The files of the database, by name.
     package let files: [String: [UInt8]]
     package let contents: [StoreKey: ByteBuffer]
-    /// Where the newest change of each key stands.
+    /// The location of the newest write to each key.
     package let places: [StoreKey: EntryPlaces.Place]
     /// The files as they were before the last commits. The tables among them have been replaced since.
     let oldFiles: [String: [UInt8]]
 
     /// - Parameters:
-    ///   - path: a monitor's data folder, which is not changed.
-    ///   - folder: an absent folder for the database; it is removed afterwards.
+    ///   - path: a monitor's data directory, which is not changed.
+    ///   - folder: a scratch directory for the database. It must not exist, and is removed afterwards.
     package init(_ path: String, in folder: String) throws {
         let directory = try MonitorDirectory(path: path)
         name = path
@@ -67,19 +68,19 @@ package struct PreparedStore {
         return files
     }
 
-    /// Erases old versions, as services and Paxos do by themselves.
+    /// Returns a transaction that trims old versions, as the services and Paxos do.
     private static func trimming(_ store: MemoryStore) throws -> StoreTransaction {
         var transaction = StoreTransaction()
         for prefix in ["paxos", "osdmap", "logm", "mgr", "mgrstat", "mdsmap", "auth"] {
             guard let last = try store.version(prefix, "last_committed"), last > versionsKept,
                 let first = try store.version(prefix, "first_committed"), first > 0
             else { continue }
-            // A monitor begins with the newest whole table of keys.
+            // A monitor loads auth from the newest full version, so that version must stay.
             let whole = prefix == "auth" ? try store.version(prefix, "full_latest") ?? 0 : .max
             let kept = min(last - versionsKept, whole)
             guard kept > first else { continue }
             for key in try store.keys(of: prefix) {
-                // logm's whole summary is that of the version before.
+                // logm needs the full summary of the version before the first one kept.
                 let number =
                     UInt64(key) ?? (key.hasPrefix("full_") ? UInt64(key.dropFirst(5)).map { $0 + 1 } : nil)
                 if let number, number < kept { transaction.erase(prefix, key) }
@@ -100,7 +101,8 @@ package struct PreparedStore {
         try builder.finish()
     }
 
-    /// Repeats the last commits, each in the two writes that a monitor makes. After some of them come new tables.
+    /// Replays the last commits, each as the two writes that a monitor makes. A compaction after the first
+    /// two creates new tables.
     private static func commit(
         from past: MemoryStore, _ store: SnapshotStore, through last: UInt64, to folder: String,
         _ engine: StoreEngine

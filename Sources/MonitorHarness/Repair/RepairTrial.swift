@@ -11,7 +11,7 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// Damages a store, repairs it as `monstore-tool repair` does, and compares the result with what was there.
+/// Corrupts a store, repairs it as `monstore-tool repair` does, and compares the result with the original.
 package struct RepairTrial {
     package struct Result {
         package var damage: String
@@ -19,14 +19,14 @@ package struct RepairTrial {
         package var store: MemoryStore
         package var report: CheckReport
         package var lost: [String]
-        /// What a repair must never do, in words.
+        /// Descriptions of the invariants that the repair violated.
         package var failures: [String] = []
     }
 
     private let store: PreparedStore
     private let folder: String
 
-    /// - Parameter folder: where the damaged files are written. It is made, and stays.
+    /// - Parameter folder: the directory for the corrupted files. It is created if needed, and not removed.
     package init(_ store: PreparedStore, in folder: String) throws {
         self.store = store
         self.folder = folder
@@ -58,7 +58,7 @@ package struct RepairTrial {
             copy.put(StoreKey(combined: cursor.rawKey), ByteBuffer(bytes: cursor.rawValue))
             try cursor.next()
         }
-        // `repair` salvages only what can't be read without.
+        // `repair` salvages only if a normal read fails, so a read that succeeds must return everything.
         let isOverlooked = try unnoticed.map { try $0 != copy.checksums() } ?? false
         for (key, number) in damage.counters where copy.value(of: key) != nil {
             copy.put(key, ByteBuffer(integer: number, endianness: .little))
@@ -74,10 +74,10 @@ package struct RepairTrial {
         return result
     }
 
-    /// What a reader finds that knows nothing of damage.
+    /// Reads the store normally, without salvaging, and returns a checksum of each value.
     private func valuesIfWhole() throws -> [StoreKey: Int] { try SnapshotStore(path: folder).checksums() }
 
-    /// Writes a file of the damaged folder; nil removes it.
+    /// Writes a file in the trial's directory, or removes the file if `bytes` is nil.
     private func write(_ bytes: [UInt8]?, to name: String) throws {
         let path = "\(folder)/\(name)"
         guard let bytes else {
@@ -102,7 +102,7 @@ package struct RepairTrial {
                 }
                 continue
             }
-            // Counters follow what is there, and the check compares them.
+            // The repair recomputes counters from the surviving versions, and the store check verifies them.
             if StoredValues.isCounter(key.key) { continue }
             if wasHit {
                 missing += 1
@@ -119,7 +119,7 @@ package struct RepairTrial {
         }
     }
 
-    /// Paxos's old versions go once everything was taken from them.
+    /// Whether `key` is an old Paxos version that the repair trimmed after recovering what it could from it.
     private func isTrimmed(_ key: StoreKey, _ store: MemoryStore) -> Bool {
         guard key.prefix == "paxos", let version = UInt64(key.key),
             let first = try? store.version("paxos", "first_committed")
@@ -140,7 +140,7 @@ package struct RepairTrial {
                 "config-key set", ["key": .string("after"), "val": .string("repair")])
             return reply.code == 0 ? [] : ["a monitor can't commit: \(reply.status)"]
         } catch let error as MonitorStartError where error.description.contains("does not write") {
-            // A store of a newer release, which was read as far as this monitor can.
+            // The store is from a newer release, and the monitor read as much of it as it supports.
             return []
         } catch {
             return ["a monitor does not start: \(error)"]
@@ -149,7 +149,7 @@ package struct RepairTrial {
 }
 
 extension StoreDamage {
-    /// Whether any key's newest change was hit. Then an older or erased one can appear.
+    /// Whether the newest write to any key was corrupted, which can bring back an older or erased value.
     func hits(anyOf store: PreparedStore) -> Bool { store.places.values.contains(where: hits) }
 }
 

@@ -4,15 +4,15 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 
-/// What happens to a store's files and counters.
+/// A random set of faults to inject into a store's files and counters.
 package struct StoreDamage: Sendable, CustomStringConvertible {
     /// Bytes that were overwritten, or cut off, by file.
     private(set) var bytes: [(file: String, range: Range<Int>)] = []
-    /// New contents; nil for a file that is gone.
+    /// The new contents of each changed file; nil for a deleted file.
     private(set) var files: [String: [UInt8]?] = [:]
-    /// Counters that got a wrong number, whose checksum is right.
+    /// Counters that are set to a wrong value with a valid checksum.
     private(set) var counters: [StoreKey: UInt64] = [:]
-    /// Whether the end of a log is gone: nothing in the files tells how much was there.
+    /// Whether a log is truncated. Nothing in the files shows how much of it is missing.
     private(set) var cutsLog = false
     package private(set) var description = ""
 
@@ -29,7 +29,7 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
         if kind < 2 { setCounter(&random, store) }
     }
 
-    /// CURRENT names an old MANIFEST, as after a half restored backup. No data is lost by that.
+    /// Makes CURRENT name an old MANIFEST, as after a partly restored backup. No data is lost.
     private mutating func goBack(_ store: PreparedStore) {
         for (name, bytes) in store.oldFiles where name == "CURRENT" || name.hasPrefix("MANIFEST") {
             files[name] = bytes
@@ -37,7 +37,7 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
         description += "CURRENT names an old MANIFEST "
     }
 
-    /// A table has the contents of an earlier one, all with the right checksums.
+    /// Replaces a table with an earlier table, whose checksums are all valid.
     private mutating func takeOldTable(_ random: inout SeededRandom, _ store: PreparedStore) {
         func tables(_ files: [String: [UInt8]]) -> [String] {
             files.keys.filter { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }.sorted()
@@ -59,13 +59,13 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
         description += "\(name) cut at \(count) "
     }
 
-    /// Whether the newest change of a key was hit.
+    /// Whether the corruption overlaps the given log record or table block.
     func hits(_ place: EntryPlaces.Place) -> Bool {
         bytes.contains { $0.file == place.file && $0.range.overlaps(place.bytes) }
     }
 
     private mutating func damageFile(_ random: inout SeededRandom, _ store: PreparedStore) {
-        // The large ones hold the data.
+        // Prefer logs and tables, which hold the data.
         let names = store.files.keys.filter { !$0.hasPrefix("OPTIONS") && $0 != "IDENTITY" }.sorted()
         let large = names.filter { $0.hasSuffix(".log") || $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }
         let isLarge = Int.random(in: 0..<8, using: &random) > 0
