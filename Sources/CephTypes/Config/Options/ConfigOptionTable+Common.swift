@@ -1,262 +1,204 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// Options that every daemon has, and the messenger's.
+    /// Options that all programs share: addresses, paths, logging, compression and keys.
     static let common = """
         host str basic !no_mon_update @common #network
-         local hostname
-          if blank, ceph assumes the short hostname (hostname -s)
+         Short name of the machine that runs this process, as $host expands; empty uses the system's host name
         fsid uuid basic !no_mon_update !startup @common #service
-         cluster fsid (uuid)
+         UUID that identifies the cluster; processes with different values refuse to work together
         public_addr addr basic !startup @mon @mds @osd @mgr
-         public-facing address to bind to
+         IP address, with optional port, at which clients and monitors reach this daemon
         ms_shutdown_timeout millisecs advanced +tentacle !runtime <1 =120000
-         Timeout for connection to shutdown gracefully
+         Longest time that a connection being shut down may take to send its queued messages
         public_addrv addrvec basic !startup @mon @mds @osd @mgr
-         public-facing address to bind to
+         Client-facing addresses of this daemon, one per protocol, such as [v2:IP:3300,v1:IP:6789]
         public_bind_addr addr advanced !startup @mon
+         Local address to listen on when it differs from the advertised public_addr, as with NAT
         cluster_addr addr basic !startup @osd #network
-         cluster-facing address to bind to
+         IP address on which an OSD exchanges replication and recovery traffic with other OSDs
         public_network str advanced !startup @mon @mds @osd @mgr #network
-         Network(s) from which to choose a public address to bind to
+         CIDR subnets from which a daemon picks its client-facing address if public_addr is not set
         public_network_interface str advanced !startup @mon @mds @osd @mgr #network &public_network
-         Interface name(s) from which to choose an address from a public_network to bind to; public_network \
-        must also be specified.
-        +reef
-         Interface name(s) from which to choose an address from a ``public_network`` to bind to; \
-        ``public_network`` must also be specified.
+         Restricts the search for an address in public_network to these network interfaces
         cluster_network str advanced !startup @osd #network
-         Network(s) from which to choose a cluster address to bind to
+         CIDR subnets for traffic between OSDs; empty sends that traffic over the public network
         cluster_network_interface str advanced !startup @mon @mds @osd @mgr #network &cluster_network
-         Interface name(s) from which to choose an address from a cluster_network to bind to; \
-        cluster_network must also be specified.
-        +reef
-         Interface name(s) from which to choose an address from a ``cluster_network`` to bind to; \
-        ``cluster_network`` must also be specified.
+         Restricts the search for an address in cluster_network to these network interfaces
         monmap str advanced !no_mon_update !create @mon
-         path to MonMap file
-          This option is normally used during mkfs, but can also be used to identify which monitors to \
-        connect to.
+         File with an encoded monmap, read to find the monitors or to create one with --mkfs
         mon_host str basic !no_mon_update !startup @common
-         list of hosts or addresses to search for a monitor
-          This is a comma, whitespace, or semicolon separated list of IP addresses or hostnames. Hostnames \
-        are resolved via DNS and all A or AAAA records are included in the search list.
-        +reef
-          This is a list of IP addresses or hostnames that are separated by commas, whitespace, or \
-        semicolons. Hostnames are resolved via DNS. All A and AAAA records are included in the search list.
+         Addresses or host names of the monitors to contact at startup, before a monmap is known
         mon_host_override str advanced !no_mon_update !startup @common
-         monitor(s) to use overriding the MonMap
+         Monitors to contact first at startup, taking precedence over every other way to find them
         mon_dns_srv_name str advanced !startup @common #network &mon_host =ceph-mon
-         name of DNS SRV record to check for monitor addresses
+         Service whose DNS SRV records list the monitors, looked up when none are configured
         container_image str basic !startup =docker.io/ceph/daemon-base:latest-pacific-devel
-         container image (used by cephadm orchestrator)
+         Image from which cephadm deploys this daemon
         +reef =docker.io/ceph/daemon-base:latest-master-devel
         no_config_file bool advanced !no_mon_update !startup @common #config
-         signal that we don't require a config file to be present
-          When specified, we won't be looking for a configuration file, and will instead expect that \
-        whatever options or values are required for us to work will be passed as arguments.
+         Start without searching for a ceph.conf, and without a warning that none was found
         lockdep bool dev !no_mon_update !startup @common
-         enable lockdep lock dependency analyzer
         lockdep_force_backtrace bool dev !startup @common &lockdep
-         always gather current backtrace at every lock
         run_dir str advanced !startup @common &admin_socket =/var/run/ceph
-         path for the 'run' directory for storing pid and socket files
+         Directory for runtime files such as admin sockets
         tmp_dir str advanced +tentacle !runtime @common &admin_socket =/tmp
-         path for the 'tmp' directory
+         Directory in which daemons create temporary files
         tmp_file_template str advanced +tentacle !runtime @osd @mds @mon ~$tmp_dir/$cluster-$name.XXXXXX
-         Template for temporary files created by daemons for ceph tell commands
-          The template file name prefix for temporary files. For example, temporary files may be created by \
-        `ceph tell` commands using the --daemon-output-file switch.
+         mkstemp pattern for the temporary files to which admin socket commands can write output
         admin_socket str advanced !startup @common ~$run_dir/$cluster-$name.asok
-         path for the runtime control socket file, used by the 'ceph daemon' command
+         Unix socket on which the process serves 'ceph daemon' commands; empty creates none
         admin_socket_mode str advanced !startup @common &admin_socket
-         file mode to set for the admin socket file, e.g, '0755'
+         Octal permissions for the admin socket, such as 0660; empty leaves them to the umask
         daemonize bool advanced !no_mon_update !startup @mon @mgr @osd @mds #service &pid_file &chdir ~true
-         whether to daemonize (background) after startup
+         Detach from the terminal and run in the background after startup
         setuser str advanced !startup @mon @mgr @osd @mds #service &setgroup
-         uid or user name to switch to on startup
-          This is normally specified by the systemd unit file.
+         User, by name or number, that a daemon started as root runs as
         setgroup str advanced !startup @mon @mgr @osd @mds #service &setuser
-         gid or group name to switch to on startup
-          This is normally specified by the systemd unit file.
+         Group, by name or number, that a daemon started as root runs as
         setuser_match_path str advanced !startup @mon @mgr @osd @mds #service &setuser &setgroup
-         if set, setuser/setgroup is condition on this path matching ownership
-          If setuser or setgroup are specified, and this option is non-empty, then the uid/gid of the daemon \
-        will only be changed if the file or directory specified by this option has a matching uid and/or \
-        gid.  This exists primarily to allow switching to user ceph for OSDs to be conditional on whether \
-        the osd data contents have also been chowned after an upgrade.  This is normally specified by the \
-        systemd unit file.
+         Apply setuser and setgroup only if that user and group own this path
         pid_file str advanced !startup @mon @mgr @osd @mds #service
-         path to write a pid file (if any)
+         File in which a daemon records its process ID while it runs
         chdir str advanced !no_mon_update !startup @mon @mgr @osd @mds #service &daemonize
-         path to chdir(2) to after daemonizing
+         Working directory that a daemon changes to at startup
         fatal_signal_handlers bool advanced !startup @mon @mgr @osd @mds #service =true
-         whether to register signal handlers for SIGABRT etc that dump a stack trace
-          This is normally true for daemons and values for libraries.
+         Catch signals such as SIGSEGV and SIGABRT to log a backtrace before the process dies
         crash_dir str advanced !startup =/var/lib/ceph/crash
-         Directory where crash reports are archived
+         Directory in which a crashing daemon leaves a report for ceph-crash to upload
         restapi_log_level str advanced
-         default set by python code
+         Obsolete: the log level of the removed ceph-rest-api program
         restapi_base_url str advanced
-         default set by python code
+         Obsolete: the URL prefix of the removed ceph-rest-api program
         erasure_code_dir str advanced !startup @mon @osd =/usr/lib/x86_64-linux-gnu/ceph/erasure-code
-         directory where erasure-code plugins can be found
+         Directory that holds the shared libraries of the erasure code plugins
         log_file str basic &log_to_file &log_to_stderr &err_to_stderr &log_to_syslog &err_to_syslog \
         ~/var/log/ceph/$cluster-$name.log
-         path to log file
+         File that receives this process's own log, if log_to_file is true
         log_max_new int advanced &log_max_recent =1000
-         max unwritten log entries to allow before waiting to flush to the log
+         Number of log entries that may await the log writer before logging threads block
         log_max_recent int advanced <1 ~10000 =500
-         recent log entries to keep in memory to dump in the event of a crash
-          The purpose of this option is to log at a higher debug level only to the in-memory buffer, and \
-        write out the detailed log messages only if there is a crash.  Only log entries below the lower log \
-        level will be written unconditionally to the log.  For example, debug_osd=1/5 will write everything \
-        <= 1 to the log unconditionally but keep entries at levels 2-5 in memory.  If there is a seg fault \
-        or assertion failure, all entries will be dumped to the log.
+         Number of log entries kept in memory, to be dumped after a crash or by 'log dump'
         log_to_file bool basic &log_file =true
-         send log lines to a file
+         Write this process's log to log_file
         log_to_stderr bool basic ~false =true
-         send log lines to stderr
+         Write this process's whole log to standard error
         err_to_stderr bool basic ~true
-         send critical error log lines to stderr
+         Write errors to standard error even if log_to_stderr is false
         log_stderr_prefix str advanced &mon_cluster_log_to_stderr
-         String to prefix log messages with when sent to stderr
-          This is useful in container environments when combined with mon_cluster_log_to_stderr.  The mon \
-        log prefixes each line with the channel name (e.g., 'default', 'audit'), while log_stderr_prefix can \
-        be set to 'debug '.
+         Text put at the start of each log line on standard error, to tell it from other output
         log_to_syslog bool basic
-         send log lines to syslog facility
+         Write this process's whole log to syslog
         err_to_syslog bool basic
-         send critical error log lines to syslog facility
+         Write errors to syslog even if log_to_syslog is false
         log_flush_on_exit bool advanced
-         set a process exit handler to ensure the log is flushed on exit
+         Write out queued log entries when the process exits
         log_stop_at_utilization float basic &log_file <0 >1 =0.97
-         stop writing to the log file when device utilization reaches this ratio
+         Meant as the disk usage (0 to 1) at which logging stops; Ceph 18 and later do not read it
         log_to_graylog bool basic &err_to_graylog &log_graylog_host &log_graylog_port
-         send log lines to remote graylog server
+         Send this process's whole log to Graylog as GELF over UDP
         err_to_graylog bool basic &log_to_graylog &log_graylog_host &log_graylog_port
-         send critical error log lines to remote graylog server
+         Send errors to Graylog even if log_to_graylog is false
         log_graylog_host str basic &log_to_graylog &err_to_graylog &log_graylog_port =127.0.0.1
-         address or hostname of graylog server to log to
+         Graylog server for log_to_graylog and err_to_graylog
         log_graylog_port int basic &log_graylog_host =12201
-         port number for the remote graylog server
+         UDP port of the GELF input on log_graylog_host
         log_to_journald bool basic +reef &err_to_journald
-         send log lines to journald
+         Write this process's whole log to the systemd journal
         err_to_journald bool basic +reef &log_to_journald
-         send critical error log lines to journald
+         Write errors to the systemd journal even if log_to_journald is false
         log_coarse_timestamps bool advanced @common #performance #service =true
-         timestamp log entries from coarse system clock to improve performance
+         Stamp log entries from a cheaper clock with about millisecond resolution
         clog_to_monitors str advanced !runtime =default=true
-         Make daemons send cluster log messages to monitors
+         Whether a daemon submits its cluster log entries to the monitors, as CHANNEL=BOOL pairs
         +reef @mgr @osd @mds
         clog_to_syslog str advanced !runtime =false
-         Make daemons send cluster log messages to syslog
+         Whether a daemon copies its own cluster log entries to syslog, for all channels or per channel
         +reef @mon @mgr @osd @mds
         clog_to_syslog_level str advanced !runtime &clog_to_syslog =info
-         Syslog level for cluster log messages
+         Lowest severity that clog_to_syslog copies, for all channels or per channel
         +reef @mon @mgr @osd @mds
         clog_to_syslog_facility str advanced !runtime &clog_to_syslog =default=daemon audit=local0
-         Syslog facility for cluster log messages
+         Syslog facility under which clog_to_syslog writes, as CHANNEL=FACILITY pairs
         +reef @mon @mgr @osd @mds
         clog_to_graylog str advanced !runtime =false
-         Make daemons send cluster log to graylog
+         Whether a daemon copies its own cluster log entries to Graylog, for all channels or per channel
         +reef @mon @mgr @osd @mds
         clog_to_graylog_host str advanced !runtime &clog_to_graylog =127.0.0.1
-         Graylog host to cluster log messages
+         Graylog server for clog_to_graylog, for all channels or per channel
         +reef @mon @mgr @osd @mds
         clog_to_graylog_port str advanced !runtime &clog_to_graylog =12201
-         Graylog port number for cluster log messages
+         UDP port on clog_to_graylog_host, for all channels or per channel
         +reef @mon @mgr @osd @mds
         mon_cluster_log_to_stderr bool advanced !runtime @mon &log_stderr_prefix
-         Make monitor send cluster log messages to stderr (prefixed by channel)
+         Print committed cluster log entries on the monitor's standard error
         mon_cluster_log_to_syslog str advanced !runtime @mon =default=false
-         Make monitor send cluster log messages to syslog
+         Whether monitors copy committed cluster log entries to syslog, as CHANNEL=BOOL pairs
         mon_cluster_log_to_syslog_level str advanced -reef !runtime @mon &mon_cluster_log_to_syslog =info
-         Syslog level for cluster log messages
+         Lowest severity of the cluster log entries that monitors copy to syslog
         mon_cluster_log_to_syslog_facility str advanced !runtime @mon &mon_cluster_log_to_syslog =daemon
-         Syslog facility for cluster log messages
+         Syslog facility under which monitors write the cluster log, for all channels or per channel
         mon_cluster_log_to_file bool advanced !runtime @mon &mon_cluster_log_file =true
-         Make monitor send cluster log messages to file
+         Append committed cluster log entries to the files named by mon_cluster_log_file
         mon_cluster_log_file str advanced !runtime @mon &mon_cluster_log_to_file \
         =default=/var/log/ceph/$cluster.$channel.log cluster=/var/log/ceph/$cluster.log
-         File(s) to write cluster log to
-          This can either be a simple file name to receive all messages, or a list of key/value pairs where \
-        the key is the log channel and the value is the filename, which may include $cluster and $channel \
-        metavariables
+         Files in which each monitor keeps the cluster log, as CHANNEL=PATH pairs
         mon_cluster_log_level str advanced +reef !runtime @mon &mon_cluster_log_file =debug
-         Lowest level to include in cluster log file and/or in external log server
-          Log level to control the cluster log message verbosity for the cluster log file as well as for all \
-        external entities.
+         Lowest severity of the cluster log entries that monitors write to files and other outputs
         mon_cluster_log_file_level str advanced -reef !runtime @mon &mon_cluster_log_file =debug
-         Lowest level to include is cluster log file
+         Lowest severity of the cluster log entries that monitors write to mon_cluster_log_file
         mon_cluster_log_to_graylog str advanced !runtime @mon =false
-         Make monitor send cluster log to graylog
+         Whether monitors copy committed cluster log entries to Graylog, for all channels or per channel
         mon_cluster_log_to_graylog_host str advanced !runtime @mon &mon_cluster_log_to_graylog =127.0.0.1
-         Graylog host for cluster log messages
+         Graylog server for mon_cluster_log_to_graylog, for all channels or per channel
         mon_cluster_log_to_graylog_port str advanced !runtime @mon &mon_cluster_log_to_graylog =12201
-         Graylog port for cluster log messages
+         UDP port on mon_cluster_log_to_graylog_host, for all channels or per channel
         mon_cluster_log_to_journald str advanced +reef !runtime @mon =false
-         Make monitor send cluster log to journald
+         Whether monitors copy committed cluster log entries to the systemd journal
         mon_log_max uint advanced +reef @mon =10000
-         number of recent cluster log messages to retain
+         Number of cluster log entries per channel that stay in the monitor's store for 'ceph log last'
         enable_experimental_unrecoverable_data_corrupting_features str advanced !runtime
-         Enable named (or all with '*') experimental features that may be untested, dangerous, and/or cause \
-        permanent data loss
+         Names of experimental features to unlock, or * for all; they can destroy data
         plugin_dir str advanced !startup @mon @osd =/usr/lib/x86_64-linux-gnu/ceph
-         Base directory for dynamically loaded plugins
+         Directory from whose subdirectories compressor, crypto and similar plugins are loaded
         compressor_zlib_isal bool advanced
-         Use Intel ISA-L accelerated zlib implementation if available
+         Compress zlib data with Intel's faster ISA-L implementation if the CPU supports it
         compressor_zlib_level int advanced =5
-         Zlib compression level to use
+         Effort of the zlib compressor, from 1 (fastest) to 9 (smallest output)
         compressor_zlib_winsize int advanced <-15 >32 =-15
-         Zlib compression winsize to use
+         windowBits for zlib: log2 of the window size, negative for raw deflate without a header
         compressor_zstd_level int advanced =1
-         Zstd compression level to use
+         Effort of the zstd compressor; higher values trade CPU time for smaller output
         qat_compressor_enabled bool advanced
-         Enable Intel QAT acceleration support for compression if available
+         Offload compression to Intel QuickAssist (QAT) hardware where it is present
         qat_compressor_session_max_number uint advanced +reef =256
-         Set the maximum number of session within Qatzip when using QAT compressor
+         Size limit of the pool of QAT sessions that the compressor keeps for reuse
         qat_compressor_busy_polling bool advanced +tentacle
-         Set QAT busy bolling to reduce latency at the cost of potentially increasing CPU usage
+         Spin while waiting for QAT results, which lowers latency and costs CPU time
         uadk_compressor_enabled bool advanced +tentacle
-         Enable UADK acceleration support for compression if available
+         Offload zlib compression to an accelerator through UADK where one is present
         uadk_wd_sync_ctx_num int advanced +tentacle <2 >1024 =2
-         Set the number of instances in the queue
+         Number of synchronous hardware contexts that the UADK compressor requests
         plugin_crypto_accelerator str advanced =crypto_isal
-         Crypto accelerator library to use
+         Plugin that performs AES for RGW's server-side encryption, such as crypto_isal or crypto_qat
         openssl_engine_opts str advanced !startup
-         Use engine for specific openssl algorithm
-          Pass opts in this way: \
-        engine_id=engine1,dynamic_path=/some/path/engine1.so,default_algorithms=DIGESTS:engine_id=engine2,dy\
-        namic_path=/some/path/engine2.so,default_algorithms=CIPHERS,other_ctrl=other_value
+         OpenSSL engines to load, with their settings as KEY=VALUE pairs, for hardware crypto
         mempool_debug bool dev !no_mon_update
         thp bool dev !startup
-         enable transparent huge page (THP) support
-          Ceph is known to suffer from memory fragmentation due to THP use. This is indicated by RSS usage \
-        above configured memory targets. Enabling THP is currently discouraged until selective use of THP by \
-        Ceph is implemented.
         key str advanced !no_mon_update !startup &keyfile &keyring
-         Authentication key
-          A CephX authentication key, base64 encoded.  It normally looks something like \
-        'AQAtut9ZdMbNJBAAHz6yBAWyJyz2yYRyeMWDag=='.
+         The base64 cephx secret to authenticate with, given directly instead of in a keyring
         keyfile str advanced !no_mon_update !startup &key
-         Path to a file containing a key
-          The file should contain a CephX authentication key and optionally a trailing newline, but nothing \
-        else.
+         File that holds only the base64 cephx secret to authenticate with
         keyring str advanced !no_mon_update !startup &key &keyfile \
         =/etc/ceph/$cluster.$name.keyring,/etc/ceph/$cluster.keyring,/etc/ceph/keyring,/etc/ceph/keyring.bin,
-         Path to a keyring file.
-          A keyring file is an INI-style formatted file where the section names are client or daemon names \
-        (e.g., 'osd.0') and each section contains a 'key' property with CephX authentication key as the value.
+         Keyring files to search for this entity's cephx key; the first that exists is used
         +reef \
         =/etc/ceph/$cluster.$name.keyring,/etc/ceph/$cluster.keyring,/etc/ceph/keyring,/etc/ceph/keyring.bin
         heartbeat_interval int advanced !startup =5
-         Frequency of internal heartbeat checks (seconds)
+         Seconds between a process's checks that its own worker threads are making progress
         heartbeat_file str advanced !startup &heartbeat_interval
-         File to touch on successful internal heartbeat
-          If set, this file will be touched every time an internal heartbeat check succeeds.
+         File touched after each successful check of the worker threads, for an external watchdog
         heartbeat_inject_failure int dev
         perf bool advanced =true
-         Enable internal performance metrics
-          If enabled, collect and expose internal health metrics
+         Maintain the performance counters that 'perf dump' prints
         """
 }

@@ -1,35 +1,20 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// The manager, and what follows it in Ceph's list.
+    /// Options of the manager, and of smaller components such as NVMe-oF, Crimson and SeaStore.
     static let manager = """
         mgr_data str advanced !no_mon_update @mgr =/var/lib/ceph/mgr/$cluster-$id
-         Filesystem path to the ceph-mgr data directory, used to contain keyring.
-        +tentacle
-         Filesystem path to the Manager's data directory, which contains keyrings and other data
+         The manager's data directory, which holds its keyring
         mgr_pool bool dev +reef !startup @mgr =true
-         Allow use/creation of .mgr pool.
         mgr_tick_period secs advanced @mgr =2
-         Period in seconds of beacon messages to monitor
+         Time between a manager's beacons to the monitors, which also paces its periodic work
         +reef @mgr @mon
         mgr_stats_period int basic @mgr =5
-         Period in seconds of OSD/MDS stats reports to manager
-          Use this setting to control the granularity of time series data collection from daemons.  Adjust \
-        upwards if the manager CPU load is too high, or if you simply do not require the most up to date \
-        performance counter data.
+         Seconds between the performance reports that each daemon sends to the manager
         +reef @mgr @common
         mgr_stats_period_autotune bool basic +tentacle @mgr &mgr_stats_period =true
-         Automatically adjust mgr_stats_period based on Manager message queue depth
-          When enabled, the Manager monitors its incoming message queue and automatically increases \
-        mgr_stats_period when the queue backs up beyond the configured threshold, reducing daemon reporting \
-        frequency to prevent Manager overload. The period is gradually decreased back to the original value \
-        when the queue depth recovers. This prevents performance degradation during high cluster activity \
-        without requiring manual intervention. When disabled, mgr_stats_period remains at the manually \
-        configured value.
+         Let the manager lengthen mgr_stats_period while it cannot keep up with the reports
         mgr_stats_period_autotune_queue_threshold int advanced +tentacle @mgr &mgr_stats_period =100
-         Message queue depth that triggers automatic increase of mgr_stats_period
-          When mgr_stats_period_autotune is enabled, the Manager will increase the stats reporting period if \
-        the incoming message queue exceeds this threshold. Higher values make the system less sensitive to \
-        temporary queue spikes but may allow longer periods of Manager overload.
+         Number of messages queued in the manager above which it lengthens mgr_stats_period
         mgr_client_bytes size dev @mgr =134217728
         mgr_client_messages uint dev @mgr =512
         mgr_osd_bytes size dev @mgr =536870912
@@ -39,241 +24,175 @@ extension ConfigOptionTable {
         mgr_mon_bytes size dev @mgr =134217728
         mgr_mon_messages uint dev @mgr =128
         mgr_connect_retry_interval float dev @common =1
+         Least number of seconds between attempts to connect to the active manager
         mgr_service_beacon_grace float advanced @mgr =60
-         Period in seconds from last beacon to manager dropping state about a monitored service (RGW, \
-        rbd-mirror etc)
+         Seconds of silence after which a daemon such as RGW is dropped from the service map
         mgr_client_service_daemon_unregister_timeout float dev =1
-         Time to wait during shutdown to deregister service with mgr
         mgr_enable_op_tracker bool advanced +tentacle =true
-         Enable / disable MGR Op Tracker
+         Track requests in the manager, for 'dump_ops_in_flight' and 'dump_historic_ops'
         mgr_num_op_tracker_shard uint advanced +tentacle =32
-         The number of shards for holding the ops
+         Number of independently locked lists in which the manager tracks requests in flight
         mgr_op_complaint_time float advanced +tentacle =30
-         An operation becomes complaint worthy after the specified number of seconds have elapsed.
+         Seconds after which an unfinished manager request counts as slow
         mgr_op_log_threshold int advanced +tentacle =5
+         Most slow requests that the manager lists individually in one report
         mgr_op_history_size uint advanced +tentacle =20
+         Number of finished manager requests kept for 'dump_historic_ops'
         mgr_op_history_duration uint advanced +tentacle =600
-         The oldest completed operation to track.
+         Seconds that a finished manager request stays in 'dump_historic_ops'
         mgr_op_history_slow_op_size uint advanced +tentacle =20
-         Max number of slow ops to track
+         Number of finished manager requests kept for 'dump_historic_slow_ops'
         mgr_op_history_slow_op_threshold float advanced +tentacle =10
-         Duration of an op to be considered as a historical slow op
+         Duration, in seconds, from which a finished manager request is kept for 'dump_historic_slow_ops'
         mgr_debug_aggressive_pg_num_changes bool dev @mgr
-         Bypass most throttling and safety checks in pg[p]_num controller
         mon_mgr_digest_period int dev @mon =5
-         Period in seconds between monitor-to-manager health/status updates
+         Seconds between the health and monitor status digests that a monitor sends to the manager
         mon_down_mkfs_grace secs advanced @mon =60
-         Period in seconds that the cluster may have a mon down after cluster creation
+         Time after the cluster's creation during which missing monitors do not raise MON_DOWN
         +tentacle !runtime
         mon_down_added_grace secs advanced +tentacle !runtime @mon =180
-         Period in seconds that the cluster may have a newly added mon down
+         Time after a monitor is added to the monmap during which its absence does not raise MON_DOWN
         mon_down_uptime_grace secs advanced +reef !runtime @mon =60
-         Period in seconds that the cluster may have a mon down after this (leader) monitor comes up.
+         Time after the leader's own start during which missing monitors do not raise MON_DOWN
         mon_mgr_beacon_grace secs advanced @mon =30
-         Period in seconds from last beacon to monitor marking a manager daemon as failed
+         Time without a beacon after which a manager is dropped and, if active, replaced by a standby
         mon_nvmeofgw_beacon_grace secs advanced +tentacle @mon =7
-         Period in seconds from last beacon to monitor marking a  NVMeoF gateway as failed
+         Time without a beacon after which an NVMe-oF gateway is unavailable and its groups fail over
         mon_nvmeofgw_skip_failovers_interval secs advanced +tentacle @mon =16
-         Period in seconds in which no failovers are performed in GW's pool-group this is equal to max GW \
-        redeploy interval
+         How long failovers in an NVMe-oF group are held back when its gateways seem to be redeployed
         mon_nvmeofgw_set_group_id_retry uint advanced +tentacle @mon =1000
-         Retry wait time in microsecond for set group id between the monitor client and gateway
-          The monitor server determines the gateway's group ID. If the monitor client receives a monitor \
-        group ID assignment before the gateway is fully up during initialization, a retry is required.
+         Microseconds between a monitor client's attempts to give its NVMe-oF gateway its ANA group ID
         mon_nvmeofgw_beacons_till_ack uint advanced +tentacle @mon =15
-         Number of beacons from MonClient before NVMeofGwMon sends ack-map to it
+         The monitor acknowledges one in this many routine beacons of an NVMe-oF gateway
         mon_nvmeofgw_delete_grace secs advanced +tentacle @mon =900
-         Issue NVMEOF_GATEWAY_DELETING health warning after this amount of time has elapsed
+         Time that an NVMe-oF gateway may stay in the deleting state before a health warning is raised
         mon_nvmeofgw_failback_delay secs advanced +tentacle @mon
-         Period in seconds to delay HA failback of the gateway
+         Wait before an NVMe-oF gateway that is available again gets its ANA group back
         mon_nvmeofgw_wrong_map_ignore_sec uint advanced +tentacle @mon =15
-         Period in seconds from MonClient startup to ignore wrong maps from Monitor
+         Seconds after its start during which an NVMe-oF gateway ignores maps with an outdated state for it
         mon_mgr_inactive_grace int advanced @mon =60
-         Period in seconds after cluster creation during which cluster may have no active manager
-          This grace period enables the cluster to come up cleanly without raising spurious health check \
-        failures about managers that aren't online yet
+         Seconds without an active manager after which MGR_DOWN turns from a warning into an error
         mon_mgr_mkfs_grace int advanced @mon =120
-         Period in seconds that the cluster may have no active manager before this is reported as an ERR \
-        rather than a WARN
+         Seconds that a new cluster has to start its first manager before MGR_DOWN is raised
         throttler_perf_counter bool advanced =true
+         Give each internal throttle its own set of performance counters
         event_tracing bool advanced
+         Load the LTTng tracepoints that time functions and object events
         bluestore_tracing bool advanced
-         Enable bluestore event tracing.
+         Load the LTTng tracepoints for BlueStore
         bluestore_throttle_trace_rate float advanced
-         Rate at which to sample bluestore transactions (per second)
+         Number of BlueStore transactions per second sampled for tracing
         debug_deliberately_leak_memory bool dev
         debug_asserts_on_shutdown bool dev
-         Enable certain asserts to check for refcounting bugs on shutdown; see \
-        http://tracker.ceph.com/issues/21738
         debug_asok_assert_abort bool dev
-         allow commands 'assert' and 'abort' via asok for testing crash dumps etc
         target_max_misplaced_ratio float basic =0.05
-         Max ratio of misplaced objects to target when throttling data rebalancing activity
+         Fraction of misplaced objects up to which the balancer and pgp_num changes may move more data
         device_failure_prediction_mode str basic !runtime |none |local |cloud =none
-         Method used to predict device failures
-          To disable prediction, use 'none',  'local' uses a prediction model that runs inside the mgr \
-        daemon.  'cloud' will share metrics with a cloud service and query the service for devicelife \
-        expectancy.
+         Source of disk life expectancy: none, the diskprediction_local module, or a cloud service
         gss_ktab_client_file str advanced @mon @osd =/var/lib/ceph/$name/gss_client_$name.ktab
-         GSS/KRB5 Keytab file for client authentication
-          This sets the full path for the GSS/Kerberos client keytab file location.
+         Kerberos keytab with which this entity authenticates through GSSAPI
         gss_target_name str advanced @mon @osd =ceph
-        \u{20}
-          This sets the gss target service name.
+         Kerberos service name that clients authenticate to through GSSAPI
         debug_disable_randomized_ping bool dev
-         Disable heartbeat ping randomization for testing purposes
         debug_heartbeat_testing_span int dev
-         Override 60 second periods for testing only
         librados_thread_count uint advanced #client <1 =2
-         Size of thread pool for Objecter
+         Number of threads that run asynchronous completions in each librados client
         osd_asio_thread_count uint advanced #osd <1 =2
-         Size of thread pool for ASIO completions
+         Number of threads that run an OSD's asynchronous completions, such as monitor replies
         cephsqlite_lock_renewal_interval millisecs advanced #client &cephsqlite_lock_renewal_timeout <100 \
         =2000
-         number of milliseconds before lock is renewed
+         Time between renewals of the RADOS lock that libcephsqlite holds on a database
         cephsqlite_lock_renewal_timeout millisecs advanced #client &cephsqlite_lock_renewal_interval <100 \
         =30000
-         number of milliseconds before transaction lock times out
-          The amount of time before a running libcephsqlite VFS connection has to renew a lock on the \
-        database before the lock is automatically lost. If the lock is lost, the VFS will abort the process \
-        to prevent database corruption.
+         Time after which libcephsqlite's lock on a database expires unless it is renewed
         cephsqlite_blocklist_dead_locker bool advanced #client =true
-         blocklist the last dead owner of the database lock
-          Require that the Ceph SQLite VFS blocklist the last dead owner of the database when cleanup was \
-        incomplete. DO NOT CHANGE THIS UNLESS YOU UNDERSTAND THE RAMIFICATIONS. CORRUPTION MAY RESULT.
+         Blocklist the previous holder of an expired database lock, so that it cannot corrupt the database
         crimson_osd_obc_lru_size uint advanced =10
-         Number of obcs to cache
+         Number of object contexts that a Crimson OSD keeps in each of its caches
         +reef @osd
         +tentacle =512
         crimson_osd_scheduler_concurrency uint advanced
-         The maximum number concurrent IO operations, 0 for unlimited
+         Number of operations that a Crimson OSD's scheduler admits at once; 0 for no limit
         +reef @osd
         crimson_alien_op_num_threads uint advanced +reef !startup @osd =6
-         The number of threads for serving alienized ObjectStore
+         Number of ordinary threads on which a Crimson OSD runs BlueStore
         crimson_seastar_cpu_cores str advanced +tentacle !startup @osd
-         CPU cores on which seastar reactor threads will run in cpuset(7) format, smp::count is deduced from \
-        this option
+         CPU cores, in cpuset notation, to which a Crimson OSD pins its reactors, one on each
         crimson_seastar_smp uint advanced +reef -tentacle !startup @osd =1
-         Number of seastar reactor threads to use for the osd
+         Number of Seastar reactors, and thus cores, that a Crimson OSD uses
         crimson_alien_thread_cpu_cores str advanced +reef @osd
-         CPU cores on which alienstore threads will run in cpuset(7) format
+         CPU cores, in cpuset notation, on which a Crimson OSD runs its BlueStore threads
         +tentacle !startup
         crimson_seastar_num_threads uint advanced +tentacle !startup @osd <0 >32
-         The number of threads for serving seastar reactors without CPU pinning, overridden if \
-        crimson_seastar_cpu_cores is set
+         Number of unpinned reactors that a Crimson OSD runs if crimson_seastar_cpu_cores is empty
         crimson_reactor_task_quota_ms float advanced +tentacle !startup @osd =0.5
-         The maximum time (ms) Seastar reactors will wait between polls.
-          The maximum time (ms) Seastar reactors will wait between polls. Shorter time between pools will \
-        result in larger CPU utilization.
+         Milliseconds for which a Seastar reactor runs tasks before it polls for I/O
         crimson_reactor_idle_poll_time_us uint advanced +tentacle !startup @osd =200
-         Seastar's reactor idle polling time (ms) before going back to sleep.
-          Seastar's reactor idle polling time (ms) before going back to sleep. Longer reactor poll time will \
-        result in larger CPU utilization.
+         Microseconds for which an idle Seastar reactor keeps polling before it sleeps
         crimson_reactor_io_latency_goal_ms float advanced +tentacle !startup @osd
-         The maximum time (ms) Seastar's reactor IO operations must take. If not set(0 mean not set), \
-        defaults to 1.5 * crimson_reactor_task_quota_ms
-          The maximum time (ms) Seastar's reactor IO operations must take. If not set, defaults to 1.5 * \
-        crimson_reactor_task_quota_ms. Increasing this value will allow more IO requests to be dispatched \
-        concurrently.
+         Disk latency in milliseconds that Seastar's I/O scheduler aims for; 0 uses Seastar's default
         crimson_osd_stat_interval int advanced +tentacle @osd
-         Report OSD status periodically in seconds, 0 to disable
+         Seconds between the load statistics that a Crimson OSD logs; 0 logs none
         seastore_segment_size size advanced +reef @osd =67108864
-         Segment size to use for SegmentManager
+         Size of the segments that SeaStore writes sequentially and reclaims as a unit
         seastore_device_size size dev +reef @osd =53687091200
-         Total size to use for SegmentManager block file if created
         seastore_block_create bool dev +reef @osd &seastore_device_size =true
-         Create SegmentManager file if it doesn't exist
         seastore_journal_batch_capacity uint dev +reef @osd =16
-         The number limit of records in a journal batch
         seastore_journal_batch_flush_size size dev +reef @osd =16777216
-         The size threshold to force flush a journal batch
         seastore_journal_iodepth_limit uint dev +reef @osd =5
-         The io depth limit to submit journal records
         seastore_journal_batch_preferred_fullness float dev +reef @osd =0.95
-         The record fullness threshold to flush a journal batch
         seastore_default_max_object_size uint dev +reef @osd =16777216
-         default logical address space reservation for seastore objects' data
         seastore_default_object_metadata_reservation uint dev +reef @osd =16777216
-         default logical address space reservation for seastore objects' metadata
         seastore_full_integrity_check bool dev +tentacle @osd
-         Whether seastore need to fully check the integrity of each extent, non-full integrity check means \
-        the integrity check might be skipped during extent remapping for better performance, disable with \
-        caution
         seastore_max_data_allocation_size size advanced +tentacle @osd
-         Max size in bytes that an extent can be, 0 to disable
+         Largest extent that SeaStore allocates for object data; 0 for no limit
         seastore_cache_lru_size size advanced +reef @osd =67108864
-         Size in bytes of extents to keep in cache.
+         Memory for SeaStore's cache of clean extents in each reactor
         +tentacle =2147483648
-         Size in bytes of extents to keep in cache (per reactor).
         seastore_obj_data_write_amplification float advanced +reef @osd =1.25
-         split extent if ratio of total extent size to write size exceeds this value
+         Write amplification above which SeaStore splits an extent instead of rewriting all of it
         seastore_max_concurrent_transactions uint advanced +reef @osd =8
-         maximum concurrent transactions that seastore allows
+         Number of transactions that SeaStore admits at once in each reactor
         +tentacle =128
-         maximum concurrent transactions that seastore allows (per reactor)
         seastore_main_device_type str dev +reef @osd =SSD
-         The main device type seastore uses (SSD or RANDOM_BLOCK_SSD)
         seastore_cbjournal_size size dev +reef @osd =5368709120
-         Total size to use for CircularBoundedJournal if created, it is valid only if \
-        seastore_main_device_type is RANDOM_BLOCK
         seastore_multiple_tiers_stop_evict_ratio float advanced +reef @osd =0.5
-         When the used ratio of main tier is less than this value, then stop evict cold data to the cold \
-        tier.
+         Usage of SeaStore's main tier below which no data is moved to the cold tier
         seastore_multiple_tiers_default_evict_ratio float advanced +reef @osd =0.6
-         Begin evicting cold data to the cold tier when the used ratio of the main tier reaches this value.
+         Usage of SeaStore's main tier above which cold data starts moving to the cold tier
         seastore_multiple_tiers_fast_evict_ratio float advanced +reef @osd =0.7
-         Begin fast eviction when the used ratio of the main tier reaches this value.
+         Usage of SeaStore's main tier above which data moves to the cold tier at full speed
         seastore_data_delta_based_overwrite size dev +tentacle @osd
-         overwrite the existing data block based on delta if the overwrite size is equal to or less than the \
-        value, otherwise do overwrite based on remapping, set to 0 to enforce the remap-based overwrite.
         seastore_disable_end_to_end_data_protection bool dev +tentacle @osd =true
-         When false, upon mkfs, try to discover whether the nvme device supports internal checksum feature \
-        without using sever CPU then enable if available, set to true to disable unconditionally.
         bdev_type str advanced |aio |spdk |pmem |hm_smr
-         Explicitly set the device type to select the driver if it's needed
+         Driver for BlueStore's block devices; empty detects it from the device
         +tentacle |aio |spdk |pmem
         bdev_stalled_read_warn_lifetime uint advanced +reef =86400
-         A configurable duration for stalled read warning to be appeared if number of stalled read occurence \
-        pass `bdev_stalled_read_warn_threshold` in `bdev_stalled_read_warn_lifetime` seconds
+         Seconds for which a stalled read counts toward BlueStore's stalled read health warnings
         bdev_stalled_read_warn_threshold uint advanced +reef =1
-         A configurable number for stalled read warning to be appeared if number of stalled read occurence \
-        pass `bdev_stalled_read_warn_threshold` in `bdev_stalled_read_warn_lifetime` seconds
+         Number of stalled reads within bdev_stalled_read_warn_lifetime that raises a health warning
         bluestore_cleaner_sleep_interval float advanced +reef =5
-         How long cleaner should sleep before re-checking utilization
+         Seconds that BlueStore's cleaner for zoned devices sleeps when no zone needs cleaning
         bluestore_onode_segment_size size advanced +tentacle &bluestore_extent_map_shard_max_size \
         &bluestore_extent_map_shard_target_size &bluestore_debug_onode_segmentation_random
-         Size of segment for onode.
-          When object size grows too large BlueStore splits allocation metadata into smaller RocksDB keys \
-        (shards). When multiple blobs overlap each other some of them might belong to more than one shard. \
-        The encoding for such case is inefficient (spanning blobs). Segmentation of data prevents blobs from \
-        crossing specific separation lines, preventing spanning blobs altogether. The smaller values give \
-        better split on onode shards. The larger values minimize space loss for padding in compression. \
-        Recommended values 256K, 512K, 1024K. Value 0 disables segmentation. Actual segment size cannot be \
-        smaller than "compression_max_blob_size" pool option, if set.
+         Size of the object ranges that BlueStore blobs never span, which eases resharding; 0 turns it off
         bluestore_debug_onode_segmentation_random bool dev +tentacle !startup &bluestore_onode_segment_size
-         Random selection of onode segmentation
-          For testing purposes. On each mount 50% roll decides whether to use bluestore_onode_segment_size \
-        or set it to 0 (disable).
         jaeger_tracing_enable bool advanced +reef @rgw @osd
-         Ceph should use jaeger tracing system
+         Emit OpenTelemetry spans for requests to a Jaeger agent
         jaeger_agent_port int advanced +reef @rgw @osd =6799
-         port number of the jaeger agent
+         UDP port of the Jaeger agent on the local host
         mgr_ttl_cache_expire_seconds uint dev !startup @mgr
-         Set the time to live in seconds - set to 0 to disable the cache.
         +reef !
         objectstore_debug_throw_on_failed_txc bool dev +reef
-         Enables exception throwing instead of process abort on transaction submission error.
         ceph_assert_supresssions str dev +tentacle
-         Suppress specific ceph_assert instances to let the execution continue with unknown, potentially \
-        DESTRUCTIVE consequences.
         ec_extent_cache_size uint advanced +tentacle @osd =10485760
-         Size of per-shard extent cache
+         Bytes of recently used erasure-coded stripes that each OSD shard caches for partial writes
         ec_pdw_write_mode uint dev +tentacle
-         When EC writes should generate PDWs (development only) 0=optimal 1=never 2=when possible
         service_unique_id str advanced +tentacle !no_mon_update !startup @common #service
-         Unique string to be returned in PerfCounters
+         Identifier that a daemon publishes in its performance counters, so that metrics can tell \
+        instances apart
         crimson_osd_objectstore str advanced +tentacle !create @osd |bluestore |seastore |cyanstore \
         =bluestore
-         backend type for a Crimson OSD (e.g seastore or bluestore)
+         Storage backend of a Crimson OSD
         """
 }

@@ -1,172 +1,137 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// The metadata server's options.
+    /// Options of the MDS: cache, client sessions and journal.
     static let metadata = """
         mds_alternate_name_max size advanced !runtime @mds =8192
-         set the maximum length of alternate names for dentries
+         Longest alternate name, used for long encrypted file names, that a directory entry may carry
         mds_fscrypt_last_block_max_size size advanced +reef !runtime @mds =4096
-         maximum size of the last block without the header along with a truncate request when the fscrypt is \
-        enabled.
+         Largest encrypted final block that a client may send when it truncates an fscrypt file
         mds_valgrind_exit bool dev !runtime @mds
         mds_standby_replay_damaged bool dev !runtime @mds
         mds_numa_node int advanced !startup @mds =-1
-         set mds's cpu affinity to a numa node (-1 for none)
+         NUMA node to whose CPUs the MDS is pinned; -1 for no pinning
         mds_data str advanced !no_mon_update @mds =/var/lib/ceph/mds/$cluster-$id
-         path to MDS data and keyring
+         The MDS's data directory, which holds its keyring
         mds_join_fs str basic !runtime @mds
-         file system MDS prefers to join
-          This setting indicates which file system name the MDS should prefer to join (affinity). The \
-        monitors will try to have the MDS cluster safely reach a state where all MDS have strong affinity, \
-        even via failovers to a standby.
+         File system for which the monitors prefer this MDS when they fill a rank
         mds_max_xattr_pairs_size size advanced -reef @mds =65536
-         maximum aggregate size of extended attributes on a file
+         Total size of the xattr names and values that one inode may have
         mds_cache_trim_interval secs advanced !runtime @mds =1
-         interval in seconds between cache trimming
+         Time between an MDS's rounds of trimming its cache and recalling caps
         mds_cache_quiesce_delay millisecs dev +tentacle !runtime @mds
-         delay before starting recursive quiesce inode operations
         mds_cache_quiesce_splitauth bool advanced +tentacle !runtime @mds =true
-         allow recursive quiesce across auth boundaries
+         Permit quiescing a subtree whose inodes are spread over several MDS ranks
         mds_cache_release_free_interval secs dev !runtime @mds =10
-         interval in seconds between heap releases
         mds_cache_memory_limit size basic !runtime @mds =4294967296
-         target maximum memory usage of MDS cache
-          This sets a target maximum memory usage of the MDS cache and is the primary tunable to limit the \
-        MDS memory usage. The MDS will try to stay under a reservation of this limit (by default 95%; 1 - \
-        mds_cache_reservation) by trimming unused metadata in its cache and recalling cached items in the \
-        client caches. It is possible for the MDS to exceed this limit due to slow recall from clients. The \
-        mds_health_cache_threshold (150%) sets a cache full threshold for when the MDS signals a cluster \
-        health warning.
+         Memory that an MDS aims to use for cached metadata; the process as a whole uses more
         mds_cache_reservation float advanced !runtime @mds =0.05
-         amount of memory to reserve for future cached objects
+         Fraction of mds_cache_memory_limit that the MDS keeps free by trimming and recalling caps
         mds_health_cache_threshold float advanced @mds =1.5
-         threshold for cache size to generate health warning
+         Multiple of mds_cache_memory_limit at which MDS_CACHE_OVERSIZED is raised
         mds_cache_mid float advanced @mds =0.7
-         midpoint for MDS cache LRU
+         Fraction of the MDS cache's LRU list that lies above the point where prefetched entries are inserted
         mds_cache_trim_decay_rate float advanced !runtime @mds =1
-         decay rate for trimming MDS cache throttle
+         Half-life, in seconds, of the counter limited by mds_cache_trim_threshold; higher trims more slowly
         mds_cache_trim_threshold size advanced !runtime @mds =262144
-         threshold for number of dentries that can be trimmed
+         Number of recently trimmed dentries at which an MDS pauses trimming its cache
         mds_cache_quiesce_decay_rate float advanced +tentacle !runtime @mds =1
-         decay rate for quiescing inodes throttle
+         Half-life, in seconds, of the counter limited by mds_cache_quiesce_threshold
         mds_cache_quiesce_threshold size advanced +tentacle !runtime @mds =524288
-         threshold for number of inodes that can be quiesced
+         Number of recently quiesced inodes at which an MDS pauses quiescing
         mds_cache_quiesce_sleep millisecs advanced +tentacle !runtime @mds =200
-         sleep time for request after passing quiesce threshold
+         Length of the pause when mds_cache_quiesce_threshold is reached
         mds_max_file_recover uint advanced @mds =32
-         maximum number of files to recover file sizes in parallel
+         Number of files whose size an MDS recovers in parallel after their writer has failed
         mds_dir_max_commit_size int advanced @mds =10
-         maximum size in megabytes for a RADOS write to a directory
+         Megabytes of directory updates in one RADOS write; larger commits are split
         mds_dir_keys_per_op int advanced @mds =16384
-         number of directory entries to read in one RADOS operation
+         Number of directory entries that an MDS reads from RADOS in one request
         mds_decay_halflife float advanced @mds =5
-         rate of decay for temperature counters on each directory for balancing
+         Half-life, in seconds, of the popularity counters that drive balancing and fragmentation
         mds_beacon_interval float advanced @mds =4
-         interval in seconds between MDS beacons to monitors
-        +reef
-         interval in seconds between MDS beacon messages sent to monitors
+         Seconds between the beacons that an MDS sends to the monitors
         mds_beacon_grace float advanced @mds =15
-         tolerance in seconds for missed MDS beacons to monitors
+         Seconds without a beacon after which an MDS is laggy and is replaced if a standby exists
         mds_heartbeat_grace float advanced @mds =15
-         tolerance in seconds for MDS internal heartbeat
+         Seconds that an MDS may make no internal progress before it stops sending beacons
         mds_heartbeat_reset_grace uint advanced @mds =1000
-         the basic unit of tolerance in how many circles in a loop, which willkeep running by holding the \
-        mds_lock, it must trigger to reset heartbeat
-        +reef
-         the basic unit of tolerance in how many circles in a loop, which will keep running by holding the \
-        mds_lock, it must trigger to reset heartbeat
+         Iterations of a long loop after which an MDS resets its internal heartbeat
         mds_enforce_unique_name bool advanced @mds =true
-         require MDS name is unique in the cluster
+         When an MDS starts, fail any earlier instance that has the same name
         mds_session_blocklist_on_timeout bool advanced @mds =true
-         blocklist clients whose sessions have become stale
+         Blocklist a client that is evicted because its session timed out
         mds_session_blocklist_on_evict bool advanced @mds =true
-         blocklist clients that have been evicted
+         Blocklist a client that is evicted by command, so that it cannot write to the OSDs any more
         mds_sessionmap_keys_per_op uint advanced @mds =1024
-         number of omap keys to read from the SessionMap in one operation
+         Number of client sessions that an MDS reads or writes in one RADOS request
         mds_recall_max_caps size advanced !runtime @mds =30000
-         maximum number of caps to recall from client session in single recall
+         Most caps that an MDS asks one client to release in one recall
         mds_recall_max_decay_rate float advanced !runtime @mds =1.5
-         decay rate for throttle on recalled caps on a session
+         Half-life, in seconds, of the counters that throttle cap recalls
         mds_recall_max_decay_threshold size advanced !runtime @mds =131072
-         decay threshold for throttle on recalled caps on a session
+         Number of caps recently recalled from one client at which recalls from it pause
         mds_recall_global_max_decay_threshold size advanced !runtime @mds =131072
-         decay threshold for throttle on recalled caps globally
+         Number of caps recently recalled from all clients at which recalls pause
         mds_recall_warning_threshold size advanced !runtime @mds =262144
-         decay threshold for warning on slow session cap recall
+         Number of recalled but unreleased caps of one client at which MDS_CLIENT_RECALL is raised
         mds_recall_warning_decay_rate float advanced !runtime @mds =60
-         decay rate for warning on slow session cap recall
+         Half-life, in seconds, of the counter compared with mds_recall_warning_threshold
         mds_session_cache_liveness_decay_rate float advanced !runtime @mds \
         &mds_session_cache_liveness_magnitude =300
-         decay rate for session liveness leading to preemptive cap recall
-          This determines how long a session needs to be quiescent before the MDS begins preemptively \
-        recalling capabilities. The default of 5 minutes will cause 10 halvings of the decay counter after 1 \
-        hour, or 1/1024. The default magnitude of 10 (1^10 or 1024) is chosen so that the MDS considers a \
-        previously chatty session (approximately) to be quiescent after 1 hour.
+         Half-life, in seconds, of the counter that measures how actively a client uses its caps
         mds_session_cache_liveness_magnitude size advanced !runtime @mds \
         &mds_session_cache_liveness_decay_rate =10
-         decay magnitude for preemptively recalling caps on quiet client
-          This is the order of magnitude difference (in base 2) of the internal liveness decay counter and \
-        the number of capabilities the session holds. When this difference occurs, the MDS treats the \
-        session as quiescent and begins recalling capabilities.
+         A client is idle and has caps recalled when its activity is below its cap count divided by \
+        2 to this power
         mds_session_cap_acquisition_decay_rate float advanced !runtime @mds =30
-         decay rate for session readdir caps leading to readdir throttle
-          The half-life for the session cap acquisition counter of caps acquired by readdir. This is used \
-        for throttling readdir requests from clients slow to release caps.
-        +reef
-          The half-life for the session cap acquisition counter of caps acquired by readdir. This is used \
-        for throttling readdir requests from clients.
+         Half-life, in seconds, of the counter of caps that a client gained through readdir
         mds_session_cap_acquisition_throttle uint advanced @mds =100000
-         throttle point for cap acquisition decay counter
-        +reef
-         threshold at which the cap acquisition decay counter throttles
+         Number of caps recently gained through readdir at which a client with too many caps is delayed
         mds_session_max_caps_throttle_ratio float advanced @mds =1.1
-         ratio of mds_max_maps_per_client that client must exceed before readdir may be throttled by cap \
-        acquisition throttle
-        +reef
-         ratio of mds_max_caps_per_client that client must exceed before readdir may be throttled by cap \
-        acquisition throttle
+         Multiple of mds_max_caps_per_client that a client must hold before its readdirs can be delayed
         mds_cap_acquisition_throttle_retry_request_timeout float advanced @mds =0.5
-         timeout in seconds after which a client request is retried due to cap acquisition throttling
+         Seconds for which a throttled readdir is delayed before it is tried again
         mds_freeze_tree_timeout float dev @mds =30
         mds_health_summarize_threshold int advanced @mds =10
-         threshold of number of clients to summarize late client recall
+         Number of clients with the same problem from which one health message replaces the individual ones
         mds_reconnect_timeout float advanced @mds =45
-         timeout in seconds to wait for clients to reconnect during MDS reconnect recovery state
+         Seconds that a recovering MDS waits for clients to reconnect before it evicts the rest
         mds_deny_all_reconnect bool advanced !runtime @mds
-         flag to deny all client reconnects during failover
+         Refuse all clients that reconnect after a failover, which speeds up recovery and ends their sessions
         mds_dir_prefetch bool advanced +reef !runtime @mds =true
-         flag to prefetch entire dir
+         Load a whole directory fragment when a lookup misses the cache, not just the one entry
         mds_tick_interval float advanced @mds =5
-         time in seconds between upkeep tasks
+         Seconds between an MDS's rounds of periodic work, such as finding stale sessions
         mds_dirstat_min_interval float dev @mds =1
         mds_scatter_nudge_interval float advanced @mds =5
-         minimum interval between scatter lock updates
+         Seconds after which changed directory statistics are propagated toward the root
         mds_client_prealloc_inos int advanced @mds =1000
-         number of unused inodes to pre-allocate to clients for file creation
+         Number of inode numbers that an MDS reserves for each client session
         mds_client_delegate_inos_pct uint advanced !runtime @mds =50
-         percentage of preallocated inos to delegate to client
+         Percentage of a session's reserved inode numbers handed to the client for asynchronous creates
         mds_early_reply bool advanced @mds =true
-         additional reply to clients that metadata requests are complete but not yet durable
+         Send clients a provisional reply to a change before the journal has made it durable
         mds_replay_unsafe_with_closed_session bool advanced !startup @mds
-         complete all the replay request when mds is restarted, no matter the session is closed or not
+         After a failover, replay uncommitted requests even from clients whose session has closed
         mds_default_dir_hash int advanced @mds =2
-         hash function to select directory fragment for dentry name
+         Hash that assigns the names in new directories to fragments: 1 Linux dcache, 2 rjenkins
         mds_log_pause bool dev @mds
         mds_log_event_large_threshold uint advanced +tentacle @mds <1024 =524288
+         Size in bytes from which an MDS journal event is logged and counted as large
         mds_log_skip_corrupt_events bool dev @mds
         +tentacle !runtime
         mds_log_skip_unbounded_events bool dev +tentacle !runtime @mds
         mds_log_max_events int advanced @mds =-1
-         maximum number of events in the MDS journal (-1 is unlimited)
+         Number of events in the MDS journal above which it is trimmed; -1 for no limit
         mds_log_events_per_segment int advanced @mds =1024
-         maximum number of events in an MDS journal segment
+         Number of events after which an MDS starts a new journal segment
         +tentacle uint advanced <1 =1024
         mds_log_segment_size size advanced @mds
-         size in bytes of each MDS log segment
+         Size of the RADOS objects of a new MDS journal; 0 uses the default file layout
         mds_log_max_segments uint advanced @mds =128
-         maximum number of segments which may be untrimmed
+         Number of segments in the MDS journal above which the oldest are flushed and trimmed
         +tentacle <8
         mds_log_warn_factor float advanced !runtime @mds <1 =2
-         trigger MDS_HEALTH_TRIM warning when the mds log is longer than mds_log_max_segments * \
-        mds_log_warn_factor
+         Multiple of mds_log_max_segments at which MDS_TRIM is raised
         """
 }

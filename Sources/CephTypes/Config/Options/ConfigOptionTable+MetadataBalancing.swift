@@ -1,76 +1,60 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// How metadata servers share directories, and what breaks them for tests.
+    /// Options of the MDS: balancing, fragmentation, limits and fault injection.
     static let metadataBalancing = """
         mds_bal_export_pin bool advanced @mds =true
-         allow setting directory export pins to particular ranks
+         Honor the ceph.dir.pin attribute, which ties a subtree to one MDS rank
         +tentacle !runtime
         mds_export_ephemeral_random bool advanced !runtime @mds =true
-         allow ephemeral random pinning of the loaded subtrees
-          probabilistically pin the loaded directory inode and the subtree beneath it to an MDS based on the \
-        consistent hash of the inode number. The higher this value the more likely the loaded subtrees get \
-        pinned
+         Honor the ceph.dir.pin.random attribute, which pins a share of subdirectories to ranks by hash
         mds_export_ephemeral_random_max float advanced !runtime @mds &mds_export_ephemeral_random <0 >1 =0.01
-         the maximum percent permitted for random ephemeral pin policy
+         Highest probability that ceph.dir.pin.random may be set to
         mds_export_ephemeral_distributed bool advanced !runtime @mds =true
-         allow ephemeral distributed pinning of the loaded subtrees
-          pin the immediate child directories of the loaded directory inode based on the consistent hash of \
-        the child's inode number.\u{20}
-        +tentacle
-          pin the immediate child directories of the loaded directory inode based on the consistent hash of \
-        the child's inode number.
+         Honor the ceph.dir.pin.distributed attribute, which spreads a directory's children over the ranks
         mds_export_ephemeral_distributed_factor float advanced !runtime @mds <1 >100 =2
-         multiple of max_mds for splitting and distributing directory
+         Least number of fragments per active rank into which a directory with a distributed pin is split
         mds_bal_sample_interval float advanced @mds =3
-         interval in seconds between balancer ticks
+         Seconds between the samples of a directory's read popularity that decide whether to replicate it
         +tentacle !runtime
         mds_bal_replicate_threshold float advanced @mds =8000
-         hot popularity threshold to replicate a subtree
+         Read popularity above which a directory fragment is replicated to the other ranks
         +tentacle !runtime
         mds_bal_unreplicate_threshold float advanced @mds
-         cold popularity threshold to merge subtrees
+         Read popularity below which a directory fragment is no longer replicated
         +tentacle !runtime
         mds_bal_split_size int advanced @mds =10000
-         minimum size of directory fragment before splitting
+         Number of entries above which a directory fragment is split
         +tentacle !runtime
         mds_bal_split_rd float advanced @mds =25000
-         hot read popularity threshold for splitting a directory fragment
+         Read popularity above which a directory fragment is split
         +tentacle !runtime
         mds_bal_split_wr float advanced @mds =10000
-         hot write popularity threshold for splitting a directory fragment
+         Write popularity above which a directory fragment is split
         +tentacle !runtime
         mds_bal_split_bits int advanced @mds <1 >24 =3
-         power of two child fragments for a fragment on split
+         Log2 of the number of pieces into which a directory fragment is split
         +tentacle !runtime
         mds_bal_merge_size int advanced @mds =50
-         size of fragments where merging should occur
+         Number of entries below which a directory fragment is merged with its siblings
         +tentacle !runtime
         mds_bal_interval int advanced @mds =10
-         interval between MDS balancer cycles
+         Seconds between the rounds in which MDS ranks compare load and migrate subtrees; 0 for none
         +tentacle !runtime
         mds_bal_fragment_interval int advanced @mds =5
-         delay in seconds before interrupting client IO to perform splits
+         Seconds between finding that a fragment should be split or merged and doing so
         +tentacle !runtime
         mds_bal_fragment_size_max int advanced @mds =100000
-         maximum size of a directory fragment before new creat/links fail
+         Number of entries in one directory fragment at which creating more fails with ENOSPC
         mds_allow_batched_ops bool advanced +tentacle !runtime @mds =true
-         allow MDS to batch lookup/getattr RPCs
-          The MDS will batch a lookup or getattr RPC on the same inode when possible to avoid repetitive \
-        locks on metadata and to bypass other requests acquiring write locks. Generally, this should only \
-        improve performance but this switch exists to provide a means to turn this behavior off for \
-        comparison.
+         Answer concurrent identical getattr or lookup requests together, taking the locks only once
         mds_bal_fragment_fast_factor float advanced @mds =1.5
-         ratio of mds_bal_split_size at which fast fragment splitting occurs
+         Multiple of mds_bal_split_size at which a fragment is split without the usual delay
         +tentacle !runtime
         mds_bal_fragment_dirs bool advanced @mds =true
-         enable directory fragmentation
-          Directory fragmentation is a standard feature of CephFS that allows sharding directories across \
-        multiple objects for performance and stability. Additionally, this allows fragments to be \
-        distributed across multiple active MDSs to increase throughput. Disabling (new) fragmentation should \
-        only be done in exceptional circumstances and may lead to performance issues.
+         Let the MDS split large or busy directories into fragments and merge them again
         +tentacle !runtime
         mds_bal_idle_threshold float advanced @mds
-         idle metadata popularity threshold before rebalancing
+         Load below which an imported subtree goes back to the rank of its parent; 0 for never
         +tentacle !runtime
         mds_bal_max int dev @mds =-1
         +tentacle !runtime
@@ -79,7 +63,6 @@ extension ConfigOptionTable {
         mds_bal_mode int dev @mds
         +tentacle !runtime
         mds_bal_min_rebalance float dev @mds =0.1
-         amount overloaded over internal target before balancer begins offloading
         +tentacle !runtime
         mds_bal_overload_epochs int dev +tentacle @mds =2
         mds_bal_min_start float dev @mds =0.2
@@ -93,16 +76,17 @@ extension ConfigOptionTable {
         mds_bal_minchunk float dev @mds =0.001
         +tentacle !runtime
         mds_bal_target_decay float advanced @mds =10
-         rate of decay for export targets communicated to clients
+         Half-life, in seconds, with which an MDS forgets the ranks that it recently exported to
         +tentacle !runtime
         mds_oft_prefetch_dirfrags bool advanced !startup @mds
-         prefetch dirfrags recorded in open file table on startup
+         During recovery, also load the directory fragments listed in the open file table
         mds_replay_interval float advanced @mds =1
-         time in seconds between replay of updates to journal by standby replay MDS
+         Seconds between a standby-replay MDS's reads of the active MDS's journal
         mds_shutdown_check int dev @mds
         mds_thrash_exports int dev @mds
         mds_thrash_fragments int dev @mds
         mds_allow_async_dirops bool advanced +tentacle @mds =true
+         Grant clients the caps to create and unlink files without waiting for the MDS
         mds_dump_cache_on_map bool dev @mds
         mds_dump_cache_after_rejoin bool dev @mds
         mds_verify_scatter bool dev @mds
@@ -111,21 +95,11 @@ extension ConfigOptionTable {
         mds_debug_auth_pins bool dev @mds
         mds_debug_subtrees bool dev @mds
         mds_abort_on_newly_corrupt_dentry bool advanced @mds =true
-         MDS will abort if dentry is detected newly corrupted.
-        +reef
-         -
+         Abort the MDS instead of writing a dentry that has become corrupt in memory
         mds_go_bad_corrupt_dentry bool advanced !runtime @mds =true
-         MDS will mark a corrupt dentry as bad and isolate
-        +reef
-         -
+         Record a corrupt dentry in the damage table, which makes accesses to it fail
         mds_inject_rename_corrupt_dentry_first float dev !runtime @mds
-         probabilistically inject corrupt CDentry::first at rename
-        +reef
-         -
         mds_inject_journal_corrupt_dentry_first float dev !runtime @mds
-         probabilistically inject corrupt CDentry::first at journal load
-        +reef
-         -
         +tentacle !
         mds_kill_shutdown_at uint dev +tentacle !runtime @mds
         mds_kill_mdstable_at int dev @mds
@@ -144,157 +118,113 @@ extension ConfigOptionTable {
         mds_inject_health_dummy bool dev @mds
         mds_kill_after_journal_logs_flushed bool dev +reef @mds
         mds_kill_skip_replaying_inotable bool dev -reef @mds
-         Ceph will skip replaying the inotable when replaying the journal, and the premary MDS will crash, \
-        while the replacing MDS won't. (for testing only)
         mds_inject_skip_replaying_inotable bool dev @mds
-         Ceph will skip replaying the inotable when replaying the journal, and the premary MDS will crash, \
-        while the replacing MDS won't. (for testing only)
-        +reef
-         -
         mds_inject_traceless_reply_probability float dev @mds
         mds_wipe_sessions bool dev @mds
         mds_wipe_ino_prealloc bool dev @mds
         mds_skip_ino int dev @mds
         mds_enable_op_tracker bool advanced @mds =true
-         track remote operation progression and statistics
+         Track requests in the MDS, for 'dump_ops_in_flight', 'dump_historic_ops' and MDS_SLOW_REQUEST
         mds_op_history_size uint advanced @mds =20
-         maximum size for list of historical operations
+         Number of finished MDS requests kept for 'dump_historic_ops'
         mds_op_history_duration uint advanced @mds =600
-         expiration time in seconds of historical operations
+         Seconds that a finished MDS request stays in 'dump_historic_ops'
         mds_op_history_slow_op_size uint advanced +reef @mds =20
-         maximum size for list of historical slow operations
+         Number of finished MDS requests kept in the history of slow requests
         mds_op_history_slow_op_threshold uint advanced +reef @mds =10
-         track the op if over this threshold
+         Duration, in seconds, from which a finished MDS request enters the history of slow requests
         mds_op_complaint_time float advanced @mds =30
-         time in seconds to consider an operation blocked after no updates
+         Seconds after which an unfinished MDS request counts toward MDS_SLOW_REQUEST
         mds_op_log_threshold int dev @mds =5
         mds_snap_min_uid uint advanced @mds
-         minimum uid of client to perform snapshots
+         Lowest user ID that may create, rename or delete CephFS snapshots
         mds_snap_max_uid uint advanced @mds =4294967294
-         maximum uid of client to perform snapshots
+         Highest user ID that may create, rename or delete CephFS snapshots
         mds_snap_rstat bool advanced @mds
-         enabled nested rstat for snapshots
+         Maintain recursive statistics for snapshots of directories too
         mds_verify_backtrace uint dev @mds =1
         mds_max_completed_flushes uint dev @mds =100000
         mds_max_completed_requests uint dev @mds =100000
         mds_action_on_write_error uint advanced @mds =1
-         action to take when MDS cannot write to RADOS (0:ignore, 1:read-only, 2:suicide)
+         Reaction to a failed metadata write: 0 ignore it, 1 make the file system read-only, 2 restart the MDS
         mds_mon_shutdown_timeout float advanced @mds =5
-         time to wait for mon to receive damaged MDS rank notification
+         Seconds that a stopping MDS waits for the monitors to acknowledge its last beacon
         mds_max_purge_files uint advanced @mds =64
-         maximum number of deleted files to purge in parallel
+         Number of deleted files whose objects an MDS removes at the same time
         mds_max_purge_ops uint advanced @mds =8192
-         maximum number of purge operations performed in parallel
+         Upper limit on the RADOS operations in flight for purging deleted files
         mds_max_purge_ops_per_pg float advanced @mds =0.5
-         number of parallel purge operations performed per PG
+         RADOS operations in flight for purging deleted files, per PG of the data pools
         mds_purge_queue_busy_flush_period float dev @mds =1
         mds_root_ino_uid int advanced @mds
-         default uid for new root directory
+         User ID that owns the root directory of a new file system
         mds_root_ino_gid int advanced @mds
-         default gid for new root directory
+         Group ID that owns the root directory of a new file system
         mds_max_scrub_ops_in_progress int advanced @mds =5
-         maximum number of scrub operations performed in parallel
+         Number of inodes and directory fragments that an MDS scrubs at the same time
         mds_forward_all_requests_to_auth bool advanced !runtime @mds
-         always process op on auth mds
+         Pass every request to the authoritative rank instead of answering from replicated metadata
         mds_damage_table_max_entries int advanced @mds =10000
-         maximum number of damage table entries
+         Number of recorded metadata faults above which the whole rank is marked damaged
         mds_client_writeable_range_max_inc_objs uint advanced @mds =1024
-         maximum number of objects in writeable range of a file for a client
+         Most objects by which the size that a client may write a file up to grows in one step
         mds_min_caps_per_client uint advanced @mds =100
-         minimum number of capabilities a client may hold
+         Number of caps that recalls always leave to a client
         mds_min_caps_working_set uint advanced !runtime @mds =10000
-         number of capabilities a client may hold without cache pressure warnings generated
+         A client that holds no more caps than this never raises MDS_CLIENT_RECALL
         mds_max_caps_per_client uint advanced @mds =1048576
-         maximum number of capabilities a client may hold
+         Number of caps above which an MDS recalls them from a client even without cache pressure
         mds_hack_allow_loading_invalid_metadata bool advanced @mds
-         INTENTIONALLY CAUSE DATA LOSS by bypasing checks for invalid metadata on disk. Allows testing \
-        repair tools.
+         Load metadata that fails sanity checks, as a last resort in disaster recovery; may crash the MDS
         mds_defer_session_stale bool dev @mds =true
         mds_inject_migrator_session_race bool dev @mds
         mds_request_load_average_decay_rate float advanced @mds =60
-         rate of decay in seconds for calculating request load average
+         Half-life, in seconds, of the request load average shown for each client session
         mds_cap_revoke_eviction_timeout float advanced @mds
-         number of seconds after which clients which have not responded to cap revoke messages by the MDS \
-        are evicted.
+         Seconds after which a client that does not give back revoked caps is evicted; 0 for never
         mds_dump_cache_threshold_formatter size dev @mds =1073741824
-         threshold for cache usage to disallow "dump cache" operation to formatter
-          Disallow MDS from dumping caches to formatter via "dump cache" command if cache usage exceeds this \
-        threshold.
         mds_dump_cache_threshold_file size dev @mds
-         threshold for cache usage to disallow "dump cache" operation to file
-          Disallow MDS from dumping caches to file via "dump cache" command if cache usage exceeds this \
-        threshold.
         mds_task_status_update_interval float dev @mds =2
-         task status update interval to manager
-          interval (in seconds) for sending mds task status to ceph manager
         mds_max_snaps_per_dir uint advanced !runtime @mds <0 >4096 =100
-         max snapshots per directory
-          maximum number of snapshots that can be created per directory
+         Number of snapshots that one directory may have
         mds_asio_thread_count uint advanced @mds #mds <1 =2
-         Size of thread pool for ASIO completions
+         Meant as the number of MDS threads for asynchronous completions; Ceph 18 and later do not read it
         mds_ping_grace secs advanced !runtime @mds =15
-         timeout after which an MDS is considered laggy by rank 0 MDS.
-          timeout for replying to a ping message sent by rank 0 after which an active MDS considered laggy \
-        (delayed metrics) by rank 0.
+         Time without a reply to rank 0's pings after which a rank's metrics are treated as lagging
         mds_ping_interval secs advanced !runtime @mds =5
-         interval in seconds for sending ping messages to active MDSs.
-          interval in seconds for rank 0 to send ping messages to all active MDSs.
+         Time between the pings that rank 0 sends to the other ranks to collect metrics
         mds_sleep_rank_change float dev !runtime @mds
         mds_connect_bootstrapping bool dev !runtime @mds
         mds_symlink_recovery bool advanced +reef !runtime @mds =true
-         Stores symlink target on the first data object of symlink file. Allows recover of symlink using \
-        recovery tools.
+         Store each symlink's target in the data pool too, so that cephfs-data-scan can restore it
         mds_extraordinary_events_dump_interval secs advanced +reef !runtime @mds <0 >60
-         Interval in seconds for dumping the recent in-memory logs when there is an extra-ordinary event.
-          Interval in seconds for dumping the recent in-memory logs when there is an extra-ordinary event. \
-        The default is ``0`` (disabled). The log level should be ``< 10`` and the gather level should be \
-        ``>=10`` in debug_mds for enabling this option.
+         Time between checks for events, such as missed beacons, that dump the in-memory log; 0 for never
         mds_metrics_update_interval secs advanced !runtime @mds =2
-         interval in seconds for metrics data update.
-          interval in seconds after which active MDSs send client metrics data to rank 0.
+         Time between the client metrics updates that each rank sends to rank 0
         mds_dir_max_entries uint advanced !runtime @mds
-         maximum number of entries per directory before new creat/links fail
-          The maximum number of entries before any new entries are rejected with ENOSPC.
+         Number of entries in one directory at which creating more fails with ENOSPC; 0 for no limit
         defer_client_eviction_on_laggy_osds bool advanced !runtime @mds =true
-         Do not evict client if any osd is laggy
-          Laggy OSD(s) can make clients laggy or unresponsive, this can lead to their eviction, this option \
-        once enabled can help defer client eviction.
+         Do not evict unresponsive CephFS clients while an OSD is laggy, since it may be the cause
         +reef =false
         mds_scrub_stats_review_period uint advanced +tentacle @mds <1 >60 =1
-         Period for which scrub stats will be available for review.
-          Number of days for which scrub stats will be available for review since start of scrub operation. \
-        After this period, the stats will be auto purged. These stats will not be saved to the disk. So any \
-        restart or failover of mds will cause stats to be lost forever.
+         Number of days for which an MDS keeps the statistics of past scrubs
         mds_session_metadata_threshold size advanced !runtime @mds =16777216
-         Evict non-advancing client-tid sessions exceeding the config size.
-          Evict clients which are not advancing their request tids which causes a large buildup of session \
-        metadata (`completed_requests`) in the MDS causing the MDS to go read-only since the RADOS operation \
-        exceeds the size threashold. This config is the maximum size (in bytes) that a session metadata \
-        (encoded) can grow.
+         Encoded size of a client's session above which the client is evicted, to keep the session \
+        map writable
         mds_log_trim_threshold size advanced +tentacle !runtime @mds &mds_log_max_events \
         &mds_log_max_segments <1 =128
-         MDS log trim threshold
-          The threshold of the number of log segment that can be trimmed.
+         Number of recently trimmed journal segments at which an MDS pauses trimming
         mds_log_trim_decay_rate float advanced +tentacle !runtime @mds &mds_log_max_events \
         &mds_log_max_segments <0.01 =1
-         MDS log trim decay rate
-          The decay rate for trimming the MDS log. Increasing this value leads to the MDS spending less time \
-        in trimming the log.
+         Half-life, in seconds, of the counter limited by mds_log_trim_threshold; higher trims more slowly
         mds_log_trim_upkeep_interval millisecs advanced +tentacle @mds =1000
-         MDS log trimming interval
-          Interval in milliseconds to trim MDS logs.
+         Time between an MDS's attempts to trim its journal
         mds_delay_journal_replay_for_testing millisecs dev +tentacle !runtime @mds
-         Delay the journal replay to verify the replay time estimate
-          Jorunal replay warning is activated if the mds has been in replay state for more than 30 seconds. \
-        This config delays replay for validating the replay warning in tests.
         mds_server_dispatch_killpoint_random float dev +tentacle !runtime @mds
         mds_server_dispatch_client_request_delay millisecs dev +tentacle !runtime @mds
         mds_log_minor_segments_per_major_segment uint advanced +tentacle @mds <4 =16
-         number of minor segments per major segment.
-          The number of minor mds log segments since last major segment after which a major segment is \
-        started/logged.
+         Number of journal segments after which an MDS writes one with a subtree map, where replay can start
         mds_file_blockdiff_max_concurrent_object_scans uint advanced +tentacle @mds <1 =16
-         maximum number of concurrent object scans
-          Maximum number of concurrent listsnaps operations sent to RADOS.
+         Number of objects examined in parallel to find the blocks of a file that differ between snapshots
         """
 }

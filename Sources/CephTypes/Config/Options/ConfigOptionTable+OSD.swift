@@ -1,250 +1,231 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// The OSD's options: maps, pools, placement and operations.
+    /// Options of the OSD: placement, pool defaults, cache tiering and osdmaps.
     static let osd = """
         osd_calc_pg_upmaps_aggressively bool advanced !runtime =true
-         try to calculate PG upmaps more aggressively, e.g., by doing a fairly exhaustive search of existing \
-        PGs that can be unmapped or upmapped
+         Let the upmap balancer shuffle PGs and retry when stuck, for a more even result at more CPU time
         osd_calc_pg_upmaps_aggressively_fast bool advanced +reef !runtime =true
-         Prevent very long (>10 minutes) calculations in some extreme cases (applicable only to aggressive \
-        mode)
+         Shorten the aggressive upmap search by skipping OSDs that it has already failed to improve
         osd_calc_pg_upmaps_local_fallback_retries uint advanced !runtime =100
-         Maximum number of PGs we can attempt to unmap or upmap for a specific overfull or underfull osd per \
-        iteration\u{20}
-        +tentacle
-         Maximum number of PGs we can attempt to unmap or upmap for a specific overfull or underfull osd per \
-        iteration
+         Number of other candidates that the aggressive upmap search tries after a change fails to help
         osd_numa_prefer_iface bool advanced !startup &osd_numa_auto_affinity =true
-         prefer IP on network interface on same numa node as storage
+         Prefer a network address whose interface is on the NUMA node of the OSD's storage
         +reef @osd
         osd_numa_auto_affinity bool advanced !startup =true
-         automatically set affinity to numa node when storage and network match
+         Pin an OSD to a NUMA node if its storage and network interfaces are all on that node
         +reef @osd
         osd_numa_node int advanced !startup &osd_numa_auto_affinity =-1
-         set affinity to a numa node (-1 for none)
+         NUMA node to whose CPUs the OSD is pinned; -1 leaves it to osd_numa_auto_affinity
         +reef @osd
         set_keepcaps bool advanced +reef !startup @osd
-         set the keepcaps flag before changing UID, preserving the permitted capability set
-          When ceph switches from root to the ceph uid, all capabilities in all sets are eraseed. If a \
-        component that is capability aware needs a specific capability, the keepcaps flag maintains the \
-        permitted capability set, allowing the capabilities in the effective set to be activated as needed.
+         Retain Linux capabilities when dropping root, for block device plugins that need them
         osd_smart_report_timeout uint advanced =5
-         Timeout (in seconds) for smarctl to run, default is set to 5
+         Seconds that an OSD lets smartctl run when it collects device health data
         +reef @osd
-         Timeout (in seconds) for smartctl to run, default is set to 5
         osd_check_max_object_name_len_on_startup bool dev =true
         +reef @osd
         osd_max_backfills uint advanced !runtime =1
-         Maximum number of concurrent local and remote backfills or recoveries per OSD\u{20}
-          There can be osd_max_backfills local reservations AND the same remote reservations per OSD. So a \
-        value of 1 lets this OSD participate as 1 PG primary in recovery and 1 shard of another recovering PG.
+         Number of PGs that an OSD backfills or recovers at once as primary, and again as target
         +reef @osd &osd_mclock_override_recovery_settings
-         Maximum number of concurrent local and remote backfills or recoveries per OSD
         osd_min_recovery_priority int advanced
-         Minimum priority below which recovery is not performed
-          The purpose here is to prevent the cluster from doing *any* lower priority work (e.g., \
-        rebalancing) below this threshold and focus solely on higher priority work (e.g., replicating \
-        degraded objects).
+         Recovery and backfill reservations with a priority below this are not granted
         +reef @osd
         osd_backfill_retry_interval float advanced =30
-         how frequently to retry backfill reservations after being denied (e.g., due to a full OSD)
+         Seconds before a PG asks again for a backfill that a too full OSD refused
         +reef @osd
         osd_recovery_retry_interval float advanced =30
-         how frequently to retry recovery reservations after being denied (e.g., due to a full OSD)
+         Seconds before a PG tries again a recovery that a full OSD blocked
         +reef @osd
         osd_agent_max_ops int advanced =4
-         maximum concurrent tiering operations for tiering agent
+         Concurrent flushes per OSD while a cache pool is above its high dirty ratio
         +reef @osd
         osd_agent_max_low_ops int advanced =2
-         maximum concurrent low-priority tiering operations for tiering agent
+         Concurrent flushes per OSD while no cache pool is above its high dirty ratio
         +reef @osd
         osd_agent_min_evict_effort float advanced <0 >0.99 =0.1
-         minimum effort to expend evicting clean objects
+         Lowest effort (0 to 1) with which the cache tier agent evicts once eviction has begun
         +reef @osd
         osd_agent_quantize_effort float advanced =0.1
-         size of quantize unit for eviction effort
+         Step to which the cache tier agent rounds its eviction effort, so that it changes less often
         +reef @osd
         osd_agent_delay_time float advanced =5
-         how long agent should sleep if it has no work to do
+         Seconds for which the cache tier agent leaves a PG alone after finding no work in it
         +reef @osd
         osd_find_best_info_ignore_history_les bool dev
-         ignore last_epoch_started value when peering AND PROBABLY LOSE DATA
-          THIS IS AN EXTREMELY DANGEROUS OPTION THAT SHOULD ONLY BE USED AT THE DIRECTION OF A DEVELOPER.  \
-        It makes peering ignore the last_epoch_started value when peering, which can allow the OSD to \
-        believe an OSD has an authoritative view of a PG's contents even when it is in fact old and stale, \
-        typically leading to data loss (by believing a stale PG is up to date).
         +reef @osd
         osd_agent_hist_halflife int advanced =1000
-         halflife of agent atime and temp histograms
+         Number of agent passes after which the histogram of object temperatures is halved
         +reef @osd
         osd_agent_slop float advanced =0.02
-         slop factor to avoid switching tiering flush and eviction mode
+         Hysteresis around a cache pool's flush and evict targets, as a fraction of each target
         +reef @osd
         osd_uuid uuid advanced !create
-         uuid label for a new OSD
+         UUID that --mkfs gives a new OSD
         +reef @osd
         osd_data str advanced !no_mon_update =/var/lib/ceph/osd/$cluster-$id
-         path to OSD data
+         The OSD's data directory, which holds its keyring and its data or links to its devices
         +reef @osd
         osd_journal str advanced !no_mon_update =/var/lib/ceph/osd/$cluster-$id/journal
-         path to OSD journal (when FileStore backend is in use)
+         File or block device that holds a FileStore OSD's journal
         +reef @osd
         osd_journal_size size advanced !create =5120
-         size of FileStore journal (in MiB)
+         Size of a new FileStore journal in megabytes; 0 uses the whole block device
         +reef @osd
         osd_journal_flush_on_shutdown bool advanced =true
-         flush FileStore journal contents during clean OSD shutdown
+         Apply everything in the FileStore journal to the store when the OSD stops
         +reef @osd
         osd_compact_on_start bool advanced
-         compact OSD's object store's OMAP on start
+         Compact the OSD's key-value database each time the OSD starts
         +reef @osd
         osd_os_flags uint dev
-         flags to skip filestore omap or journal initialization
         +reef @osd
         osd_max_write_size size advanced <4 =90
-         Maximum size of a RADOS write operation in megabytes
-          This setting prevents clients from doing very large writes to RADOS.  If you set this to a value \
-        below what clients expect, they will receive an error when attempting to write to the cluster.
+         Largest write that an OSD accepts in one request, in megabytes
         +reef @osd
         osd_max_pgls uint advanced =1024
-         maximum number of results when listing objects in a pool
+         Most objects that one request to list a PG returns
         +reef @osd
         osd_client_message_size_cap size advanced =524288000
-         maximum memory to devote to in-flight client requests
-          If this value is exceeded, the OSD will not read any new client data off of the network until \
-        memory is freed.
+         Total size of client requests that an OSD holds before it stops reading more
         +reef @osd
         osd_client_message_cap uint advanced =256
-         maximum number of in-flight client requests
+         Number of client requests that an OSD holds before it stops reading more; 0 for no limit
         +reef @osd
         osd_crush_update_weight_set bool advanced =true
-         update CRUSH weight-set weights when updating weights
-          If this setting is true, we will update the weight-set weights when adjusting an item's weight, \
-        effectively making changes take effect immediately, and discarding any previous optimization in the \
-        weight-set value.  Setting this value to false will leave it to the balancer to (slowly, presumably) \
-        adjust weights to approach the new target value.
+         Give an OSD its CRUSH weight in weight sets too; if false, a new OSD starts at 0 there
         +reef @mon
         osd_crush_chooseleaf_type int dev !cluster_create =1
-         default chooseleaf type for osdmaptool --create
+         CRUSH type ID across which a new cluster's default rule spreads replicas: 0 OSD, 1 host
         osd_pool_use_gmt_hitset bool dev =true
-         use UTC for hitset timestamps
-          This setting only exists for compatibility with hammer (and older) clusters.
+         Name the hit set objects of new pools by UTC instead of local time
         osd_crush_update_on_start bool advanced =true
-         update OSD CRUSH location on startup
+         Let a starting OSD move itself to its configured CRUSH location
         +reef @osd
         osd_class_update_on_start bool advanced =true
-         set OSD device class on startup
+         Let a starting OSD set its device class (hdd, ssd) if it has none yet
         +reef @osd
         osd_crush_initial_weight float advanced =-1
-         if >= 0, initial CRUSH weight for newly created OSDs
-          If this value is negative, the size of the OSD in TiB is used.
+         CRUSH weight with which a new OSD adds itself; negative uses its capacity in TiB
         +reef @osd
         osd_pool_default_ec_fast_read bool advanced @mon
-         set ec_fast_read for new erasure-coded pools
+         Set fast_read on new erasure-coded pools: read all shards and decode from the first to arrive
         osd_pool_default_crush_rule int advanced @mon =-1
-         CRUSH rule for newly created pools
+         ID of the CRUSH rule for new replicated pools; -1 takes the lowest replicated rule
         osd_pool_erasure_code_stripe_unit size advanced @mon =4096
-         the amount of data (in bytes) in a data chunk, per stripe
+         Data per shard in each stripe of a new erasure-coded pool whose profile has no stripe_unit
         osd_pool_default_crimson bool advanced +reef !runtime @mon
-         Create pools by default with FLAG_CRIMSON
+         Create pools with the crimson flag, which restricts them to what Crimson OSDs support
         osd_pool_default_size uint advanced !runtime @mon <0 >10 =3
-         the number of copies of an object for new replicated pools
+         Number of copies of each object in a new replicated pool
         osd_pool_default_min_size uint advanced !runtime @mon &osd_pool_default_size <0 >255
-         the minimal number of copies allowed to write to a degraded pool for new replicated pools
-          0 means no specific default; ceph will use size-size/2
+         Copies that a PG of a new replicated pool needs to serve I/O; 0 means half of size, rounded up
         osd_pool_default_pg_num uint advanced !runtime @mon =32
-         number of PGs for new pools
+         pg_num of a pool that is created without one
         +reef &osd_pool_default_pg_autoscale_mode
-          With default value of `osd_pool_default_pg_autoscale_mode` being `on` the number of PGs for new \
-        pools will start out with 1 pg, unless the user specifies the pg_num.
         osd_pool_default_pgp_num uint advanced !runtime @mon &osd_pool_default_pg_num
-         number of PGs for placement purposes (0 to match pg_num)
+         pgp_num of a pool that is created without one; 0 makes it equal to pg_num
         +reef &osd_pool_default_pg_num &osd_pool_default_pg_autoscale_mode
         osd_pool_default_type str advanced !runtime @mon |replicated |erasure =replicated
-         default type of pool to create
+         Type of a pool that is created without one
         osd_pool_default_erasure_code_profile str advanced !runtime @mon =plugin=jerasure \
         technique=reed_sol_van k=2 m=2
-         default erasure code profile for new erasure-coded pools
+         Settings of the erasure code profile named 'default', and the base for new profiles
         +tentacle =plugin=isa technique=reed_sol_van k=2 m=2
         osd_pool_default_read_ratio uint advanced +tentacle !runtime @mon =70
-         Default read ratio (the percent of read IOs out of all IOs) for a pool.
-          Default read ratio (the percent of read IOs out of all IOs) for a pool. applicable to replicated \
-        pools only. This value is used to improve read balancing when OSDs have different weights.
+         Percentage of I/O that the read balancer assumes to be reads in pools without a read_ratio
         osd_erasure_code_plugins str advanced !startup @mon @osd =jerasure lrc isa
-         erasure code plugins to load
+         Erasure code plugins that a daemon loads at startup instead of on first use
         +reef =jerasure lrc
         +tentacle =jerasure lrc isa
         osd_allow_recovery_below_min_size bool dev @osd =true
-         allow replicated pools to recover with < min_size active members
         osd_pool_default_flags int dev @mon
-         (integer) flags to set on new pools
+         Bit mask of flags set on every new pool
         osd_pool_default_flag_hashpspool bool advanced @mon =true
-         set hashpspool (better hashing scheme) flag on new pools
+         Mix the pool ID into the placement of new pools, so that pools do not share the same OSD sets
         osd_pool_default_flag_nodelete bool advanced @mon
-         set nodelete flag on new pools
+         Protect new pools against deletion with the nodelete flag
         osd_pool_default_flag_nopgchange bool advanced @mon
-         set nopgchange flag on new pools
+         Lock pg_num and pgp_num of new pools with the nopgchange flag
         osd_pool_default_flag_nosizechange bool advanced @mon
-         set nosizechange flag on new pools
+         Lock size and min_size of new pools with the nosizechange flag
         osd_pool_default_flag_bulk bool advanced @mon
-         set bulk flag on new pools
+         Flag new pools as bulk, so that the autoscaler gives them many PGs from the start
         osd_pool_default_flag_ec_optimizations bool advanced +tentacle @mon
-         Control whether to create new erasure coded pools with EC optimizations turned on by default.
+         Turn on allow_ec_optimizations for new erasure-coded pools that support it
         osd_pool_default_hit_set_bloom_fpp float advanced @mon &osd_tier_default_cache_hit_set_type =0.05
+         False positive rate that a pool gets when its hit_set_type is set to bloom
         osd_pool_default_cache_target_dirty_ratio float advanced =0.4
+         Dirty fraction of a cache pool at which flushing starts; initial value for new pools
         osd_pool_default_cache_target_dirty_high_ratio float advanced =0.6
+         Dirty fraction of a cache pool at which flushing speeds up; initial value for new pools
         osd_pool_default_cache_target_full_ratio float advanced =0.8
+         Used fraction of a cache pool at which eviction starts; initial value for new pools
         osd_pool_default_cache_min_flush_age int advanced
+         Seconds since its last change before a cached object may be flushed; initial value for new pools
         osd_pool_default_cache_min_evict_age int advanced
+         Seconds since its last change before a cached object may be evicted; initial value for new pools
         osd_pool_default_cache_max_evict_check_size int advanced =10
+         Number of objects that the cache tier agent examines in one pass over a PG
         osd_pool_default_pg_autoscale_mode str advanced !runtime |off |warn |on =on
-         Default PG autoscaling behavior for new pools
-        +reef
-          With default value `on`, the autoscaler starts a new pool with 1 pg, unless the user specifies the \
-        pg_num.
+         Whether the autoscaler adjusts pg_num of new pools (on), only advises (warn) or ignores them (off)
         osd_pool_default_read_lease_ratio float dev !runtime &osd_heartbeat_grace =0.8
-         Default read_lease_ratio for a pool, as a multiple of osd_heartbeat_grace
-          This should be <= 1.0 so that the read lease will have expired by the time we decide to mark a \
-        peer OSD down.
         osd_hit_set_min_size int advanced =1000
+         Lower bound on the number of objects for which a Bloom filter hit set is sized
         osd_hit_set_max_size int advanced =100000
+         Upper bound on the number of objects for which a Bloom filter hit set is sized
         osd_hit_set_namespace str advanced =.ceph-internal
+         RADOS namespace in which OSDs store archived hit sets
         osd_tier_promote_max_objects_sec uint advanced =25
+         Objects per second that one OSD may promote into cache pools
         osd_tier_promote_max_bytes_sec size advanced =5242880
+         Data per second that one OSD may promote into cache pools
         osd_tier_default_cache_mode str advanced !runtime |none |writeback |forward |readonly |readforward \
         |readproxy |proxy =writeback
+         Cache mode that 'ceph osd tier add-cache' sets
         osd_tier_default_cache_hit_set_count uint advanced =4
+         Number of hit sets kept by a cache pool set up with 'ceph osd tier add-cache'
         osd_tier_default_cache_hit_set_period uint advanced =1200
+         Seconds covered by each hit set of a cache pool set up with 'ceph osd tier add-cache'
         osd_tier_default_cache_hit_set_type str advanced !runtime |bloom |explicit_hash |explicit_object \
         =bloom
+         Kind of hit set used by a cache pool set up with 'ceph osd tier add-cache'
         osd_tier_default_cache_min_read_recency_for_promote uint advanced =1
-         number of recent HitSets the object must appear in to be promoted (on read)
+         Recent hit sets that must contain an object for a read to promote it; set by 'osd tier add-cache'
         osd_tier_default_cache_min_write_recency_for_promote uint advanced =1
-         number of recent HitSets the object must appear in to be promoted (on write)
+         Recent hit sets that must contain an object for a write to promote it; set by 'osd tier add-cache'
         osd_tier_default_cache_hit_set_grade_decay_rate uint advanced =20
+         Percentage by which each older hit set adds less to an object's temperature; set by 'osd \
+        tier add-cache'
         osd_tier_default_cache_hit_set_search_last_n uint advanced =1
+         Most hits in past hit sets that add to an object's temperature; set by 'osd tier add-cache'
         osd_objecter_finishers int advanced !startup =1
+         Number of threads that complete an OSD's own requests to other OSDs, as for tiering and copies
         osd_map_dedup bool advanced =true
+         Save memory by sharing unchanged parts between the osdmaps that an OSD caches
         osd_map_cache_size int advanced =50
+         Number of osdmap epochs that an OSD keeps in memory
         +reef @osd
         osd_map_message_max int advanced =40
-         maximum number of OSDMaps to include in a single message
+         Most osdmap epochs sent in one message
         +reef @osd @mon
         osd_map_message_max_bytes size advanced =10485760
-         maximum number of bytes worth of OSDMaps to include in a single message
+         Size at which no further osdmap epochs are added to a message
         +reef @osd @mon
         osd_map_share_max_epochs int advanced =40
+         Most osdmap epochs that an OSD sends at once to a peer or client with an old map
         +reef @osd
         osd_pg_epoch_max_lag_factor float advanced &osd_map_cache_size =2
-         Max multiple of the map cache that PGs can lag before we throttle map injest
+         An OSD stops taking in maps while a PG lags by more than this multiple of osd_map_cache_size epochs
         +reef @osd
         osd_inject_bad_map_crc_probability float dev
         +reef @osd
         osd_inject_failure_on_pg_removal bool dev
         +reef @osd
         osd_max_markdown_period int advanced =600
+         Window, in seconds, within which osd_max_markdown_count applies
         +reef @osd
         osd_max_markdown_count int advanced =5
+         A running OSD exits when marked down more often than this within osd_max_markdown_period
         +reef @osd
         """
 }

@@ -1,304 +1,257 @@
-// The form of the text is told in ConfigOptionTable+Parsing.swift.
+// ConfigOptionTable+Parsing.swift documents the format of these declarations.
 extension ConfigOptionTable {
-    /// More of the OSD's options, and those of LevelDB and RocksDB.
+    /// Options of the OSD: heartbeats, recovery, scrubbing and object classes.
     static let osdServices = """
         osd_heartbeat_stale int advanced =600
-         Interval (in seconds) we mark an unresponsive heartbeat peer as stale.
-          Automatically mark unresponsive heartbeat sessions as stale and tear them down. The primary \
-        benefit is that OSD doesn't need to keep a flood of blocked heartbeat messages around in memory.
+         Seconds beyond the grace after which a failure report is forgotten; older ping times show as stale
         osd_heartbeat_min_peers int advanced =10
+         Number of peers that an OSD exchanges heartbeats with even if it shares PGs with fewer
         +reef @osd
         osd_heartbeat_use_min_delay_socket bool advanced
+         Mark OSD heartbeat packets for low-delay handling by the network
         osd_heartbeat_min_size size advanced =2000
-         Minimum heartbeat packet size in bytes. Will add dummy payload if heartbeat packet is smaller than \
-        this.
+         Size to which heartbeats are padded, so that they expose MTU mismatches
         osd_pg_max_concurrent_snap_trims uint advanced <1 =2
+         Number of clones that one PG trims in parallel after a snapshot is deleted
         osd_max_trimming_pgs uint advanced =2
+         Number of PGs for which one primary OSD trims snapshots at the same time
         osd_heartbeat_min_healthy_ratio float advanced =0.33
+         Fraction of its heartbeat peers that an OSD must reach before it rejoins after being marked down
         osd_mon_heartbeat_interval int advanced =30
+         Seconds after which an OSD without heartbeat peers asks the monitors for a newer osdmap
         osd_mon_heartbeat_stat_stale int advanced =3600
-         Stop reporting on heartbeat ping times not updated for this many seconds.
-          Stop reporting on old heartbeat information unless this is set to zero
+         Seconds without an update after which the ping times for a peer are no longer reported
         osd_mon_report_interval int advanced =5
-         Frequency of OSD reports to mon for peer failures, fullness status changes
+         Seconds between an OSD's reports of failed peers and its own fullness to the monitors
         osd_mon_report_max_in_flight int advanced =2
+         Legacy limit on unacknowledged statistics reports; Ceph 18 and later do not read it
         osd_beacon_report_interval int advanced =300
+         Seconds between the beacons by which an OSD shows the monitors that it is alive
         osd_pg_stat_report_interval_max_seconds int advanced +tentacle =5
-         How often (in seconds) should PGs stats be collected.
+         Seconds after which a PG republishes its statistics even if they are unchanged
         osd_pg_stat_report_interval_max_epochs int advanced +tentacle =500
-         The maximum number of epochs allowed to pass before PG stats are collected.
+         Number of osdmap epochs after which a PG republishes its statistics even if they are unchanged
         osd_pg_stat_report_interval_max int advanced -tentacle =500
+         Number of seconds, or of osdmap epochs, after which a PG republishes unchanged statistics
         osd_max_snap_prune_intervals_per_epoch uint dev =512
-         Max number of snap intervals to report to mgr in pg_stat_t
         osd_default_data_pool_replay_window int advanced =45
+         Legacy: seconds for clients to replay requests after peering; Ceph 18 and later do not read it
         osd_auto_mark_unfound_lost bool advanced
+         Meant to give up on unfound objects automatically; Ceph only logs that this is not implemented
         osd_recovery_delay_start float advanced
+         Seconds that an OSD postpones recovery after it starts, or after this option is changed
         +reef @osd
         osd_recovery_max_active uint advanced !runtime &osd_recovery_max_active_hdd \
         &osd_recovery_max_active_ssd
-         Number of simultaneous active recovery operations per OSD (overrides _ssd and _hdd if non-zero)
+         Number of recovery operations that an OSD runs at once; 0 uses the _hdd or _ssd value
         +reef @osd &osd_recovery_max_active_hdd &osd_recovery_max_active_ssd \
         &osd_mclock_override_recovery_settings
         osd_recovery_max_active_hdd uint advanced !runtime &osd_recovery_max_active \
         &osd_recovery_max_active_ssd =3
-         Number of simultaneous active recovery operations per OSD (for rotational devices)
+         Number of recovery operations that an HDD OSD runs at once
         +reef @osd &osd_recovery_max_active &osd_recovery_max_active_ssd \
         &osd_mclock_override_recovery_settings
         osd_recovery_max_active_ssd uint advanced !runtime &osd_recovery_max_active \
         &osd_recovery_max_active_hdd =10
-         Number of simultaneous active recovery operations per OSD (for non-rotational solid state devices)
+         Number of recovery operations that an SSD OSD runs at once
         +reef @osd &osd_recovery_max_active &osd_recovery_max_active_hdd \
         &osd_mclock_override_recovery_settings
         osd_recovery_max_single_start uint advanced =1
+         Most recovery operations that a PG starts each time it is scheduled
         +reef @osd
         osd_recovery_max_chunk size advanced =8388608
+         Most object data that recovery transfers in one step; larger objects take several
         +reef @osd
         osd_recovery_max_omap_entries_per_chunk uint advanced =8096
+         Most omap entries that recovery transfers in one step
         +reef @osd
         osd_copyfrom_max_chunk size advanced =8388608
+         Most data fetched in one step when an OSD copies an object, as for copy-from or a promotion
         +reef @osd
         osd_push_per_object_cost size advanced =1000
+         Cost added for each object, on top of its size, when recovery pushes are batched and queued
         +reef @osd
         osd_max_push_cost size advanced =8388608
+         Total cost at which a batch of recovery pushes is closed and sent
         +reef @osd
         osd_max_push_objects uint advanced =10
+         Most objects in one batch of recovery pushes
         +reef @osd
         osd_max_scrubs int advanced =1
-         Maximum concurrent scrubs on a single OSD
+         Number of scrubs that one OSD takes part in at the same time
         +reef @osd =3
         osd_scrub_during_recovery bool advanced
-         Allow scrubbing when PGs on the OSD are undergoing recovery
+         Let an OSD start scheduled scrubs while it is recovering PGs
         +reef @osd
         osd_debug_trim_objects bool advanced +tentacle @osd
-         Asserts that no clone-objects were added to a snap after we start trimming it
+         Debugging switch for the trimming of snapshot clones; Ceph 20.2's OSD does not read it
         osd_repair_during_recovery bool advanced -tentacle
-         Allow requested repairing when PGs on the OSD are undergoing recovery
+         Let an OSD start requested repairs while it is recovering PGs
         +reef @osd
         osd_scrub_begin_hour int advanced &osd_scrub_end_hour <0 >23
-         Restrict scrubbing to this hour of the day or later
-          Use osd_scrub_begin_hour=0 and osd_scrub_end_hour=0 for the entire day.
+         Local hour at which the daily window for scheduled scrubs opens; equal to the end hour means all day
         +reef @osd
         osd_scrub_end_hour int advanced &osd_scrub_begin_hour <0 >23
-         Restrict scrubbing to hours of the day earlier than this
-          Use osd_scrub_begin_hour=0 and osd_scrub_end_hour=0 for the entire day.
+         Local hour at which the daily window for scheduled scrubs closes; that hour is excluded
         +reef @osd
         osd_scrub_begin_week_day int advanced &osd_scrub_end_week_day <0 >6
-         Restrict scrubbing to this day of the week or later
-          0 = Sunday, 1 = Monday, etc. Use osd_scrub_begin_week_day=0 osd_scrub_end_week_day=0 for the \
-        entire week.
+         First weekday (0 is Sunday) for scheduled scrubs; equal to the end day means all week
         +reef @osd
         osd_scrub_end_week_day int advanced &osd_scrub_begin_week_day <0 >6
-         Restrict scrubbing to days of the week earlier than this
-          0 = Sunday, 1 = Monday, etc. Use osd_scrub_begin_week_day=0 osd_scrub_end_week_day=0 for the \
-        entire week.
+         Weekday (0 is Sunday) on which the window for scheduled scrubs closes; that day is excluded
         +reef @osd
         osd_scrub_load_threshold float advanced =0.5
-         Allow scrubbing when system load divided by number of CPUs is below this value
+         Load average per CPU above which an OSD postpones scheduled scrubs
         +reef @osd
         +tentacle =10
         osd_scrub_min_interval float advanced &osd_scrub_max_interval =86400
-         Scrub each PG no more often than this interval
+         Seconds after its last scrub at which a PG becomes due for another
         +reef @osd
-        +tentacle
-         The desired interval between scrubs of a specific PG. Note that this option must be set at \
-        ``global`` scope, or for both ``mgr`` and``osd``.
         osd_scrub_max_interval float advanced &osd_scrub_min_interval =604800
-         Scrub each PG no less often than this interval
+         Seconds after its last scrub at which a PG is overdue; the base for PG_NOT_SCRUBBED
         +reef @osd
-        +tentacle
-         Scrub each PG no less often than this interval. Note that this option must be set at ``global`` \
-        scope, or for both ``mgr`` and``osd``.
         osd_scrub_interval_randomize_ratio float advanced &osd_scrub_min_interval =0.5
-         Ratio of scrub interval to randomly vary
-          This prevents a scrub 'stampede' by randomly varying the scrub intervals so that they are soon \
-        uniformly distributed over the week
+         Largest random delay added to a scrub, as a fraction of osd_scrub_min_interval
         +reef @osd
-        +tentacle
-          This prevents a scrub 'stampede' by randomly varying the scrub intervals so that they are \
-        uniformly distributed over time.
         osd_scrub_backoff_ratio float dev =0.66
-         Backoff ratio for scheduling scrubs
-          This is the precentage of ticks that do NOT schedule scrubs, 66% means that 1 out of 3 ticks will \
-        schedule scrubs
         +reef @osd
-        +tentacle
-          Probability that a particular OSD tick instance will skip scrub scheduling. 66% means that \
-        approximately one of three ticks will cause scrub scheduling.
         osd_scrub_chunk_min int advanced &osd_scrub_chunk_max =5
-         Minimum number of objects to scrub in a single chunk
+         Lower bound on the objects that a scrub checks in one step; since Reef, for deep scrubs only
         +reef @osd
-         Minimum number of objects to deep-scrub in a single chunk
         osd_scrub_chunk_max int advanced &osd_scrub_chunk_min =25
-         Maximum number of objects to scrub in a single chunk
+         Upper bound on the objects that a scrub locks and checks in one step; since Reef, for deep \
+        scrubs only
         +reef @osd =15
-         Maximum number of objects to deep-scrub in a single chunk
         osd_shallow_scrub_chunk_min int advanced +reef @osd &osd_shallow_scrub_chunk_max \
         &osd_scrub_chunk_min =50
-         Minimum number of objects to scrub in a single chunk
+         Lower bound on the objects that a shallow scrub checks in one step
         osd_shallow_scrub_chunk_max int advanced +reef @osd &osd_shallow_scrub_chunk_min \
         &osd_scrub_chunk_max =100
-         Maximum number of objects to scrub in a single chunk
+         Upper bound on the objects that a shallow scrub locks and checks in one step
         osd_scrub_sleep float advanced !runtime
-         Duration to inject a delay during scrubbing
+         Seconds of pause between the steps of a scrub; not for mClock
         +reef @osd
-         Duration (in seconds) of delay injected between chunks when scrubbing
         osd_scrub_extended_sleep float advanced &osd_scrub_begin_hour &osd_scrub_end_hour \
         &osd_scrub_begin_week_day &osd_scrub_end_week_day
-         Duration to inject a delay during scrubbing out of scrubbing hours
+         Seconds of pause between the steps of a scrub that has run past the permitted hours
         +reef @osd
-         Duration (in seconds) of delay injected between chunks when scrubbing out of scrubbing hours
         osd_scrub_auto_repair bool advanced
-         Automatically repair damaged objects detected during scrub
+         Repair the inconsistencies that a scrub finds without waiting for 'ceph pg repair'
         +reef @osd
         osd_scrub_auto_repair_num_errors uint advanced &osd_scrub_auto_repair =5
-         Maximum number of detected errors to automatically repair
+         A scrub that finds more damaged objects than this leaves the repair to the operator
         +reef @osd
-        +tentacle
-         Maximum number of damaged objects to automatically repair
         osd_scrub_max_preemptions uint advanced <0 >30 =5
-         Set the maximum number of times we will preempt a deep scrub due to a client operation before \
-        blocking client IO to complete the scrub
+         Number of times client writes may interrupt one step of a scrub before they have to wait
         +reef @osd
         osd_deep_scrub_interval float advanced =604800
-         Deep scrub each PG (i.e., verify data checksums) at least this often
+         Seconds between deep scrubs of a PG, which read all data and compare checksums
         +reef @osd
-        +tentacle
-         Deep scrub each PG (i.e., verify data checksums) at least this often. Note that this option must be \
-        set at ``global`` scope, or for both ``mgr`` and``osd``.
         osd_deep_scrub_interval_cv float advanced +tentacle @osd <0 >0.4 =0.2
-         Determines the amount of variation in the deep scrub interval
-          Deep scrub intervals are varied by a random amount to prevent stampedes. This parameter determines \
-        the amount of variation. Technically ``osd_deep_scrub_interval_cv`` is the coefficient of variation \
-        for the deep scrub interval.
+         Random spread of deep scrub times: their standard deviation as a fraction of the interval
         osd_deep_scrub_randomize_ratio float advanced =0.15
-         Scrubs will randomly become deep scrubs at this rate (0.15 -> 15% of scrubs are deep)
-          This prevents a deep scrub 'stampede' by spreading deep scrubs so they are uniformly distributed \
-        over the week
+         Probability that a scheduled scrub is made deep before that is due; Ceph 20.2 does not read it
         +reef @osd
-        +tentacle
-         deprecated. Has no effect.
-          -
         osd_deep_scrub_stride size advanced =524288
-         Number of bytes to read from an object at a time during deep scrub
+         Size of each read of object data in a deep scrub
         +reef @osd
         osd_deep_scrub_keys int advanced =1024
-         Number of keys to read from an object at a time during deep scrub
+         Number of omap entries in each read of a deep scrub
         +reef @osd
         osd_deep_scrub_update_digest_min_age int advanced =7200
-         Update overall object digest only if object was last modified longer ago than this
+         Seconds for which an object must be unmodified before a deep scrub records its checksum
         +reef @osd
         osd_deep_scrub_large_omap_object_key_threshold uint advanced @osd \
         &osd_deep_scrub_large_omap_object_value_sum_threshold =200000
-         Warn when we encounter an object with more omap keys than this
+         Number of omap keys in one object above which a deep scrub raises LARGE_OMAP_OBJECTS
         +reef @osd @mds
         osd_deep_scrub_large_omap_object_value_sum_threshold size advanced @osd \
         &osd_deep_scrub_large_omap_object_key_threshold =1073741824
-         Warn when we encounter an object with more omap key bytes than this
+         Total omap size of one object above which a deep scrub raises LARGE_OMAP_OBJECTS
         osd_blocked_scrub_grace_period int advanced +reef @osd =120
-         Time (seconds) before issuing a cluster-log warning
-          Waiting too long for an object in the scrubbed chunk to be unlocked.
+         Seconds that a scrub may wait for a locked object before it is reported as blocked; 0 for never
         osd_stats_update_period_scrubbing int advanced +reef @osd =15
-         Stats update period (seconds) when scrubbing
-          A PG actively scrubbing (or blocked while scrubbing) publishes its stats (inc. scrub/block \
-        duration) every this many seconds.
+         Seconds between refreshes of a PG's published statistics while it is scrubbing
         osd_stats_update_period_not_scrubbing int advanced +reef @osd =120
-         Stats update period (seconds) when not scrubbing
-          A PG we are a primary of, publishes its stats (inc. scrub/block duration) every this many seconds.
+         Seconds between refreshes of a PG's published statistics and scrub schedule between scrubs
         osd_scrub_retry_delay int advanced +tentacle @osd &osd_scrub_retry_pg_state \
         &osd_scrub_retry_after_noscrub &osd_scrub_retry_new_interval &osd_scrub_retry_trimming <1 =30
-         Period (in seconds) before retrying a PG that has failed a prior scrub.
-          Minimum delay after a failed attempt to scrub a PG. The delay is either applied to one of the \
-        scheduled scrubs for the PG (the next shallow scrub or the next deep scrub), or to both. This is a \
-        default value, used when the cause of the delay does not have an associated configuration option. \
-        See the 'see also' for the configuration options for some delay reasons that have their own \
-        configuration.
+         Seconds before a PG retries a failed scrub attempt when no more specific delay applies
         osd_scrub_retry_after_noscrub int advanced +tentacle @osd &osd_scrub_retry_delay <1 =60
-         Period (in seconds) before retrying to scrub a PG at a specific level after detecting a no-scrub or \
-        no-deep-scrub flag
-          Minimum delay after a failed attempt to scrub a PG at a level (shallow or deep) that is disabled \
-        by cluster or pool no-scrub or no-deep-scrub flags.
+         Seconds before a PG retries a scrub that the noscrub or nodeep-scrub flag prevented
         osd_scrub_retry_pg_state int advanced +tentacle @osd &osd_scrub_retry_delay <1 =60
-         Period (in seconds) before retrying to scrub a previously inactive/not-clean PG
-          Minimum delay after a failed attempt to scrub a PG that is not active and clean.
+         Seconds before a PG retries a scrub that could not start because it was not active and clean
         osd_scrub_retry_trimming int advanced +tentacle @osd &osd_scrub_retry_delay <1 =10
-         Period (in seconds) before retrying to scrub a previously snap-trimming PG
-          Minimum delay after a failed attempt to scrub a PG that was performing snap trimming and not \
-        available for scrubbing.
+         Seconds before a PG retries a scrub that could not start because it was trimming snapshots
         osd_scrub_retry_new_interval int advanced +tentacle @osd &osd_scrub_retry_delay <1 =10
-         Period (in seconds) before retrying a scrub aborted on a new interval
-          Minimum delay before retrying, after a scrub was aborted as the PG interval changed.
+         Seconds before a PG retries a scrub that was aborted because the PG peered again
         osd_scrub_disable_reservation_queuing bool advanced +tentacle @osd
-         Disable queuing of scrub reservations
-          When set - scrub replica reservations are responded to immediately, with either success or failure \
-        (the pre-Squid version behaviour). This configuration option is introduced to support mixed-version \
-        clusters and debugging, and will be removed in the next release.
+         Make a busy replica refuse a scrub reservation at once instead of queuing it
         osd_scrub_slow_reservation_response millisecs advanced +reef -tentacle @osd \
         &osd_scrub_reservation_timeout <500 =2200
-         Duration before issuing a cluster-log warning
-          Waiting too long for a replica to respond (after at least half of the replicas have responded).
+         Wait for a replica's reply to a scrub reservation after which a warning is logged
         osd_scrub_reservation_timeout millisecs advanced +reef -tentacle @osd \
         &osd_scrub_slow_reservation_response <2000 =5000
-         Duration before aborting the scrub session
-          Waiting too long for some replicas to respond to scrub reservation requests.
+         Wait for the replicas' scrub reservations after which the primary gives up the attempt
         osd_class_dir str advanced =/usr/lib/x86_64-linux-gnu/rados-classes
+         Directory that holds the shared libraries of RADOS object classes
         +reef @osd =lib/x86_64-linux-gnu/rados-classes
         osd_open_classes_on_start bool advanced =true
+         Load all permitted object classes when the OSD starts instead of on first use
         +reef @osd
         osd_class_load_list str advanced =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc \
         timeindex user version cas cmpomap queue 2pc_queue fifo
+         Object classes that an OSD may load, or * for all
         +reef @osd
         +tentacle =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc timeindex user version \
         cas cmpomap queue 2pc_queue fifo sem_set
         osd_class_default_list str advanced =cephfs hello journal lock log numops otp rbd refcount rgw \
         rgw_gc timeindex user version cas cmpomap queue 2pc_queue fifo
+         Object classes that clients may call without caps that name the class, or * for all
         +reef @osd
         +tentacle =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc timeindex user version \
         cas cmpomap queue 2pc_queue fifo sem_set
         osd_check_for_log_corruption bool advanced
+         Run the hook for checking an active PG's log on each new osdmap; a debugging aid
         osd_use_stale_snap bool advanced
+         Let FileStore on btrfs start from an older snapshot even though that loses newer data
         osd_rollback_to_cluster_snap str advanced
+         Cluster snapshot to which FileStore on btrfs reverts when it mounts
         osd_default_notify_timeout uint advanced =30
-        +reef
-         default number of seconds after which notify propagation times out. used if a client has not \
-        specified other value
+         Seconds that a notify waits for watchers to acknowledge if the client gives no timeout
         osd_kill_backfill_at int dev
         osd_pg_epoch_persisted_max_stale uint advanced =40
+         Number of osdmap epochs after which an idle PG writes its current epoch to disk
         osd_target_pg_log_entries_per_osd uint dev &osd_max_pg_log_entries &osd_min_pg_log_entries =300000
-         target number of PG entries total on an OSD - limited per pg by the min and max options below
         osd_min_pg_log_entries uint dev @osd &osd_max_pg_log_entries &osd_pg_log_dups_tracked \
         &osd_target_pg_log_entries_per_osd =250
-         minimum number of entries to maintain in the PG log
         osd_max_pg_log_entries uint dev @osd &osd_min_pg_log_entries &osd_pg_log_dups_tracked \
         &osd_target_pg_log_entries_per_osd =10000
-         maximum number of entries to maintain in the PG log
         osd_pg_log_dups_tracked uint dev @osd &osd_min_pg_log_entries &osd_max_pg_log_entries =3000
-         how many versions back to track in order to detect duplicate ops; this is combined with both the \
-        regular pg log entries and additional minimal dup detection entries
         osd_object_clean_region_max_num_intervals int dev @osd =10
-         number of intervals in clean_offsets
-          partial recovery uses multiple intervals to record the clean part of the objectwhen the number of \
-        intervals is greater than osd_object_clean_region_max_num_intervals, minimum interval will be \
-        trimmed(0 will recovery the entire object data interval)
         osd_force_recovery_pg_log_entries_factor float dev =1.3
         osd_pg_log_trim_min uint dev &osd_max_pg_log_entries &osd_min_pg_log_entries =100
-         Minimum number of log entries to trim at once. This lets us trim in larger batches rather than with \
-        each write.
         osd_force_auth_primary_missing_objects uint advanced =100
-         Approximate missing objects above which to force auth_log_shard to be primary temporarily
+         Estimated missing objects above which an up-to-date OSD acts as primary in place of the regular one
         osd_async_recovery_min_cost uint advanced !runtime =100
-         A mixture measure of number of current log entries difference and historical missing objects,  \
-        above which we switch to use asynchronous recovery when appropriate
+         Log entries and missing objects by which a replica must lag to recover without blocking writes
         osd_max_pg_per_osd_hard_ratio float advanced &mon_max_pg_per_osd <1 =3
-         Maximum number of PG per OSD, a factor of 'mon_max_pg_per_osd'
-          OSD will refuse to instantiate PG if the number of PG it serves exceeds this number.
+         Multiple of mon_max_pg_per_osd at which an OSD refuses new PGs, which then stay activating
         osd_pg_log_trim_max uint advanced @osd &osd_min_pg_log_entries &osd_max_pg_log_entries =10000
-         maximum number of entries to remove at once from the PG log
+         Most PG log entries removed in one trim
         osd_op_complaint_time float advanced =30
+         Seconds after which an unfinished OSD request counts toward SLOW_OPS
         osd_command_max_records int advanced =256
+         Most objects that one 'ceph pg PGID list_unfound' returns
         osd_max_pg_blocked_by uint advanced =16
+         Most OSDs listed as blocked_by in a PG's statistics
         osd_op_log_threshold int advanced =5
+         Most slow requests that an OSD lists individually in one report
         osd_backoff_on_unfound bool advanced =true
+         Tell clients to hold requests for unfound objects instead of queuing them on the OSD
         osd_backoff_on_degraded bool advanced
+         Tell clients to hold requests for degraded objects instead of queuing them on the OSD
         osd_backoff_on_peering bool advanced
+         Tell clients to hold requests for peering PGs instead of queuing them on the OSD
         """
 }
