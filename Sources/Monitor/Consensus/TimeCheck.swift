@@ -2,20 +2,21 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// The leader compares the peons' clocks with its own, because Ceph's own monitors measure leases by the wall
-/// clock, and because people compare logs (`Monitor::timecheck_*`).
+/// Detects clock skew between the leader and its peons (`Monitor::timecheck_*`). Skew matters because
+/// ceph-mon measures leases by the wall clock, and because operators compare the monitors' logs.
 final class TimeCheck {
     unowned let monitor: Monitor
-    /// Odd while answers are outstanding.
+    /// The round counter, which is odd while replies are outstanding.
     private(set) var round: UInt64 = 0
     private(set) var roundStarted = Duration.zero
-    /// In seconds, by rank; our own is 0. On a peon, the values that the leader last reported.
+    /// Clock skews in seconds, by rank; the leader's is 0. A peon holds the values that the leader last
+    /// reported.
     private(set) var skews: CephMap<Int32, Double> = [:]
     private(set) var latencies: CephMap<Int32, Double> = [:]
-    /// When each peon was asked, by both clocks.
+    /// When each peon that has not yet replied was pinged, by the wall clock and the monotonic clock.
     private var waiting: [Int: (wall: UTime, monotonic: Duration)] = [:]
     private var timer: TimerID?
-    /// How many rounds in a row have found a skew. While there is one, clocks are compared more often.
+    /// The number of consecutive rounds that found a skew. Clocks are compared more often while one persists.
     private var roundsWithSkew = 0
 
     init(monitor: Monitor) { self.monitor = monitor }
@@ -39,7 +40,7 @@ final class TimeCheck {
     /// Whether a skew is above `mon_clock_drift_allowed` (`timecheck_has_skew`).
     func isSkewed(_ skew: Double) -> Bool { abs(skew) > monitor.tunables.clockDriftAllowed.inSeconds }
 
-    /// The complaint about a skew; nil for one that is allowed (`timecheck_status`).
+    /// The warning text for a skew; nil if the skew is within the allowed drift (`timecheck_status`).
     func complaint(about skew: Double) -> String? {
         guard isSkewed(skew) else { return nil }
         let allowed = monitor.tunables.clockDriftAllowed.inSeconds
@@ -47,7 +48,7 @@ final class TimeCheck {
             + " > max \(CephNumber.general(allowed, precision: 6))s"
     }
 
-    /// `MON_CLOCK_SKEW`, where there is one.
+    /// Adds `MON_CLOCK_SKEW` to the health checks if any monitor's clock is skewed.
     func check(_ next: inout HealthCheckMap) {
         var (names, detail): ([String], [String]) = ([], [])
         for (rank, skew) in skews {
@@ -107,12 +108,12 @@ final class TimeCheck {
     private func handlePong(_ message: MTimeCheck2, from peer: Int) {
         guard message.round == round, let asked = waiting.removeValue(forKey: peer) else { return }
         let (wall, monotonic) = (environment.now, environment.monotonicTime)
-        // If our own clock was set meanwhile, the answer says nothing.
+        // If this monitor's wall clock was stepped since the ping, the measurement is invalid.
         let elapsed = (monotonic - asked.monotonic).inSeconds
         guard abs(wall.since(asked.wall).inSeconds - elapsed) < 0.5 else { return startRound() }
         let rank = Int32(clamping: peer)
         latencies[rank] = latencies[rank].map { $0 * 0.8 + elapsed * 0.2 } ?? elapsed
-        // The time that the message was under way looks just like a skew.
+        // Network delay is indistinguishable from skew, so only the part beyond the round trip counts.
         let difference = message.timestamp.since(wall).inSeconds
         let bound = max(abs(difference) - elapsed, 0)
         skews[rank] = difference < 0 && bound > 0 ? -bound : bound

@@ -1,9 +1,9 @@
 import CephTypes
 
-/// Monitors that do not answer in an election, perhaps because they are not running.
+/// Shortens elections in which some monitors do not reply, usually because they are not running.
 extension Elector {
-    /// Whether every monitor has acknowledged, or was found without a process since the last acknowledgement.
-    /// Then nobody holds a lease of an earlier quorum.
+    /// Whether every monitor has either voted or refused a connection since the latest vote arrived. If so,
+    /// no monitor outside the new quorum can still hold a lease from an earlier one.
     var isEveryoneAccountedFor: Bool {
         monitor.monmap.ranks.indices.allSatisfy { voters[$0] != nil || absentees[$0] == voters.count }
     }
@@ -24,8 +24,10 @@ extension Elector {
         }
     }
 
-    /// After a quorum with short leases, a candidate with a majority waits for more votes only for a part of a lease. A
-    /// monitor that is left out although it lives calls an election itself.
+    /// Schedules the victory of a candidate that has a majority, if the previous quorum used short leases.
+    ///
+    /// The candidate waits only a fraction of a lease for the remaining votes. A running monitor that is left
+    /// out calls a new election itself.
     func waitForLateVotes() {
         let lease = monitor.shortLeaseLength
         guard monitor.paxos.lease != nil, monitor.usesShortLeases, lease < monitor.tunables.lease else {
@@ -36,7 +38,7 @@ extension Elector {
         lateTimer = monitor.schedule(after: lease * 3 / 10) { [self] in
             lateTimer = nil
             guard isElectingMe, monitor.state == .electing else { return }
-            // Whose process has ended is not late.
+            // A monitor whose process is gone is not slow, so it must not lengthen the lease.
             let late = monitor.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }
             monitor.shortLease.miss(late, at: environment.monotonicTime)
             declareVictory()

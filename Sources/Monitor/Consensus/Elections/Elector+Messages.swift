@@ -2,7 +2,7 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-// Election messages on their way out.
+// Builds election messages, and holds them back until their epoch is durable.
 
 extension Elector {
     func message(_ op: MMonElection.Op) -> MMonElection {
@@ -18,7 +18,7 @@ extension Elector {
     }
 
     func send(_ message: MMonElection, to peer: Int) {
-        // The odd epoch before an even one is on disk already.
+        // A message of an even epoch need not wait: the odd epoch of its election is already on disk.
         guard message.epoch % 2 == 0 || durableEpoch >= message.epoch else {
             return outbox.append((message, peer))
         }

@@ -6,14 +6,14 @@ import NIOCore
 
 /// The peers that a monitor watches with pings (`Elector::begin_peer_ping`, `ping_check`, `dead_ping`).
 struct PeerPinger {
-    /// When each peer last answered, and when it was last recorded as alive or dead.
+    /// When each peer last replied, and when it was last scored as alive or dead.
     var lastReply: [Int: Duration] = [:]
     var lastScored: [Int: Duration] = [:]
     var isDead: Set<Int> = []
     var timer: TimerID?
 }
 
-/// Pings between monitors, from whose answers the scores of their connections are made.
+/// Pings between monitors. The replies, or their absence, produce the connectivity scores.
 extension Elector {
     private static let scoresKey = "connectivity_scores"
 
@@ -43,7 +43,7 @@ extension Elector {
         }
     }
 
-    /// Follows a monmap that has changed this monitor's rank or removed others.
+    /// Updates the scores after a new monmap has changed this monitor's rank or removed other monitors.
     func ranksChanged(removed: CephSet<UInt32>) {
         for rank in removed.reversed() { _ = tracker.rankRemoved(Int32(clamping: rank)) }
         _ = tracker.rankChanged(to: Int32(clamping: monitor.rank))
@@ -55,7 +55,7 @@ extension Elector {
         pinger.isDead = []
     }
 
-    /// Begins to ping if elections go by connectivity and all members of the quorum support pings.
+    /// Starts pinging if the election strategy is `connectivity` and the whole quorum supports pings.
     func startPinging() {
         guard pinger.timer == nil, strategy == .connectivity,
             monitor.quorumMonFeatures.contains(.electorPinging)
@@ -100,7 +100,7 @@ extension Elector {
         }
     }
 
-    /// A ping carries this monitor's monotonic time, which comes back with the answer.
+    /// Encodes this monitor's monotonic time as a ping's stamp, which the peer echoes in its reply.
     private func stamp(_ time: Duration) -> UTime { UTime.zero.advanced(by: time) }
 
     func handlePing(_ message: MMonPing, from sender: Int) {

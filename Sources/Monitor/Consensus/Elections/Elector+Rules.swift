@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// The answer to a proposal under each of the three strategies (`ElectionLogic::propose_*_handler`).
+/// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).
 extension Elector {
     func receivePropose(from sender: Int, epoch theirEpoch: UInt32, _ theirs: ConnectionTracker?) {
         switch strategy {
@@ -17,7 +17,8 @@ extension Elector {
         }
     }
 
-    /// Whether a proposal belongs to the present election, or to a later one, which this monitor then joins.
+    /// Whether a proposal belongs to the current election or a later one. This monitor joins a later
+    /// election.
     private func joins(_ theirEpoch: UInt32, of sender: Int) -> Bool {
         if theirEpoch > epoch {
             advance(to: theirEpoch)
@@ -28,7 +29,8 @@ extension Elector {
         return true
     }
 
-    /// The sender has just started and does not know the epoch: a new election lets it join.
+    /// Handles a proposal from an old epoch. A sender outside a stable quorum has probably just started, and
+    /// needs a new election to join.
     private func answerOldProposal(of sender: Int) {
         guard epoch % 2 == 0, !monitor.quorum.contains(sender) else {
             environment.log(5, .mon, "ignoring old propose of rank \(sender)")
@@ -38,7 +40,7 @@ extension Elector {
         monitor.startElection()
     }
 
-    /// The lowest rank that may lead wins.
+    /// Compares the sender with this monitor by rank: the lowest rank that may lead wins.
     private func weighRanks(from sender: Int, _ disallowed: Set<Int>) {
         let iMayLead = !disallowed.contains(rank)
         let theyMayLead = !disallowed.contains(sender)
@@ -49,20 +51,21 @@ extension Elector {
         }
     }
 
-    /// This monitor would win against the sender.
+    /// Responds to a proposal from a candidate that this monitor would beat.
     private func outbid(_ sender: Int) {
         guard leaderAcked == nil else { return }
         guard isElectingMe else { return monitor.startElection() }
         outbids[sender, default: 0] += 1
-        // With `connectivity`, both may hold themselves for the better one. Whoever is told that again and again gives way to a
-        // lower rank: two that only repeat themselves would fill the network, and elect nobody.
+        // With `connectivity`, two candidates can each consider themselves the better one. If both kept
+        // repeating their proposals, they would flood the network and elect no leader. So after two repeats
+        // this monitor stops, and defers if the sender has the lower rank.
         guard outbids[sender, default: 0] > 2 else { return repeatProposal(to: sender) }
         if sender < rank, !disallowed.contains(sender) { deferTo(sender) }
     }
 
     // MARK: Connectivity
 
-    /// The score of a monitor's connections in the eyes of all; negative if it may not lead.
+    /// A monitor's total connectivity score as reported by its peers; negative if it may not lead.
     private func score(_ peer: Int, _ tracker: ConnectionTracker) -> Double {
         disallowed.contains(peer) ? -1 : tracker.totalScore(of: Int32(clamping: peer)).score
     }
@@ -91,7 +94,8 @@ extension Elector {
         guard score(sender, stableTracker) >= 0 else { return }
         guard let acked = leaderAcked, acked != sender else { return support(sender, theirs) }
         guard precedes(sender, acked, stableTracker) else { return }
-        // The candidate that we voted for must agree, or votes could go round in a circle.
+        // The scores of the candidate that this monitor already defers to must also favor the sender.
+        // Otherwise votes could form a cycle.
         if precedes(sender, acked, leaderTracker ?? stableTracker) {
             support(sender, theirs)
         } else if precedes(sender, acked, tracker) {
@@ -105,7 +109,8 @@ extension Elector {
         leaderTracker = theirs ?? tracker
     }
 
-    /// A monitor outside a stable quorum disturbs its peons only if their votes would change.
+    /// Whether the scores now favor another leader than this monitor last voted for. A peon ignores proposals
+    /// from outside a stable quorum unless they do.
     private func wouldVoteOtherwise() -> Bool {
         var best = (rank: 0, score: 0.0)
         for peer in monitor.monmap.ranks.indices {

@@ -6,17 +6,17 @@ import NIOCore
 
 /// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).
 ///
-/// Epochs count elections: odd while one is held, even afterwards. A monitor proposes itself to all others.
-/// One that knows no better candidate defers to it with an acknowledgement. The candidate has won when all
-/// have acknowledged, or when a majority has and the rest stays silent for `mon_election_timeout`; after a quorum with short
-/// leases, for a part of such a lease.
+/// The epoch counts elections: it is odd during an election and even afterwards. A candidate proposes itself
+/// to all other monitors. A monitor that knows no better candidate votes for it with an ack. The candidate
+/// wins when all monitors have voted, or when a majority has and `mon_election_timeout` expires. If the
+/// previous quorum used short leases, it waits only a fraction of a lease.
 ///
 /// Differences from Ceph, which peers cannot notice:
-/// - Messages of an odd epoch are sent only once that epoch is on disk, and a monitor votes only once in an
-///   epoch. So an epoch has at most one leader. It is also why a vote waits for a moment while a better
-///   candidate may still come: one that comes later needs a new epoch.
-/// - Absent monitors are not waited for once nothing listens at their addresses: the process is gone, and
-///   with it any lease that it held. This must be found out after the last acknowledgement came.
+/// - A message of an odd epoch is sent only once that epoch is on disk, and a monitor votes at most once per
+///   epoch, so an epoch has at most one leader. Because a vote cannot be changed without a new epoch, a
+///   monitor delays it briefly while a better candidate may still propose.
+/// - A candidate does not wait for monitors whose addresses refuse connections: their processes are gone, and
+///   so are their leases. The refusal counts only if it was seen after the latest vote arrived.
 final class Elector {
     unowned let monitor: Monitor
 
@@ -38,14 +38,14 @@ final class Elector {
     private(set) var lastVotedFor: Int?
 
     private(set) var voters: [Int: Voter] = [:]
-    /// The monotonic time by which all leases of earlier quorums have ended, as the voters say.
+    /// The monotonic time by which all leases of earlier quorums have expired, according to the votes.
     private var leasesEnd = Duration.zero
 
-    /// The scores of all connections, as the monitors have told each other.
+    /// The current connectivity scores, merged from the reports of all monitors.
     var tracker = ConnectionTracker()
     /// ``tracker`` as it was when this election began.
     var stableTracker = ConnectionTracker()
-    /// ``tracker`` as the candidate has it that this monitor defers to.
+    /// The scores as seen by the candidate that this monitor defers to.
     var leaderTracker: ConnectionTracker?
     var pinger = PeerPinger()
 
@@ -53,8 +53,7 @@ final class Elector {
     var absenceTimer: TimerID?
     var lateTimer: TimerID?
     private var voteTimer: TimerID?
-    /// Ranks at whose addresses nothing listens, each with the number of acknowledgements that had come by
-    /// then.
+    /// The ranks whose addresses refused a connection, each with the number of votes received by then.
     var absentees: [Int: Int] = [:]
     var outbox: [(message: MMonElection, rank: Int)] = []
 
@@ -63,8 +62,8 @@ final class Elector {
     var environment: any Environment { monitor.environment }
     var rank: Int { monitor.rank }
     var strategy: MonMap.ElectionStrategy { monitor.monmap.strategy }
-    /// The ranks that may not lead. In a stretched cluster these are also the tiebreaker, and the monitors of a site
-    /// that was lost and may lack data still (`set_elector_disallowed_leaders`).
+    /// The ranks that may not lead. In stretch mode they include the tiebreaker, and the monitors of a failed
+    /// site, which may still lack data (`set_elector_disallowed_leaders`).
     var disallowed: Set<Int> {
         let map = monitor.monmap
         var names = Array(map.disallowedLeaders)
@@ -93,8 +92,8 @@ final class Elector {
 
     /// Moves on to a later epoch, and forgets the votes of the one before (`bump_epoch`).
     func advance(to newEpoch: UInt32) {
-        // Votes and leaders are told apart by their epoch alone. In one that was used before, an old vote counts again, and
-        // there may be two leaders.
+        // Only the epoch distinguishes one election's votes from another's. If an epoch were reused, an old
+        // vote could count again and elect a second leader.
         guard
             monitor.require(
                 newEpoch >= epoch, "election epochs only grow", "\(newEpoch) would follow \(epoch)")
@@ -153,12 +152,11 @@ final class Elector {
         for peer in monitor.monmap.ranks.indices where peer != rank {
             send(message(.propose), to: peer)
         }
-        // In a monmap of one, nobody else will answer.
+        // With a single monitor in the monmap, no other vote will arrive.
         if voters.count == monitor.monmap.count { declareVictory() }
     }
 
-    /// Repeats our proposal to a peer that proposes itself: it was still probing when ours came, and ignored
-    /// it.
+    /// Resends this monitor's proposal to a rival that may have ignored it while still probing.
     func repeatProposal(to peer: Int) {
         if isElectingMe, voters[peer] == nil { send(message(.propose), to: peer) }
     }
@@ -169,7 +167,7 @@ final class Elector {
         isElectingMe = false
         voters = [:]
         leaderAcked = other
-        // One second more, so that the other's own timer ends first.
+        // Wait one second longer than the candidate, so that its timer fires first.
         resetTimer(plus: .seconds(1))
         if votedFor == other || isBestCandidate(other) { return vote() }
         voteTimer = monitor.schedule(after: monitor.tunables.voteDelay) { [self] in
@@ -188,7 +186,7 @@ final class Elector {
 
     private func vote() {
         guard let candidate = leaderAcked, monitor.state == .electing else { return }
-        // Majorities of two leaders of one epoch have a member in common: that one must have refused one of them.
+        // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
         guard
             monitor.require(
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
@@ -255,14 +253,14 @@ final class Elector {
         }
     }
 
-    /// Whether a vote came a moment after the victory, perhaps because the voter's disk is slow. Without a new election the voter
-    /// would be left out for seconds.
+    /// Whether a vote arrived just after the victory, perhaps because the voter's disk is slow. Without a new
+    /// election, the voter would stay out of the quorum for seconds.
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
         vote.epoch == epoch &- 1 && monitor.isLeader && monitor.paxos.lease != nil
             && !monitor.quorum.contains(sender)
     }
 
-    /// False if the peer knew a newer monmap: this monitor then starts over with it.
+    /// Returns false if the message carries a newer monmap, with which this monitor then bootstraps.
     private func adoptsNoNewerMap(_ message: MMonElection) -> Bool {
         guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
             map.epoch > monitor.monmap.epoch
@@ -322,7 +320,7 @@ final class Elector {
         lastVotedFor = votedFor
         let wasAsked = message.quorum.contains(Int32(clamping: rank))
         guard wins, wasAsked else { return monitor.startElection() }
-        // A monitor that missed the election takes no part in its result.
+        // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
         guard message.epoch == epoch &+ 1 else {
             advance(to: message.epoch)
             return monitor.startElection()
@@ -336,7 +334,7 @@ final class Elector {
         monitor.loseElection(to: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms)
     }
 
-    /// This monitor lacks features that the quorum needs, so it ends.
+    /// Stops this monitor if the nak shows that it lacks features that the quorum requires.
     private func handleNak(_ message: MMonElection) {
         let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(monitor.program.features)
         let missingMon = message.monFeatures.subtracting(monitor.program.monFeatures)
@@ -363,8 +361,8 @@ final class Elector {
 
     func declareVictory() {
         guard isElectingMe else { return }
-        // Two quorums of one monmap have a member in common, which knows what the other has committed. With less than a
-        // majority there could be two that know nothing of each other.
+        // Any two majorities of one monmap share a monitor, which carries the commits of the earlier quorum
+        // into the later one. Smaller quorums could be disjoint and commit conflicting values.
         guard
             monitor.require(
                 voters.count >= monitor.monmap.majority, "a leader has the votes of a majority",

@@ -2,14 +2,14 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// Finds dead monitors by their connections, sooner than timers would.
+/// Detects dead monitors from their connections, sooner than timeouts would.
 ///
-/// A broken connection alone proves nothing. But if connecting again is refused, no process listens there:
-/// the peer is dead, and with it the lease that it held. (A firewall that refuses connections to a living monitor
-/// would break this: `mon_fast_failover = false` turns it off.) Where packets just vanish, or the process stands
-/// still, only its silence tells (`Paxos+Silence.swift`).
+/// A broken connection alone proves nothing. But if a new connection is refused, no process is listening: the
+/// peer is dead and can no longer use its lease. A firewall that rejects connections to a running monitor
+/// breaks this assumption; `mon_fast_failover = false` turns the detection off. Dropped packets and hung
+/// processes are detected only by their silence (`Paxos+Silence.swift`).
 extension Monitor {
-    /// The connection to or from another monitor broke.
+    /// Handles a broken connection to or from another monitor.
     public func peerReset(_ addresses: EntityAddressVector) {
         guard state != .shutdown, tunables.fastFailover else { return }
         turn {
@@ -25,7 +25,7 @@ extension Monitor {
         }
     }
 
-    /// Looks whether a store's provider is dead. If so, the copy begins again with another one.
+    /// Checks whether the provider of a store sync is dead, and if so restarts the sync with another monitor.
     private func confirmEnd(ofProvider addresses: EntityAddressVector) {
         environment.probe(addresses) { [self] result in
             turn {
@@ -36,7 +36,7 @@ extension Monitor {
         }
     }
 
-    /// Elects again because members of the quorum have said nothing for a short lease.
+    /// Calls an election because members of the quorum have been silent for a whole short lease.
     func electWithout(_ silent: [Int]) {
         if isLeader { paxos.counters.leaseAckTimeouts += 1 } else { paxos.counters.leaseTimeouts += 1 }
         environment.log(
@@ -62,7 +62,7 @@ extension Monitor {
         }
     }
 
-    /// The rank of the monitor with these addresses. A connection of msgr v1 tells only the address of v1.
+    /// The rank of the monitor with these addresses. A msgr v1 connection reveals only the v1 address.
     func rank(of addresses: EntityAddressVector) -> Int? {
         let legacy = addresses.addresses.count == 1 ? addresses.legacy : nil
         return monmap.ranks.firstIndex { name in

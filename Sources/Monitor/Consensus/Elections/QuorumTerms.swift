@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// A monitor that has acknowledged an election, as it described itself.
+/// The features, release and metadata that a monitor reported with its vote.
 struct Voter {
     var features: CephFeatures
     var monFeatures: MonFeatures
@@ -10,13 +10,14 @@ struct Voter {
     /// See `MMonElection.patience`.
     var patience: UInt64 = 0
 
-    /// A monitor of this program: it works at every release, and so says nothing of the cluster's.
+    /// Whether the voter runs swift-ceph-mon, which supports every release and so does not determine the
+    /// cluster's.
     var worksAtAnyRelease: Bool { metadata[Monitor.programKey] != nil }
     var knowsShortLeases: Bool { worksAtAnyRelease && patience > 0 }
 }
 
 extension Monitor {
-    /// This monitor, as it votes for itself.
+    /// The vote that this monitor casts for itself.
     var ownVote: Voter {
         Voter(
             features: program.features, monFeatures: program.monFeatures, release: program.newest,
@@ -24,16 +25,17 @@ extension Monitor {
     }
 }
 
-/// What the members of a quorum have in common.
+/// The features, release and lease length that all members of a quorum support.
 struct QuorumTerms {
-    /// Feature bits of their connections.
+    /// The connection features that all members have.
     var features: CephFeatures
     var monFeatures: MonFeatures
-    /// The oldest release among them. Once all monitors are in the quorum, the cluster moves up to it.
+    /// The oldest release among the members that run ceph-mon. Once all monitors are in the quorum, the
+    /// cluster is upgraded to it.
     var release: CephRelease
-    /// The newest release that all of them know.
+    /// The newest release that every member supports.
     var reach: CephRelease
-    /// How often a member has doubled the length of short leases, at most; nil if one knows none.
+    /// The most times that any member has doubled the short lease; nil if a member does not use short leases.
     var leaseDoublings: Int?
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, reach: CephRelease) {

@@ -1,23 +1,25 @@
-/// How long short leases are: `mon_short_lease`, and longer for a while where that proved to be too short.
+/// Adapts the length of short leases: it starts at `mon_short_lease` and grows after false alarms.
 ///
-/// A member of the quorum that is silent for as long as a lease is taken for lost. If it is heard again soon after, hosts or
-/// networks are slow, and elections help nobody: the length doubles, up to `mon_lease`, where Ceph's own timers apply. Where
-/// a majority falls silent, one monitor after the other, and comes back, even an election may take seconds: then Ceph's timers
-/// apply at once. The length halves again after a quiet minute the first time, and after twice as long each time that this was
-/// too early.
+/// A quorum member that is silent for a whole lease is presumed dead. If it reappears soon after, the hosts
+/// or the network are merely slow and more elections would not help, so the length doubles. The limit is
+/// `mon_lease`, at which Ceph's own timeouts apply. If a majority goes silent, one monitor after another, and
+/// returns, even an election may take seconds, so the length jumps to its maximum.
+///
+/// The length halves after each quiet period. That period is one minute at first and doubles with every
+/// further false alarm, up to an hour.
 struct ShortLease {
     private static let mostDoublings = 4
-    /// A monitor that is heard again after more than this was not slow, but away.
+    /// A monitor that reappears later than this was down, not slow.
     private static let soon = Duration.seconds(3)
-    /// For how long a monitor counts that was silent and came back.
+    /// How long a monitor that went silent and returned counts toward a majority of such monitors.
     private static let memory = Duration.seconds(30)
 
     private var doublings = 0
     private var lastDoubled = Duration.zero
     private var quietTime = Duration.seconds(30)
-    /// Who was taken for lost, and when.
+    /// When each rank was presumed dead, for the ranks that have not been heard from since.
     private var missed: [Int: Duration] = [:]
-    /// Who was heard again after that, and when it was missed.
+    /// When each rank was presumed dead, for the ranks that have since returned.
     private var returned: [Int: Duration] = [:]
 
     func doublings(at now: Duration) -> Int {
@@ -31,24 +33,24 @@ struct ShortLease {
         quietTime = min(quietTime * 2, .seconds(3600))
     }
 
-    /// Follows a member of the quorum that knows of more trouble.
+    /// Raises the number of doublings to that of another quorum member, if that is higher.
     mutating func adopt(_ others: Int, at now: Duration) {
         guard others > doublings(at: now) else { return }
         (doublings, lastDoubled) = (min(others, Self.mostDoublings), now)
     }
 
-    /// These are taken for lost.
+    /// Records that these ranks are presumed dead.
     mutating func miss(_ ranks: [Int], at now: Duration) {
         for rank in ranks { missed[rank] = now }
     }
 
-    /// A monitor has sent an election message, so it is there.
-    /// - Parameter majority: how many monitors are one.
+    /// Records an election message from a monitor, which proves that it is alive.
+    /// - Parameter majority: the number of monitors that form a majority.
     mutating func hears(_ rank: Int, at now: Duration, majority: Int) {
         guard let since = missed.removeValue(forKey: rank) else { return }
         returned[rank] = since
         returned = returned.filter { now - $0.value < Self.memory }
-        // Those that were missed at one moment were perhaps cut off together.
+        // Monitors that went silent at the same moment count once: a single fault may have cut them all off.
         if Set(returned.values).count >= majority {
             lengthen(to: Self.mostDoublings, at: now)
         } else if now - since < Self.soon {
@@ -58,20 +60,21 @@ struct ShortLease {
 }
 
 extension Monitor {
-    /// Whether this monitor offers short leases to a quorum. With the strategy `connectivity`, an election needs to know who
-    /// reaches whom, and pings take longer to find that out.
+    /// Whether this monitor offers short leases to a quorum. It does not with the `connectivity` strategy,
+    /// whose elections depend on ping scores that take longer to reflect a failure.
     var usesShortLeases: Bool {
         tunables.shortLease > .zero && tunables.shortLease < tunables.lease
             && monmap.strategy != .connectivity
     }
 
-    /// How long a short lease is now.
+    /// The current length of a short lease.
     var shortLeaseLength: Duration {
         let length = tunables.shortLease * (1 << shortLease.doublings(at: environment.monotonicTime))
         return min(max(length, Paxos.shortestLease), tunables.lease)
     }
 
-    /// What a vote says of short leases (`MMonElection.patience`).
+    /// The value of `MMonElection.patience` in this monitor's votes: the number of doublings plus one, or 0
+    /// if it does not use short leases.
     var shortLeaseWord: UInt64 {
         usesShortLeases ? UInt64(shortLease.doublings(at: environment.monotonicTime)) + 1 : 0
     }
