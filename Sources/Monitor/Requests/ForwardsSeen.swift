@@ -1,7 +1,8 @@
 import DequeModule
 
-/// What peons forwarded to this leader, so that a message that comes twice is carried out once. The oldest are
-/// forgotten: after that many others, nothing is on its way any more.
+/// The requests that peons recently forwarded to this leader, kept so that a duplicate is not executed again.
+///
+/// Only the latest 10,000 are kept, on the assumption that no older request is still in transit.
 struct ForwardsSeen {
     private struct Forward: Hashable {
         let peer: String
@@ -12,7 +13,8 @@ struct ForwardsSeen {
     private var seen: Set<Forward> = []
     private var order: Deque<Forward> = []
 
-    /// - Returns: whether it has not come before.
+    /// Records a forwarded request.
+    /// - Returns: false if the request is a duplicate.
     mutating func insert(_ number: UInt64, from peer: String) -> Bool {
         let forward = Forward(peer: peer, number: number)
         guard seen.insert(forward).inserted else { return false }

@@ -13,7 +13,8 @@ extension Monitor {
         return false
     }
 
-    /// The sender's kind and capabilities come from its key, never from its own claims or a message's header.
+    /// Whether a session may send messages of a type. The sender's entity type and caps come from its key,
+    /// never from its own claims or from a message header.
     func mayGive(_ kind: any CephMessage.Type, _ session: Session) -> Bool {
         let access = kind.access
         if access.isForStrangers { return true }

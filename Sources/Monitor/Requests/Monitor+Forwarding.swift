@@ -7,22 +7,24 @@ import NIOCore
 /// A request that the leader carries out for a client of this monitor.
 struct RoutedRequest {
     let request: Request
-    /// In which election epoch it was forwarded last.
+    /// The election epoch in which the request was last forwarded.
     var epoch: UInt32
 }
 
-/// Requests that only the leader can carry out.
+/// Forwards to the leader the requests that only it can execute.
 ///
-/// A forwarded request counts in the election epoch in which it was sent: the leader drops those of an earlier
-/// one, and the peon sends them again once it knows what the quorum has committed. So that a request whose change
-/// was proposed by a leader who then died is not carried out again, the value names the requests in it
-/// (``RequestMark``). The monitor that the client talks to sees them in what is committed.
+/// A forwarded request is valid only in the election epoch in which it was sent. The leader drops requests
+/// from earlier epochs, and the peon resends them once it knows what the quorum has committed. A leader may
+/// die after proposing a request's change, and that request must not run twice. Each Paxos value therefore
+/// names the requests that it executes (``RequestMark``), and the client's monitor looks for its requests in
+/// every committed value.
 extension Monitor {
-    /// Sends a request to the leader, who answers through this monitor (`forward_request_leader`).
+    /// Sends a request to the leader, which replies through this monitor (`forward_request_leader`).
     func forwardToLeader(_ request: Request) {
-        // A request is forwarded once: who sent it here sends it again after the next election.
+        // A request is never forwarded a second hop. The peon that sent it resends it after the next
+        // election.
         guard request.session.proxy == nil else { return }
-        // Nobody says for a monitor what only a monitor may say.
+        // Messages that only monitors may send are never forwarded on another sender's behalf.
         guard type(of: request.message.body).access.isForwardable else { return endWithoutReply(request) }
         guard isPeon else { return settle(request) { .retry(.whenInQuorum) } }
         guard !request.isLocal || request.command == nil else {
@@ -51,11 +53,11 @@ extension Monitor {
         send(forward, toRank: leader, tid: UInt64(electionEpoch))
     }
 
-    /// The number by which a request is known in the values that change something for it.
+    /// Returns the number that identifies a request in Paxos values, and assigns one on first use.
     private func number(_ request: Request) -> UInt64 {
         if let number = request.number { return number }
         if lastRequestNumber == 0 {
-            // Numbers of an earlier process of this monitor must not be taken for this one's.
+            // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
             lastRequestNumber = random << 24 | (program.isCephs ? 0 : RequestMark.readByPeonBit)
         }
@@ -64,7 +66,7 @@ extension Monitor {
         return lastRequestNumber
     }
 
-    /// Forwards again what has not been answered, to the leader of the new quorum (`resend_routed_requests`).
+    /// Resends unanswered requests to the leader of the new quorum (`resend_routed_requests`).
     func resendRouted() {
         guard isInQuorum else { return }
         let waiting = routed.sorted { $0.key < $1.key }
@@ -106,7 +108,7 @@ extension Monitor {
         dispatch(forwarded)
     }
 
-    /// Answers a request through the peon that forwarded it; nil tells it that nothing more will come (`no_reply`).
+    /// Replies through the peon that forwarded a request; nil means that there will be no reply (`no_reply`).
     func sendRoute(_ answer: MessageEnvelope?, for request: Request, to proxy: Session.Proxy) {
         var route = MRoute(sessionMonTid: proxy.tid)
         route.message = answer.map { EmbeddedMessage($0) }
@@ -120,11 +122,10 @@ extension Monitor {
         sendRoute(nil, for: request, to: proxy)
     }
 
-    /// The leader answers a request that went there. An answer of an earlier leader, or of an earlier epoch, is late:
-    /// what was refused there is on its way again, and may be carried out.
+    /// Relays the leader's reply to the client whose request was forwarded.
     func receiveRoute(_ message: MRoute, _ request: Request) {
-        // An answer counts from the leader that has the request now. One of an earlier leader may refuse what the new
-        // one carries out.
+        // Accept a reply only from the leader that has the request now. An earlier leader may have refused a
+        // request that has since been resent and that the new leader executes.
         guard isPeon, rank(of: request.session) == leader,
             routed[message.sessionMonTid]?.epoch == electionEpoch,
             let routed = routed.removeValue(forKey: message.sessionMonTid)
@@ -138,15 +139,15 @@ extension Monitor {
         }
     }
 
-    /// Whether a forwarded request, or its answer, was sent in this election epoch. 0 is what Ceph's own monitors send:
-    /// their messages come in order, and end with the connection.
+    /// Whether a forwarded request was sent in the current election epoch. ceph-mon sends 0 instead of an
+    /// epoch, which is accepted: its messages arrive in order and do not outlive their connection.
     private func isOfThisEpoch(_ message: MessageEnvelope) -> Bool {
         message.tid == 0 || message.tid == UInt64(electionEpoch)
     }
 
     // MARK: Marks
 
-    /// How a value names a request that it carries out; nil for what has no client here.
+    /// The mark by which a Paxos value names a request; nil for a request from within this process.
     func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
         if let proxy = request.session.proxy {
             return request.session.proxyName.map {
@@ -157,7 +158,8 @@ extension Monitor {
         return RequestMark(monitor: name, number: number(request), answer: answer)
     }
 
-    /// Tells the requests that came here and that a committed value carries out.
+    /// Finds this monitor's requests among the marks of a committed value and records that they were
+    /// executed.
     func noteMarks(in transaction: StoreTransaction) {
         guard operations.hasNumbered else { return }
         for mark in RequestMark.all(of: name, in: transaction) {
@@ -166,8 +168,8 @@ extension Monitor {
         }
     }
 
-    /// The value is committed, and nobody answers from the state before it. So the client need not wait until this monitor
-    /// has applied it.
+    /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor
+    /// serves reads from the state before it, so the client need not wait until this monitor has applied it.
     private func answerRouted(by mark: RequestMark) {
         guard isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.answer,
             routed[mark.number]?.epoch == electionEpoch, let one = routed.removeValue(forKey: mark.number)
@@ -175,21 +177,22 @@ extension Monitor {
         reply(to: one.request, answer, version: paxos.lastCommitted + 1)
     }
 
-    /// Answers a request whose change was committed although its leader could not say so any more.
+    /// Finishes a request whose change was committed although its leader never replied.
+    /// - Returns: whether the request is finished and must not be executed again.
     func answerIfApplied(_ request: Request) -> Bool {
         guard !hasFault(.applyForwardedTwice) else { return false }
         guard let number = request.number else { return false }
         guard let mark = request.carriedOut else {
             guard number <= lastUnknownMark else { return false }
-            // Perhaps it is done, perhaps not: its client has to see for itself.
+            // The outcome is unknown, so close the connection and leave the retry to the client.
             if request.takeAnswer() { environment.close(request.session.connection) }
             return true
         }
         environment.log(5, .mon, "request \(number) was carried out by an earlier leader")
         switch request.message.body {
         case is MMonCommand: reply(to: request, mark.answer ?? CommandReply())
-        // Their senders wait for an answer that only its leader knew. What is there is not made again, and of two numbers for
-        // a snapshot one is never used.
+        // These senders need a reply that only the old leader had, so the requests run again. That is safe:
+        // an existing object is not created twice, and a second snapshot ID only leaves the first one unused.
         case is MPoolOp, is MRemoveSnaps, is MOSDMarkMeDown: return false
         default: endWithoutReply(request)
         }

@@ -3,12 +3,12 @@ import CephMessages
 import CephTypes
 import DequeModule
 
-/// Requests that are not done yet (`ops`), and the last that are (src/common/TrackedOp.h). A request is done when
-/// nothing refers to it any more.
+/// Tracks the requests in flight (`ops`) and keeps a history of finished ones (src/common/TrackedOp.h). A
+/// request is finished when its last reference is released.
 public final class OperationTracker {
-    /// What is kept of a request.
+    /// The record of one request.
     public struct Operation {
-        /// nil where it was large: only its description is kept then.
+        /// The request's message; nil if it was large, in which case only its description is kept.
         let message: MessageEnvelope?
         let description: String
         public let source: EntityName
@@ -22,28 +22,29 @@ public final class OperationTracker {
     private struct Entry { unowned let request: Request }
 
     private let environment: any Environment
-    /// Each knows its place here.
+    /// The requests in flight. Each stores its index here in `placeInTracker`.
     private var inFlight: [Entry] = []
-    /// Of these, the ones that values may name.
+    /// The requests in flight that have a number, by which Paxos values can name them.
     private var numbered: [UInt64: Entry] = [:]
     private var isStopped = false
-    /// The last that were done, the oldest first; `mon_op_history_size` of them.
+    /// The last `mon_op_history_size` finished requests, oldest first.
     private var recent: Deque<Operation> = []
-    /// The last that took longer than `mon_op_history_slow_op_threshold`, the oldest first.
+    /// The last finished requests that reached `mon_op_history_slow_op_threshold`, oldest first.
     private var slow: Deque<Operation> = []
     var limits: Limits { didSet { forgetWhatIsTooMuch() } }
 
-    /// Bytes of a message that is remembered as it is.
+    /// The size in bytes of the largest message that the history keeps in full.
     private static let largestKept = 16 << 10
 
-    /// How much is remembered.
+    /// The limits on the history of finished requests.
     struct Limits {
         var recent: Int
         var duration: Duration
         var slow: Int
         var slowThreshold: Duration
 
-        /// `mon_enable_op_tracker` turns the memory off, not the list of requests that are not done: the monitor needs that.
+        /// Reads the limits. `mon_enable_op_tracker` turns off only the history, because the monitor itself
+        /// needs the list of requests in flight.
         init(_ options: MonitorOptions) {
             let isEnabled = options.bool("mon_enable_op_tracker")
             recent = isEnabled ? options.int("mon_op_history_size") : 0
@@ -66,17 +67,17 @@ public final class OperationTracker {
     /// Gives a request the number by which ``request(number:)`` finds it.
     func number(_ request: Request, _ number: UInt64) {
         request.number = number
-        // Who is not tracked does not say when it ends.
+        // An untracked request never reports its end, so its unowned entry would dangle.
         if request.tracker === self { numbered[number] = Entry(request: request) }
     }
 
-    /// Whether there are requests with numbers.
+    /// Whether any request in flight has a number.
     var hasNumbered: Bool { !numbered.isEmpty }
 
-    /// The request that has the number, if it is not done.
+    /// The request in flight that has this number, if any.
     func request(number: UInt64) -> Request? { numbered[number]?.request }
 
-    /// The request is about to be deallocated.
+    /// Moves a request to the history. Called just before the request is deallocated.
     func end(_ request: Request) {
         let last = inFlight.removeLast()
         if request.placeInTracker < inFlight.count {
@@ -96,7 +97,7 @@ public final class OperationTracker {
         while slow.count > max(limits.slow, 0) { slow.removeFirst() }
     }
 
-    /// The monitor is ending: requests that end with it are nobody's business, and its environment may be gone.
+    /// Stops recording history at shutdown, when the environment may be gone before the last requests are.
     package func stop() { isStopped = true }
 
     private func describe(_ request: Request, isDone: Bool = false) -> Operation {
@@ -109,17 +110,18 @@ public final class OperationTracker {
             events: request.events, isForwarded: request.isForwarded)
     }
 
-    /// To read all of a large command once more costs as much as to carry it out.
+    /// A short description of a large request. Parsing a large command again would cost as much as executing
+    /// it.
     private func summary(of request: Request) -> String {
         guard request.message.body is MMonCommand else { return String("\(request.message)".prefix(1000)) }
         return "mon_command(\(request.command?.command.prefix ?? "") … of \(request.size) bytes)"
     }
 
-    /// How many are not done.
+    /// The number of requests in flight.
     public var count: Int { inFlight.count }
 
-    /// How many have been under way for longer, and for how long the oldest of all has been; zeros where none
-    /// was too long (`OpTracker::visit_ops_in_flight`).
+    /// The number of requests in flight for longer than `limit`, and the age of the oldest; zeros if there
+    /// are none (`OpTracker::visit_ops_in_flight`).
     func slow(longerThan limit: Duration) -> (count: Int, oldest: Duration) {
         let now = environment.monotonicTime
         let ages = inFlight.map { now - $0.request.received }
@@ -129,14 +131,14 @@ public final class OperationTracker {
 
     // MARK: Dumps
 
-    /// `ops`: the oldest first.
+    /// Writes the output of `ops`, oldest request first.
     public func dumpInFlight(to formatter: inout CephFormatter) {
         let operations = inFlight.map { describe($0.request) }.sorted { $0.received < $1.received }
         formatter.array("ops") { list in for one in operations { dump(one, to: &list) } }
         formatter.int("num_ops", operations.count)
     }
 
-    /// `dump_historic_ops` and, with the longest first, `dump_historic_ops_by_duration`
+    /// Writes the output of `dump_historic_ops` or, with `longestFirst`, of `dump_historic_ops_by_duration`.
     public func dumpRecent(longestFirst: Bool = false, to formatter: inout CephFormatter) {
         let now = environment.monotonicTime
         let recent = longestFirst ? recent.sorted { $0.duration > $1.duration } : Array(recent)

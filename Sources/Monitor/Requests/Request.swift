@@ -3,35 +3,35 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// A message on its way through the monitor: it may wait, be tried again, go to the leader, and is answered
-/// at most once (src/mon/MonOpRequest.h).
+/// A received message and its progress through the monitor (src/mon/MonOpRequest.h). A request may wait, be
+/// retried or be forwarded to the leader, and gets at most one reply.
 public final class Request {
     public let message: MessageEnvelope
     public let session: Session
-    /// When it came.
+    /// The monotonic time at which the message arrived.
     public let received: Duration
-    /// The election epoch then.
+    /// The election epoch in which the message arrived.
     let epoch: UInt32
-    /// The number under which it is known to the leader and in the values that change something for it.
+    /// The number that identifies the request to the leader and in Paxos values.
     var number: UInt64?
-    /// It went to a leader.
+    /// Whether the request was forwarded to a leader.
     var isForwarded = false
-    /// On the leader: the value that carries it out has its answer, and the peon that forwarded it reads that.
+    /// On the leader: whether the Paxos value carries the reply, which the forwarding peon then sends itself.
     var isAnsweredByValue = false
-    /// What a committed value says of it.
+    /// The request's mark in a committed value, which proves that the request was executed.
     var carriedOut: RequestMark?
-    /// Receives the answer if a caller in this process asks (the admin socket), not a connection.
+    /// Receives the reply if the caller is in this process (the admin socket) instead of on a connection.
     let localReply: ((MessageEnvelope) -> Void)?
-    /// The parsed command, once it was allowed.
+    /// The parsed command, set once it has passed the access check.
     var command: (command: Command, arguments: CommandArguments)?
     private(set) var isAnswered = false
-    /// What happened to it, with times: for `ops`.
+    /// The steps that the request has gone through, with their times, for `ops`.
     public private(set) var events: [(time: Duration, what: String)] = []
     /// Keeps the request's share of the messenger's budgets until it is finished.
     var reservation: AnyObject?
-    /// Bytes of the message, where they were told.
+    /// The size of the message in bytes; 0 if unknown.
     var size = 0
-    /// Who counts it.
+    /// The tracker that lists this request as in flight.
     var tracker: OperationTracker?
     var placeInTracker = 0
 
@@ -48,12 +48,12 @@ public final class Request {
 
     deinit { tracker?.end(self) }
 
-    /// Whether it came from this process.
+    /// Whether the request came from within this process.
     var isLocal: Bool { localReply != nil }
 
     func mark(_ what: String, at time: Duration) { events.append((time, what)) }
 
-    /// Whether it may be answered now; true only once.
+    /// Claims the right to reply. Returns true only on the first call.
     func takeAnswer() -> Bool {
         defer { isAnswered = true }
         return !isAnswered

@@ -1,15 +1,15 @@
 import CephMessages
 import CephTypes
 
-/// The one way of a message or a command to its service, and back to who asked.
+/// The single path by which a message or command reaches its service and its reply reaches the sender.
 ///
-/// A request may have to wait, or to go to the leader: then it comes here again, from the beginning. It is carried out
-/// once (``answerIfApplied(_:)``), and answered once (`Request.takeAnswer`).
+/// A request that has to wait or be forwarded later takes this path again from the start. It is still
+/// executed only once (``answerIfApplied(_:)``) and gets only one reply (`Request.takeAnswer`).
 extension Monitor {
-    /// Brings a request to a service that can serve it now.
+    /// Hands a request to a service as soon as the service can handle it.
     /// - Parameters:
-    ///   - version: what the sender has seen of the service's maps; it is not answered from older ones.
-    ///   - read: answers from what is committed, on any member of the quorum; nil where something is to be changed.
+    ///   - version: the service's version that the sender has seen; the reply never comes from an older one.
+    ///   - read: replies from committed state, on any quorum member; returns nil if a change is needed.
     ///   - change: changes the pending state, on the leader.
     func pass(
         _ request: Request, to service: any PaxosService, version: UInt64 = 0,
@@ -28,7 +28,7 @@ extension Monitor {
         }
     }
 
-    /// Does what a handler wants to happen with a request.
+    /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
     func settle(
         _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
     ) {
@@ -58,7 +58,7 @@ extension Monitor {
         }
     }
 
-    /// Answers that something cannot be done, and why.
+    /// Rejects a request. A command gets the error as its reply; any other message ends without a reply.
     func refuse(_ request: Request, _ error: any Error) {
         let refusal = error as? CommandError ?? CommandError(.input, "\(error)")
         environment.log(
@@ -73,7 +73,8 @@ extension Monitor {
         }
     }
 
-    /// - Parameter done: answers when the change is committed.
+    /// Proposes a service's pending change, and finishes the request once it is committed.
+    /// - Parameter done: sends the reply after the commit.
     private func propose(
         _ request: Request, _ service: (any PaxosService)?, _ answer: CommandReply? = nil, now: Bool,
         _ done: (() throws -> Void)?
@@ -110,6 +111,7 @@ extension Monitor {
 }
 
 extension PaxosService {
-    /// For requests that change this service besides their own: they wait until that is possible.
+    /// Makes a request wait until this service is writeable. For handlers that change a second service
+    /// besides their own.
     func mustBeWriteable() throws(Retry) { if !isWriteable { throw .whenWriteable(self) } }
 }

@@ -3,27 +3,29 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// That a value carries out a request: who took the request from its client, and what the answer is.
+/// A record in a Paxos value that the value executes a request: which monitor received it, and the reply.
 ///
-/// In the value, two operations for a key that never stays: the answer is put at `mon_forward/NAME.TID`, and erased. A
-/// monitor of Ceph applies both and has no more keys than before; this one applies neither. A request that is answered
-/// with nothing has only the second.
+/// A mark is a pair of operations that cancel out: a put of the reply at `mon_forward/NAME.TID`, and an erase
+/// of the same key. ceph-mon applies both, which leaves its store unchanged; swift-ceph-mon applies neither.
+/// A mark without a reply has only the erase.
 ///
-/// A peon that finds an answer in a committed value gives it to its client. So the leader need not send it once more, if the
-/// request's number says that the peon does that (``readByPeonBit``).
+/// A peon that finds a reply in a committed value sends it to its client. The leader then need not send the
+/// reply as well, provided that the request's number says that the peon does this (``readByPeonBit``).
 struct RequestMark {
     /// The name of the monitor that the client talks to.
     let monitor: String
-    /// The request's number there.
+    /// The number that this monitor gave the request.
     let number: UInt64
     var answer: CommandReply?
-    /// On the leader, until the value is made.
+    /// The request itself; set only on the leader, until the value is encoded.
     var request: Request?
 
-    /// The bit in the numbers of a monitor that answers from marks. Those of Ceph and of earlier versions never reach it.
+    /// Set in the request numbers of a monitor that replies from marks. The numbers of ceph-mon and of
+    /// earlier versions of swift-ceph-mon never grow large enough to have this bit.
     static let readByPeonBit: UInt64 = 1 << 62
     private static let prefix = "mon_forward"
-    /// A longer answer is not worth carrying through a round for the rare case that its leader dies.
+    /// The size limit for a reply in a mark. A longer reply is not worth replicating for the rare case that
+    /// the leader dies.
     private static let longestAnswer = 65536
 
     func append(to transaction: inout StoreTransaction) {
@@ -51,7 +53,7 @@ struct RequestMark {
             case .erase(let key) where key.prefix == prefix:
                 defer { encodedAnswer = nil }
                 guard let number = number(in: key.key, of: monitor) else { continue }
-                // Without an answer that can be read, the request is done all the same.
+                // The request was executed even if its reply cannot be decoded.
                 let answer = encodedAnswer.flatMap { try? self.answer(in: $0) }
                 marks.append(RequestMark(monitor: monitor, number: number, answer: answer))
             default: break
@@ -60,14 +62,15 @@ struct RequestMark {
         return marks
     }
 
-    /// A value without its marks. They would be most of its keys, and each costs the store as much as one that stays.
+    /// A value without its marks. Marks would be most of its keys, and each would cost the store as much as a
+    /// real write.
     static func removing(from transaction: consuming StoreTransaction) -> StoreTransaction {
         var rest = transaction
         rest.leaveOut(prefix: prefix)
         return rest
     }
 
-    /// The number in `NAME.TID`; nil where the name is another one.
+    /// The number in a key `NAME.TID`; nil if NAME is another monitor.
     private static func number(in key: String, of monitor: String) -> UInt64? {
         let bytes = key.utf8
         guard let dot = bytes.lastIndex(of: UInt8(ascii: ".")), bytes[..<dot].elementsEqual(monitor.utf8)
@@ -75,7 +78,7 @@ struct RequestMark {
         return UInt64(key[bytes.index(after: dot)...])
     }
 
-    /// Only what succeeded changes something, so that there is no code.
+    /// Decodes the reply in a mark. It has no result code, because only successful requests change anything.
     private static func answer(in value: ByteBuffer) throws -> CommandReply {
         var decoder = CephDecoder(value)
         return CommandReply(status: try decoder.decode("status"), output: try decoder.decode("output"))

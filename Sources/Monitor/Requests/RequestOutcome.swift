@@ -1,26 +1,27 @@
-/// The next step for a request, as its handler decides. To refuse a request, it throws a ``CommandError``.
+/// The next step for a request, as decided by its handler. A handler rejects a request by throwing a
+/// ``CommandError``.
 public enum RequestOutcome {
-    /// Nothing more: it is answered, or there is no answer.
+    /// The request is finished: it has had its reply, or needs none.
     case answered
-    /// Somebody keeps it, and answers later.
+    /// The handler has kept the request and will reply later.
     case later
-    /// Answer a command now.
+    /// Reply to a command now.
     case reply(CommandReply)
-    /// The service's pending state was changed: propose it, and answer the command when it is committed. Where it must
-    /// not wait for more changes (`force_immediate_propose`), `now` is true.
+    /// The handler changed the service's pending state: propose it, and reply to the command after the
+    /// commit. With `now`, the proposal does not wait for further changes (`force_immediate_propose`).
     case propose(CommandReply, now: Bool = false)
-    /// The same for a message; `then` answers it.
+    /// Like `propose`, for a message that is not a command; `then` replies after the commit.
     case changed(now: Bool = false, then: (() throws -> Void)? = nil)
-    /// Only the leader can answer it.
+    /// Forward the request to the leader.
     case forward
     case retry(Retry)
 }
 
-/// When a request is tried again from the beginning. A handler may also throw it.
+/// The event after which a request is retried from the start. A handler may also throw it.
 public enum Retry: Error {
-    /// What is pending in the service of the request has been committed; it is proposed for that.
+    /// Propose the pending changes of the request's service, and retry once they are committed.
     case whenCommitted
-    /// A service, by its name, can be read as of a version.
+    /// Retry once the named service is readable at this version or a later one.
     case whenReadable(service: String, version: UInt64)
     case whenWriteable(service: String)
     case whenInQuorum

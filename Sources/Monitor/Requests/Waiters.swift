@@ -1,14 +1,14 @@
-/// Why something that waited goes on.
+/// The reason why a waiting action is resumed.
 public enum WakeReason: Sendable {
-    /// What it waited for is there.
+    /// The awaited event has happened.
     case ready
     /// The monitor left the quorum or lost its leader: try again from the beginning.
     case again
-    /// It will never be: the monitor shuts down.
+    /// The event will never happen, because the monitor is shutting down.
     case cancelled
 }
 
-/// Who waits for one thing, in the order in which they came.
+/// The actions that wait for one event, in order of arrival.
 struct Waiters {
     typealias Action = (WakeReason) -> Void
     private var actions: [Action] = []
@@ -18,7 +18,7 @@ struct Waiters {
 
     mutating func add(_ action: @escaping Action) { actions.append(action) }
 
-    /// Empties the list; who waits again during a wake-up waits for the next one.
+    /// Removes and returns all actions. An action that is added while they run waits for the next event.
     mutating func takeAll() -> [Action] {
         defer { actions = [] }
         return actions
