@@ -3,18 +3,18 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// One command that somebody gave: arguments, who asks, and the way back.
+/// One invocation of a command: its arguments, its sender, and the means to reply.
 public struct CommandCall {
     public unowned let monitor: Monitor
     public let arguments: CommandArguments
-    /// The message that it came in, or that was made for a caller in this process.
+    /// The request that carried the command, or that was created for a caller in this process.
     public let request: Request
 
     public var prefix: String { arguments.prefix }
     public var session: Session { request.session }
-    /// The release in whose form the answer is.
+    /// The release whose output format the reply uses.
     public var level: CephRelease { monitor.level }
-    /// The bulk data that came with it (`-i FILE`).
+    /// The input data sent with the command (`-i FILE`).
     public var input: ByteBuffer { request.message.body.data }
 
     /// The requested output format; nil for plain text.
@@ -39,10 +39,10 @@ public struct CommandCall {
         try form.reply(plain: try plain(), body)
     }
 
-    /// Answers what a handler has kept; once, later calls do nothing.
+    /// Replies to a command whose handler returned `.later`. Only the first call has an effect.
     public func reply(_ answer: CommandReply) { monitor.reply(to: request, answer) }
 
-    /// Whether the session's capabilities allow it.
+    /// Whether the session's caps allow this command.
     func isAllowed(module: String, needs: CapPermissions) -> Bool {
         if session.caps.isUnlimited { return true }
         return session.caps.isCapable(

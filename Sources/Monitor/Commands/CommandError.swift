@@ -1,12 +1,12 @@
 import NIOCore
 
-/// The refusal of a command.
+/// The error with which a command is rejected.
 public struct CommandError: Error, Equatable, CustomStringConvertible {
     /// The reply's result: negative, `-22` for EINVAL.
     public let code: Int32
     /// The reply's status text.
     public let status: String
-    /// Output in spite of the error; empty for most.
+    /// Output that is sent despite the error; usually empty.
     public var output = ByteBuffer()
 
     public init(code: Int32, status: String) {
@@ -20,19 +20,19 @@ public struct CommandError: Error, Equatable, CustomStringConvertible {
     static let obsolete = CommandError(
         .notSupported, "command is obsolete; please check usage and/or man page")
 
-    /// An error without words of its own, as `cpp_strerror` says it.
+    /// An error whose text is only the number and its `strerror` message, as in Ceph's `cpp_strerror`.
     static func plain(_ number: ErrorNumber) -> CommandError {
         CommandError(number, "(\(number.rawValue)) \(number.words)")
     }
 
-    /// `EINVAL`; the number where it has no name here.
+    /// The symbolic name, such as `EINVAL`; the number if ``ErrorNumber`` has no name for it.
     public var name: String { ErrorNumber(rawValue: -code)?.symbol ?? "\(-code)" }
 
     public init(_ number: ErrorNumber, _ status: String) {
         self.init(code: -number.rawValue, status)
     }
 
-    /// - Parameter code: a negative number, also one that ``ErrorNumber`` does not name.
+    /// - Parameter code: a negative error number, which ``ErrorNumber`` need not have a case for.
     public init(code: Int32, _ status: String) {
         self.code = code
         self.status = status

@@ -4,7 +4,7 @@ import CephEncoding
 /// or of numbers (src/common/cmdparse.cc, `cmdmap_from_json`). Every client's requests pass through here, so
 /// it builds no tree of values first.
 struct CommandJSON {
-    /// The text is not such an object. Ceph tells the sender no more than that.
+    /// The input is not a JSON object of that shape. Like Ceph, the parser reports no details.
     struct Malformed: Error {}
 
     private let bytes: [UInt8]
@@ -136,14 +136,14 @@ struct CommandJSON {
         guard index > start else { throw Malformed() }
     }
 
-    // MARK: Texts
+    // MARK: Strings
 
     private mutating func text() throws(Malformed) -> String {
         try take("\"")
         let start = index
         index = bytes.withUnsafeBytes { Self.endOfPlainText(in: $0, from: start) }
         if peek == UInt8(ascii: "\"") {
-            // Nearly all are ASCII without escapes, which needs no copy and no check.
+            // Most strings are ASCII without escapes, and need neither a temporary copy nor validation.
             defer { index += 1 }
             return bytes[start..<index].withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
         }
@@ -163,14 +163,16 @@ struct CommandJSON {
         return text
     }
 
-    /// The place of the next quote, backslash, control character or byte that is not ASCII; the end, if there is none.
+    /// The offset of the next quote, backslash, control character or non-ASCII byte; the end if there is
+    /// none.
     private static func endOfPlainText(in bytes: UnsafeRawBufferPointer, from start: Int) -> Int {
         let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
         func each(_ byte: UInt8) -> UInt64 { UInt64(byte) &* 0x0101_0101_0101_0101 }
         var index = start
         while index + 8 <= bytes.count {
             let word = bytes.loadUnaligned(fromByteOffset: index, as: UInt64.self)
-            // Among ASCII bytes, a subtraction sets a highest bit only if one of them is too small for it.
+            // Tests eight bytes at once: if all are ASCII, a subtraction sets a high bit only when a byte
+            // underflows.
             let controls = word &- each(0x20)
             let (quotes, backslashes) = ((word ^ each(quote)) &- each(1), (word ^ each(backslash)) &- each(1))
             guard (word | controls | quotes | backslashes) & each(0x80) == 0 else { break }

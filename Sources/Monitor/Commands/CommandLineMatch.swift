@@ -1,10 +1,10 @@
 import CephTypes
 
-/// Why typed words are not a certain command.
+/// The reason why a command line does not match a signature.
 enum CommandLineMismatch: Error {
-    /// Another command was meant: a word of this one differs or is missing, or values that it needs.
+    /// The line is meant for another command: a literal word differs or is missing, or required values are.
     case otherCommand
-    /// It is this command, with a mistake.
+    /// The line is meant for this command but contains an error.
     case wrong(String)
 }
 
@@ -13,11 +13,11 @@ struct CommandLineMatch {
     private(set) var values: [String: CommandValue] = [:]
     private let named: [String: CommandParameter]
     private var rest: ArraySlice<String>
-    /// `injectargs` has options as its values.
+    /// Whether the command is `injectargs`, whose values themselves start with `--`.
     private let isInjection: Bool
-    /// How many words and values have found their place.
+    /// The number of words and values matched so far.
     private var count = 0
-    /// What is wrong with the next word, if an optional parameter has left it to those after it.
+    /// The reason why an optional parameter rejected the next word; reported if no later parameter takes it.
     private var passedOver: String?
 
     /// - Throws: ``CommandLineMismatch``
@@ -89,7 +89,7 @@ struct CommandLineMatch {
             text = "true"
             rest.removeFirst()
         } else {
-            // The last word is a value itself: some switches are words.
+            // With no value after it, treat the word as a value itself: some flags are declared as choices.
             guard rest.count > 1 else { return nil }
             text = rest[rest.startIndex + 1]
             rest.removeFirst(2)

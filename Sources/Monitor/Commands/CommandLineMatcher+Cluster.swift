@@ -3,12 +3,12 @@ import FoundationEssentials
 import NIOCore
 
 extension CommandLineMatcher {
-    /// The commands that a cluster has described: its answer to `get_command_descriptions`.
+    /// Creates a matcher from a cluster's reply to `get_command_descriptions`.
     /// - Throws: `DecodingError`
     public init(describedBy answer: ByteBuffer) throws {
         let described = try JSONDecoder().decode(
             [String: DescribedCommand].self, from: Data(answer.readableBytesView))
-        // cmd000 … cmd999, cmd1000: their order decides between two that fit equally well.
+        // Sort the keys numerically (cmd999 before cmd1000), because the order breaks ties between matches.
         let sorted = described.sorted { ($0.key.utf8.count, $0.key) < ($1.key.utf8.count, $1.key) }
         self.init(
             sorted.map { _, command in
@@ -29,7 +29,7 @@ private struct DescribedCommand: Decodable {
 
     /// A word, or a parameter with its attributes.
     struct Part: Decodable {
-        /// In the grammar of ``CommandSignature``.
+        /// The part in the grammar of ``CommandSignature``.
         let text: String
 
         init(from decoder: any Decoder) throws {
@@ -44,7 +44,8 @@ private struct DescribedCommand: Decodable {
         }
     }
 
-    /// Text up to 17; truth values and numbers since.
+    /// An attribute's value as text. Ceph sends strings up to release 17, and also booleans and numbers
+    /// since.
     struct Attribute: Decodable {
         let text: String
 

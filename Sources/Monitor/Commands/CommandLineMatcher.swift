@@ -4,9 +4,9 @@ import CephTypes
 /// the same words send the same JSON.
 public struct CommandLineMatcher: Sendable {
     let commands: [CommandDescription]
-    /// Those of the commands, in their order.
+    /// The parsed signatures of ``commands``, in the same order.
     private let signatures: [CommandSignature]
-    /// The words of commands that are only known to be answered by somebody else.
+    /// The prefixes of commands that the manager handles, used only to explain why they do not match.
     let ofOthers: [String]
 
     public init(_ commands: [CommandDescription], ofOthers: [String] = []) {
@@ -18,13 +18,13 @@ public struct CommandLineMatcher: Sendable {
     /// The command that fits the words best, with its arguments.
     /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason where one command was clearly meant.
     public func match(_ typed: [String]) throws -> CommandArguments {
-        // Somebody may have put the whole command into quotes.
+        // The user may have quoted the whole command as one argument.
         let words = (typed.first ?? "").split(separator: " ").map(String.init) + typed.dropFirst()
         for candidate in candidates(for: words) {
             do {
                 let values = try CommandLineMatch(candidate.signature, words).values
                 var arguments = CommandArguments(prefix: candidate.signature.prefix, values)
-                // `ceph` sends along whom it asks, and how.
+                // `ceph` also sends the target daemon and whether it polls.
                 if candidate.flags.contains(.manager) { arguments["target"] = .strings(["mon-mgr", ""]) }
                 if candidate.flags.contains(.poll) { arguments["poll"] = .bool(true) }
                 return arguments
@@ -43,14 +43,14 @@ public struct CommandLineMatcher: Sendable {
         let requiredCount: Int
     }
 
-    /// The commands with which the most words agree; first those that need the fewest.
+    /// The commands that match the most words, ordered by their number of required parts, fewest first.
     private func candidates(for words: [String]) -> [Candidate] {
         guard let first = words.first else { return [] }
         var best: (score: Int, found: [Candidate]) = (2, [])
         for (command, signature) in zip(commands, signatures)
         where command.signature.hasPrefix(first) && !command.flags.contains(.obsolete) {
             let count = signature.agreement(with: words, isLastPartial: true)
-            // One that was typed to the end is better than one whose last word was only begun.
+            // An exact match of the last word scores higher than a prefix match.
             let isWhole = count == signature.agreement(with: words, isLastPartial: false)
             let score = 2 * count + (isWhole ? 1 : 0)
             guard score >= best.score else { continue }
@@ -67,7 +67,7 @@ public struct CommandLineMatcher: Sendable {
 }
 
 extension CommandRegistry {
-    /// Finds commands among those that a monitor answers itself.
+    /// A matcher for the commands that the monitor handles itself.
     public var matcher: CommandLineMatcher {
         CommandLineMatcher(
             commands.map(\.description),
@@ -75,15 +75,15 @@ extension CommandRegistry {
     }
 
     /// The command that fits the words best, with its arguments.
-    /// - Throws: ``CommandError`` (EINVAL) if none fits, with the complaint of the closest one.
+    /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason why the closest one does not.
     public func match(_ typed: [String]) throws -> CommandArguments {
         var arguments = try matcher.match(typed)
-        // The monitor itself is asked.
+        // The command goes to the monitor itself, never to a manager.
         arguments["target"] = nil
         return arguments
     }
 
-    /// The commands that begin with these words, each with what it does.
+    /// The usage and description of each command that begins with these words.
     public func help(on words: [String]) -> String { matcher.help(on: words) }
 }
 
@@ -99,7 +99,7 @@ extension CommandSignature.Part {
         if case .parameter(let parameter) = self { parameter.isList } else { false }
     }
 
-    /// Whether a typed word may stand here.
+    /// Whether a typed word matches this part of a signature.
     fileprivate func fits(_ word: String, isPartial: Bool) -> Bool {
         switch self {
         case .word(let own): isPartial ? own.hasPrefix(word) : own == word
@@ -111,8 +111,8 @@ extension CommandSignature.Part {
 }
 
 extension CommandSignature {
-    /// How many of the required parts the words fill before one contradicts.
-    /// - Parameter isLastPartial: whether the last word may be the beginning of one.
+    /// The number of required parts that the words match before the first mismatch.
+    /// - Parameter isLastPartial: whether the last word may be only a prefix of the expected word.
     fileprivate func agreement(with words: [String], isLastPartial: Bool) -> Int {
         var rest = words[...]
         var count = 0

@@ -7,10 +7,11 @@ struct UnfitWord: Error {
     init(_ reason: String) { self.reason = reason }
 }
 
-// Which words a parameter takes, and what is sent for them.
+// Validates typed words against a parameter's type and converts them to JSON values.
 extension CommandParameter {
     /// The value of a word; several for a list, whose values may also be joined by commas.
-    /// - Parameter isNamed: whether the word came with the parameter's name. Otherwise a text may have commas of its own.
+    /// - Parameter isNamed: whether the word was given as `--name value`. A positional string is not split at
+    ///   commas.
     /// - Throws: ``UnfitWord``
     func values(of word: String, isNamed: Bool = false) throws -> [CommandValue] {
         guard isList, isNamed || type != "CephString" else { return [try value(of: word)] }
@@ -96,7 +97,7 @@ extension CommandParameter {
         }
     }
 
-    /// As Python reads a number with its base: `0x10` and `1_000` too, but not `010`.
+    /// Parses an integer as Python's `int(word, 0)` does: `0x10` and `1_000` are valid, `010` is not.
     private static func integer(_ word: String) -> Int64? {
         var digits = word[...]
         let isNegative = digits.hasPrefix("-")
@@ -114,7 +115,7 @@ extension CommandParameter {
     }
 
     private static func fraction(_ word: String) -> Double? {
-        // Swift would take hexadecimal ones too.
+        // Swift would also accept hexadecimal floats.
         guard !word.lowercased().contains("x"), let value = Double(word), value.isFinite else { return nil }
         return value
     }
@@ -128,7 +129,8 @@ extension Double {
 private struct CharacterClass {
     private var ranges: [ClosedRange<UInt32>] = []
 
-    /// nil for any other form, which then restricts nothing: the monitor has the last word.
+    /// Fails for any other syntax. The parameter is then not checked here, and validation is left to the
+    /// monitor.
     init?(_ text: String) {
         guard text.hasPrefix("["), text.hasSuffix("]"), !text.hasPrefix("[^"), !text.contains("\\") else {
             return nil

@@ -11,7 +11,7 @@ public final class Command: Sendable {
 
     /// The words before the first parameter, which clients send as `prefix`.
     public let prefix: String
-    /// As ``CommandTable`` has it at the cluster's level.
+    /// The command's entry in ``CommandTable`` for the cluster's release.
     public let description: CommandDescription
 
     enum Kind: Sendable { case read, write, monitor }
@@ -38,7 +38,8 @@ public final class Command: Sendable {
         self.handler = handler
     }
 
-    /// - Parameter signature: the words alone for commands of the table. What Ceph does not have has its parameters here.
+    /// - Parameter signature: only the prefix for a command in the table; the full signature for a command
+    ///   that Ceph does not have.
     private convenience init(
         _ signature: String, _ kind: Kind, _ owner: ObjectIdentifier?, _ handler: @escaping Handler
     ) {
@@ -59,7 +60,7 @@ public final class Command: Sendable {
         reading(words) { (service: S, call) in .reply(try body(service, call)) }
     }
 
-    /// The same where the answer may come later.
+    /// A command that reads a service's state and may reply later.
     static func reading<S: PaxosService>(
         _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> RequestOutcome
     ) -> Command {
@@ -86,7 +87,7 @@ public final class Command: Sendable {
         Command(words, .monitor, nil) { _, call in try body(call.monitor, call) }
     }
 
-    /// What is still listed, and refused.
+    /// The handler for obsolete commands, which are still listed but always rejected.
     fileprivate static let obsolete = Command.monitor("") { _, _ in
         throw CommandError.obsolete
     }
@@ -105,13 +106,13 @@ public final class Command: Sendable {
     }
 }
 
-/// The commands of a monitor at one level: those of the table that somebody carries out.
+/// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
 public struct CommandRegistry: Sendable {
     let level: CephRelease
-    /// In the order of the table.
+    /// The commands, in the order of the table.
     public private(set) var commands: [Command] = []
     private var byPrefix: [String: Int] = [:]
-    /// Those that the table does not have.
+    /// The commands that were added beyond the table.
     private var own: [Command] = []
 
     /// - Parameter handlers: a command without one is not listed, as if the level did not have it.
@@ -126,12 +127,12 @@ public struct CommandRegistry: Sendable {
     }
 
     private mutating func append(_ command: Command) {
-        // Several signatures may share their words, and then their handler.
+        // Several signatures may share a prefix, in which case they share a handler too.
         if byPrefix[command.prefix] == nil { byPrefix[command.prefix] = commands.count }
         commands.append(command)
     }
 
-    /// Adds what the table does not have.
+    /// Adds commands that the table does not have.
     mutating func add(_ more: [Command]) {
         for command in more { append(command) }
         own += more
@@ -154,8 +155,8 @@ public struct CommandRegistry: Sendable {
 
     /// `get_command_descriptions` (`dump_cmddesc_to_json`).
     /// - Parameters:
-    ///   - ofManager: what the manager says that it answers; the table's entries for managers are left out.
-    ///   - peer: the features of who asked.
+    ///   - ofManager: the commands that the manager has registered; they replace the table's manager entries.
+    ///   - peer: the features of the requesting client.
     func dump(
         to formatter: inout CephFormatter, with ofManager: [CommandDescription],
         for peer: CephFeatures = .reef

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// The answer to a command: result, status text and data of `MMonCommandAck`.
+/// The reply to a command: the result, status text and data of `MMonCommandAck`.
 public struct CommandReply: Equatable, Sendable {
     /// 0, or a negative error number.
     public var code: Int32

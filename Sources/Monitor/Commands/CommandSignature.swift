@@ -35,7 +35,7 @@ public struct CommandSignature: Sendable {
     }
 
     /// `sig` of `get_command_descriptions` (`dump_cmd_to_json`).
-    /// - Parameter peer: the features of who asked. Older programs end over what they don't know.
+    /// - Parameter peer: the features of the requesting client. Older clients crash on unknown attributes.
     public func dump(to formatter: inout CephFormatter, for peer: CephFeatures = .reef) {
         formatter.array("sig") { list in
             for part in parts {
@@ -71,7 +71,7 @@ public struct CommandParameter: Sendable {
 
     public var name: String { self["name"] ?? "" }
     public var type: String { self["type"] ?? "CephString" }
-    /// Any text but these two counts as false, even a misspelt one.
+    /// Whether the parameter is required. Any value of `req` other than `true` or `True` counts as false.
     public var isRequired: Bool { isTrue("req") }
     /// Whether the value may be given without the parameter's name.
     public var isPositional: Bool { isTrue("positional") }
@@ -87,7 +87,7 @@ public struct CommandParameter: Sendable {
     func dump(to formatter: inout CephFormatter, for peer: CephFeatures) {
         let isNew = formatter.level >= .reef && peer.contains(.serverQuincy)
         for (name, value) in attributes(for: peer) {
-            // Truth values are such since 18, and any text but these two counts as false.
+            // These attributes are JSON booleans since release 18. Any other spelling counts as false.
             if isNew, name == "req" || name == "positional" {
                 formatter.bool(name, value == "true" || value == "True")
             } else if isNew || formatter.level < .reef || name != "positional" {
@@ -96,7 +96,8 @@ public struct CommandParameter: Sendable {
         }
     }
 
-    /// Before 14 there were no truth values, but the word that people type.
+    /// The attributes for a client. Before release 14 there was no `CephBool`, so a flag is described as a
+    /// choice of one word.
     private func attributes(for peer: CephFeatures) -> [(name: String, value: String)] {
         guard type == "CephBool", !peer.contains(.serverNautilus) else { return attributes }
         let word = "--" + name.replacing("_", with: "-")

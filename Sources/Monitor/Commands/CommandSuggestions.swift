@@ -1,8 +1,8 @@
 import CephTypes
 
-/// Helps somebody who has mistyped a command, or does not know its rest.
+/// Suggestions for mistyped or incomplete commands.
 extension CommandLineMatcher {
-    /// The complaint about words that are no command, with the way out if there is one.
+    /// The error message for words that match no command, with a suggestion if there is one.
     func complaint(about words: [String]) -> String {
         let typed = words.joined(separator: " ")
         if ofOthers.contains(where: { $0.isBegin(of: typed) }) {
@@ -17,7 +17,8 @@ extension CommandLineMatcher {
         return "no valid command found; did you mean '\(near)'?"
     }
 
-    /// The commands that begin with these words, each with what it does; all, without words.
+    /// The usage and description of each command that begins with these words; of all commands if there are
+    /// no words.
     public func help(on words: [String]) -> String {
         let typed = words.joined(separator: " ")
         let shown = commands.filter { command in
@@ -33,14 +34,14 @@ extension CommandLineMatcher {
         }.joined()
     }
 
-    /// The commands that begin with whole words, sorted.
+    /// The sorted prefixes of the commands that begin with the typed words.
     private func beginning(with typed: String) -> [String] {
         guard !typed.isEmpty else { return [] }
         return Set(commands.map { CommandSignature.prefix(of: $0.signature) })
             .filter { typed.isBegin(of: $0) }.sorted()
     }
 
-    /// The command with the fewest letters that differ, if they are few. Arguments may follow what was typed.
+    /// The command at the smallest edit distance, if that distance is small. Trailing arguments are ignored.
     private func nearest(to words: [String]) -> String? {
         var best: (distance: Int, prefix: String)?
         for command in commands where !command.flags.contains(.obsolete) {
@@ -67,7 +68,7 @@ extension CommandSignature {
 }
 
 extension CommandParameter {
-    /// More than a usage has room for.
+    /// Whether there are too many choices to list in a usage line.
     var hasManyChoices: Bool { choices.count > 8 }
 
     var usage: String {
@@ -80,7 +81,7 @@ extension CommandParameter {
 }
 
 extension [String] {
-    /// The word with the fewest letters that differ from what was typed, if they are few.
+    /// The word at the smallest edit distance from `typed`, if that distance is small.
     public func nearest(to typed: String) -> String? {
         compactMap { word in typed.typingErrors(in: word).map { (errors: $0, word: word) } }
             .min { $0.errors < $1.errors }?.word
@@ -88,12 +89,12 @@ extension [String] {
 }
 
 extension String {
-    /// Whether `other` is this text, or goes on with another word.
+    /// Whether `other` equals this string or continues it with further words.
     fileprivate func isBegin(of other: String) -> Bool { other == self || other.hasPrefix(self + " ") }
 
-    /// How many letters differ from a word that was probably meant; nil where it was not.
+    /// The edit distance to `word`; nil if it is too large for a typo.
     fileprivate func typingErrors(in word: String) -> Int? {
-        // Longer texts are no typing errors, and would take long.
+        // A long string is not a typo, and computing its distance would be slow.
         guard utf8.count < 64 else { return nil }
         let distance = editDistance(to: word)
         return distance * 3 <= word.utf8.count ? distance : nil

@@ -57,12 +57,12 @@ public struct CommandArguments: Hashable, Sendable {
         self.values = values
     }
 
-    /// How many bytes the JSON of a command may have: a value of 64 KiB has six times as many when it is escaped.
+    /// The size limit in bytes for a command's JSON. Escaping can make a 64 KiB value six times as long.
     public static let longest = 512 << 10
 
     /// - Parameters:
     ///   - lines: the strings of the message, which are joined before they are parsed.
-    ///   - longest: how many bytes they may have together.
+    ///   - longest: the limit on their total size in bytes.
     /// - Throws: ``CommandError`` with Ceph's text where the JSON is not a command.
     public init(json lines: [String], longest: Int = Self.longest) throws {
         guard !lines.isEmpty else { throw CommandError(.invalid, "No command supplied") }
@@ -98,7 +98,7 @@ public struct CommandArguments: Hashable, Sendable {
             String(decoding: try encoder.encode(value), as: UTF8.self)
         }
         let fields = try all.sorted { $0.key < $1.key }.map { name, value in
-            // The encoder would write 1.0 as 1, which Ceph doesn't take for a fraction.
+            // JSONEncoder would write 1.0 as 1, which Ceph rejects for a float parameter.
             let text =
                 switch value {
                 case .float(let number) where number.isFinite: "\(number)"
@@ -145,7 +145,7 @@ public struct CommandArguments: Hashable, Sendable {
         }
     }
 
-    /// A switch; false if absent. Clients older than 14.2 send the word that people type:
+    /// A flag; false if absent. Clients older than 14.2 send the flag as typed, such as
     /// `--yes-i-really-mean-it`.
     public func bool(_ name: String) throws -> Bool {
         switch values[name] {
@@ -156,7 +156,8 @@ public struct CommandArguments: Hashable, Sendable {
         }
     }
 
-    /// A boolean that was a string once: any string but the option's own name is false (`cmd_getval_compat_cephbool`).
+    /// A flag that used to be a string: any string but the flag's own name is false
+    /// (`cmd_getval_compat_cephbool`).
     public func boolOrString(_ name: String) throws -> Bool {
         if case .string(let text)? = values[name] { return text == "--" + name.replacing("_", with: "-") }
         return try bool(name)
@@ -171,7 +172,7 @@ public struct CommandArguments: Hashable, Sendable {
         }
     }
 
-    /// A list of integers; nil if absent. An empty list counts as one of strings.
+    /// A list of integers; nil if absent. An empty list is parsed as a list of strings, and so is rejected.
     public func ints(_ name: String) throws -> [Int64]? {
         switch values[name] {
         case nil: nil
@@ -196,7 +197,7 @@ public struct CommandArguments: Hashable, Sendable {
         return value
     }
 
-    /// A number with a fraction that the signature requires.
+    /// A floating-point number that the signature requires.
     public func requiredFloat(_ name: String) throws -> Double {
         guard let value = try float(name) else {
             throw CommandError(.invalid, "missing required parameter \(name)")

@@ -54,7 +54,7 @@ extension Monitor {
         var kinds: [(String, DaemonCensus)] = []
         if type == "all" || type == "mon" { kinds.append(("mon", try monMetadata())) }
         if type == "all" || type == "osd" { kinds.append(("osd", try osdMetadata(onlyUp: false))) }
-        // Ceph has no list at all until the first one has come.
+        // Ceph omits the MDS list until some MDS has reported its metadata.
         let hasServers = try service(MDSMapService.self).hasStoredMetadata
         if type == "all" && hasServers || type == "mds" { kinds.append(("mds", try mdsMetadata())) }
         if type == "all" || type == "mgr" { kinds.append(("mgr", try mgrMetadata())) }
@@ -67,7 +67,7 @@ extension Monitor {
         return CommandReply(output: .streamed(text))
     }
 
-    /// Daemons by host. OSDs have numbers, all others names.
+    /// Writes the daemons by host: OSDs as numbers, all others as names.
     private static func dump(_ census: DaemonCensus, _ kind: String, to formatter: inout CephFormatter) {
         formatter.object(kind) { hosts in
             for (host, names) in census.byHost {

@@ -1,7 +1,7 @@
 import CephTypes
 import NIOCore
 
-/// Members of a long document's object.
+/// A group of members of the top-level object in a long reply.
 public enum DocumentPart {
     /// Written on the monitor's thread, from its state.
     case small((inout CephFormatter) -> Void)
@@ -10,8 +10,8 @@ public enum DocumentPart {
 }
 
 extension [DocumentPart] {
-    /// Writes the small parts, and returns what writes the document. Only JSON can be put together of parts: in other
-    /// formats, which people rarely ask for, all is written at once.
+    /// Renders the small parts now, and returns a closure that renders the whole document on any thread. Only
+    /// JSON can be assembled from parts; the other formats are rarely used and are rendered at once.
     func writer(named name: String, _ form: AnswerForm) -> @Sendable () -> ByteBuffer {
         let style = form.style ?? .json
         guard style == .json || style == .jsonPretty else {

@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// How an answer is wanted.
+/// The output format of a reply.
 struct AnswerForm: Sendable {
-    /// nil for plain text
+    /// The requested style; nil for plain text.
     var style: CephFormatter.Style?
-    /// The release in whose form it is.
+    /// The release whose output format the reply uses.
     var level: CephRelease
 
     /// Output in the requested format, or in `fallback` where that is plain text.
@@ -27,8 +27,9 @@ struct AnswerForm: Sendable {
     }
 }
 
-/// Answers that follow from one version of a service alone. In a large cluster they have megabytes: they are written beside
-/// the monitor's thread, from a copy of the state, and kept until there is another version.
+/// A cache of replies that depend only on one version of a service. In a large cluster they are megabytes
+/// long, so they are rendered off the monitor's thread from a copy of the state, and kept until the next
+/// version.
 final class Documents {
     typealias Writer = @Sendable () -> CommandReply
 
@@ -39,11 +40,12 @@ final class Documents {
         let version: UInt64
     }
 
-    /// As many as different people and modules ask for again and again.
+    /// The limit on cached replies and on concurrent renderings; enough for the queries that are usually
+    /// polled.
     private static let most = 8
 
     private var answers: [Question: CommandReply] = [:]
-    /// Who waits for an answer that is being written.
+    /// The calls that wait for each reply that is being rendered.
     private var waiting: [Question: [CommandCall]] = [:]
 
     func answer(
@@ -54,7 +56,7 @@ final class Documents {
             arguments: call.arguments, level: call.level, service: service.name,
             version: service.lastCommitted)
         if let answer = answers[question] { return .reply(answer) }
-        // Each holds a whole map until it is written.
+        // Each background rendering holds a whole map in memory, so beyond the limit render synchronously.
         guard waiting.count < Self.most || waiting[question] != nil else { return .reply(try writer()()) }
         guard waiting[question] == nil else {
             waiting[question]?.append(call)
@@ -77,7 +79,7 @@ final class Documents {
         answers[question] = answer
     }
 
-    /// There is another version.
+    /// Drops the cached replies of a service that has committed a new version.
     func forget(_ service: any PaxosService) {
         guard !answers.isEmpty else { return }
         answers = answers.filter { $0.key.service != service.name }
@@ -85,8 +87,8 @@ final class Documents {
 }
 
 extension Command {
-    /// A command that reads a service's state and may have a long answer.
-    /// - Parameter body: finds what is to be shown; what it returns writes it, on any thread.
+    /// A command that reads a service's state and may have a long reply.
+    /// - Parameter body: selects the data, and returns a closure that renders it on any thread.
     static func document<S: PaxosService>(
         _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> Documents.Writer
     ) -> Command {

@@ -50,13 +50,13 @@ extension FeatureMap: CephDumpable {
 }
 
 extension CephRelease {
-    /// The features of a release's clients, as monitors of a level know them (`ceph_release_features`).
+    /// The client features of a release, as known to monitors of release `level` (`ceph_release_features`).
     func clientFeatures(at level: CephRelease) -> CephFeatures {
         let steps: [(CephRelease, CephFeatures)] = [
             (.unknown, .crushTunables), (.dumpling, [.crushTunables2, .osdHashPsPool]),
             (.firefly, [.crushTunables3, .osdPrimaryAffinity, .osdCachePool]), (.hammer, .crushV4),
             (.jewel, .crushTunables5), (.kraken, .msgAddr2), (.luminous, .crushChooseArgs),
-            // pg_upmap_primaries, and rules with several descents.
+            // These two add pg_upmap_primaries and MSR (multi-step retry) CRUSH rules.
             (.reef, .serverReef), (.squid, .crushMSR),
         ]
         return steps.filter { $0.0 <= self && $0.0 <= level }.reduce(into: []) { $0.formUnion($1.1) }
@@ -64,8 +64,9 @@ extension CephRelease {
 }
 
 extension CephFeatures {
-    /// The first release whose clients have all that these have, as monitors of a level name it
-    /// (`ceph_release_from_features`): those of 16.2 know none above luminous, and those of 20 none above squid.
+    /// The release that clients with these features are reported as, by monitors of release `level`
+    /// (`ceph_release_from_features`). 16.2 reports nothing newer than luminous, and 20 nothing newer than
+    /// squid.
     public func namedRelease(at level: CephRelease = .pacific) -> CephRelease {
         let known = (CephRelease.argonaut.rawValue...CephRelease.newest.rawValue).map(CephRelease.init)
         let able = known.prefix { contains($0.clientFeatures(at: level)) }
@@ -75,7 +76,7 @@ extension CephFeatures {
 }
 
 extension Monitor {
-    /// This monitor and the peers that are connected to it.
+    /// The features of this monitor and of the clients and daemons connected to it.
     var ownFeatureMap: FeatureMap {
         var map = FeatureMap()
         map.add(.mon, .all(of: level))
@@ -85,7 +86,7 @@ extension Monitor {
         return map
     }
 
-    /// The same of all monitors in the quorum, as far as they have told their leader.
+    /// The sum of the feature maps of all quorum members, as last reported to the leader.
     var combinedFeatureMap: FeatureMap {
         paxos.peerFeatureMaps.values.reduce(into: ownFeatureMap) { sum, bytes in
             if let map = try? CephDecoder.decode(FeatureMap.self, from: bytes, named: "feature_map") {

@@ -1,9 +1,9 @@
 import CephTypes
 import FoundationEssentials
 
-/// Fields as options and files have them (`get_json_str_map`): a JSON object of strings, or words `key=value`.
+/// Parses key-value fields given as a JSON object of strings or as `key=value` words (`get_json_str_map`).
 enum FieldText {
-    /// - Parameter name: what the text is, for the message.
+    /// - Parameter name: names the input in the error message.
     static func fields(in text: String, of name: String) throws(CommandError) -> [String: String] {
         let (bytes, decoder) = (Data(text.utf8), JSONDecoder())
         if let object = try? decoder.decode([String: String].self, from: bytes) { return object }

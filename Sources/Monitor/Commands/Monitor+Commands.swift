@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// How a command finds its handler (`Monitor::handle_command`).
+/// Routes a command to its handler (`Monitor::handle_command`).
 extension Monitor {
     func receiveCommand(_ message: MMonCommand, _ request: Request) {
         guard message.fsid == monmap.fsid else {
@@ -19,13 +19,14 @@ extension Monitor {
         }
     }
 
-    /// Managers send the values that their modules store within the command, each as long as the option allows.
+    /// The size limit for a command's JSON. Managers send their modules' config-key values inside the
+    /// command, so the limit grows with `mon_config_key_max_entry_size`.
     private var longestCommand: Int {
         max(CommandArguments.longest, 6 * min(max(tunables.longestConfigKey, 0), 16 << 20) + 4096)
     }
 
     /// Runs a command for a caller in this process.
-    /// - Parameter done: called with the answer, perhaps before this returns.
+    /// - Parameter done: called with the reply, possibly before this method returns.
     public func execute(
         _ arguments: CommandArguments, input: ByteBuffer = ByteBuffer(), session: Session,
         done: @escaping (CommandReply) -> Void
@@ -61,8 +62,9 @@ extension Monitor {
         }
     }
 
-    /// Goes on with a command that had to wait. Meanwhile its sender's key may have been removed, or may allow less. A
-    /// change that was committed before that is answered all the same.
+    /// Resumes a command that had to wait. Access is checked again, because the sender's key may have been
+    /// removed or its caps reduced meanwhile. A command whose change is already committed still gets its
+    /// reply.
     func resumeCommand(_ request: Request) {
         if answerIfApplied(request) { return }
         settle(request) {
@@ -79,7 +81,8 @@ extension Monitor {
         throw CommandError(.accessDenied, "access denied")
     }
 
-    /// - Throws: ``CommandError`` where there is none, or whoever asks may not give it.
+    /// Looks up the command for a call.
+    /// - Throws: ``CommandError`` if the command is unknown or obsolete, or the sender may not run it.
     private func command(of call: CommandCall) throws -> Command {
         let own = commands[call.prefix]
         guard let command = managerCommand(call, insteadOf: own) ?? own else { throw unknown(call.prefix) }
@@ -88,21 +91,22 @@ extension Monitor {
         if call.session.proxy != nil, command.flags.contains(.noForward) {
             throw CommandError(.invalid, "forward for noforward command")
         }
-        // What is for one monitor it must be told itself.
+        // Commands for a single monitor are accepted only through `ceph tell` or the admin socket.
         if !call.request.isLocal, command.isTold, call.prefix != "version" {
             throw CommandError(.invalid, "unrecognized command")
         }
         return command
     }
 
-    /// Deprecated commands work, unless somebody wants to find those who still use them.
+    /// Whether a command is rejected as obsolete. Deprecated commands are too if
+    /// `mon_debug_deprecated_as_obsolete` is set.
     func isObsolete(_ command: Command) -> Bool {
         command.flags.contains(.obsolete)
             || command.flags.contains(.deprecated) && options.bool("mon_debug_deprecated_as_obsolete")
     }
 
-    /// What is no command. The beginning of one reaches the service that the first word names, as in Ceph, which
-    /// has its own words for it.
+    /// The error for an unknown prefix. In Ceph an incomplete prefix reaches the service that its first word
+    /// names, and each service has its own error text.
     private func unknown(_ prefix: String) -> CommandError {
         guard !prefix.isEmpty else { return CommandError(.invalid, "command prefix must not be empty") }
         let known = commands.commands.map(\.description.signature) + managerCommands.map(\.signature)
@@ -121,34 +125,36 @@ extension Monitor {
         }
     }
 
-    /// Answers, changes, waits or forwards.
+    /// Runs a command's handler, or makes the request wait, or forwards it to the leader.
     func carryOut(_ request: Request) {
         guard let (command, arguments) = request.command else { return }
         let call = CommandCall(monitor: self, arguments: arguments, request: request)
         let service = command.owner.flatMap(service(ofKind:))
         if mustWaitForQuorum(command, request) { return settle(request) { .retry(.whenInQuorum) } }
         guard let service else { return settle(request) { try command.handler(nil, call) } }
-        // A change is the leader's to judge. A peon whose leader commits without a pause may have no lease for long. What was
-        // forwarded before may be carried out already, and waits until this monitor knows.
+        // Only the leader decides on a write, so forward it without waiting for a lease: under continuous
+        // commits a peon may have none for a long time. A request that was forwarded before may already have
+        // been executed, so it waits until this monitor is up to date.
         if command.kind == .write, isPeon, request.number == nil { return settle(request) { .forward } }
         pass(
             request, to: service, read: { command.kind == .read ? try command.handler(service, call) : nil },
             change: { try command.handler(service, call) })
     }
 
-    /// Commands about the whole cluster are answered by members of the quorum: others know only an old state.
+    /// Whether a query about the whole cluster must wait, because a monitor outside the quorum has only stale
+    /// state.
     private func mustWaitForQuorum(_ command: Command, _ request: Request) -> Bool {
         !isInQuorum && request.localReply == nil && Self.aboutCluster.contains(command.prefix)
     }
 
     private static let aboutCluster = ["status", "health", "df", "report", "versions", "node ls"]
 
-    /// What the active manager says it answers.
+    /// The commands that the active manager has registered.
     var managerCommands: [CommandDescription] { service(MgrService.self).commandDescriptions }
 }
 
 extension CommandReply {
-    /// An error is an answer too.
+    /// Runs `body` and converts a thrown error into an error reply.
     public init(catching body: () throws -> CommandReply) {
         do {
             self = try body()

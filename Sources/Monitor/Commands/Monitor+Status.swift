@@ -4,12 +4,12 @@ import CephTypes
 
 /// `ceph status` (`Monitor::get_cluster_status`), `quorum_status` and `mon_status`.
 extension Monitor {
-    /// The sums over placement groups: from the PG map if this cluster keeps one, otherwise from the manager.
+    /// The PG statistics digest: from the PG map if the monitors keep one, otherwise from the manager.
     var digest: PGMapDigest {
         service(PGMapService.self).digest ?? service(MgrStatService.self).digest
     }
 
-    /// In whole seconds.
+    /// The time since the quorum formed, in whole seconds.
     var quorumAge: Int64 { (environment.monotonicTime - quorumSince).components.seconds }
 
     func dumpClusterStatus(for session: Session, to formatter: inout CephFormatter) {
@@ -127,7 +127,7 @@ extension Monitor {
         }
     }
 
-    /// `ceph ping`: what this monitor knows of itself, in a quorum or not (`handle_ping`).
+    /// Replies to `ceph ping` with this monitor's health and status, even without a quorum (`handle_ping`).
     func answerPing(_ request: Request) {
         var formatter = CephFormatter(.jsonPretty, level: level)
         formatter.object("pong") { pong in

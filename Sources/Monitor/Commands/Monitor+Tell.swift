@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// Commands for this monitor's process (`ceph tell mon.a …`): those of its admin socket, over the network.
+/// Serves the admin socket's commands over the network (`ceph tell mon.a …`).
 extension Monitor {
     /// Answers a command for this process.
     public typealias TellHandler = (
@@ -42,8 +42,8 @@ extension Monitor {
             MCommandReply(result: answer.code, resultString: answer.status, data: answer.output))
     }
 
-    /// Commands that a process answers only on its admin socket or when it is told them directly. Clients see
-    /// them in the list of all commands, but get "command not known" when they send them to the cluster.
+    /// Commands that are available only on the admin socket and through `ceph tell`. They appear in the list
+    /// of all commands, but are rejected when they are sent as ordinary monitor commands.
     static let toldCommands: [Command] = [
         "injectargs", "smart", "heap", "add_bootstrap_peer_hint", "add_bootstrap_peer_hintv", "ops",
         "sessions",
@@ -52,6 +52,6 @@ extension Monitor {
 }
 
 extension Command {
-    /// Whether the command is only for the one monitor that is told it.
+    /// Whether the command is addressed to a single monitor, through `ceph tell` or the admin socket.
     public var isTold: Bool { flags.contains([.noForward, .hidden]) }
 }

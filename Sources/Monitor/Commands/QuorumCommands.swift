@@ -30,7 +30,7 @@ extension Monitor {
         },
         .monitor("features") { monitor, call in
             try monitor.mustBeInQuorum()
-            // Peons tell their leader who is connected to them.
+            // Only the leader has the feature maps of all quorum members.
             guard monitor.isLeader || call.request.isLocal else { return .forward }
             return .reply(call.formatted(.jsonPretty) { $0.dump("features", monitor.combinedFeatureMap) })
         },
@@ -38,12 +38,12 @@ extension Monitor {
 
     static func majority(of count: Int) -> Int { count / 2 + 1 }
 
-    /// For commands that have to wait for a quorum.
+    /// Makes the calling command wait until this monitor is in a quorum.
     func mustBeInQuorum() throws(Retry) { if !isInQuorum { throw .whenInQuorum } }
 
     private func mayStop(_ names: [String]) throws -> CommandReply {
         let unknown = names.filter { !monmap.contains($0) }
-        // Since 18 they are named, though not as an error.
+        // Since release 18, Ceph lists unknown monitors in the status text but still returns success.
         guard level < .reef || unknown.isEmpty else {
             return CommandReply(
                 status: "invalid mon(s) specified: [\(unknown.joined(separator: ","))]", text: "")

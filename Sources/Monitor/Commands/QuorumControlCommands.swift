@@ -38,7 +38,7 @@ extension Monitor {
         },
     ]
 
-    /// At its next start this monitor copies another's store.
+    /// Marks the store so that this monitor syncs it from another monitor at its next start.
     private func forceSync(_ call: CommandCall) -> RequestOutcome {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.sync, "force_sync", version: 1)

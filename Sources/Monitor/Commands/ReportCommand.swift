@@ -8,7 +8,7 @@ extension Monitor {
     static let reportCommands: [Command] = [
         .monitor("report") { monitor, call in
             try monitor.mustBeInQuorum()
-            // The leader alone knows which epochs OSDs have.
+            // Only the leader knows which osdmap epochs the OSDs have.
             guard monitor.isLeader else { return .forward }
             let tags = try call.arguments.strings("tags")
             let fingerprint = try monitor.fingerprint()

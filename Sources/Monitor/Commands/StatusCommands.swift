@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Questions about the whole cluster (`Monitor::handle_command`).
+/// Queries about the whole cluster (`Monitor::handle_command`).
 extension Monitor {
     static let statusCommands: [Command] = [
         .monitor("status") { monitor, call in
@@ -61,7 +61,8 @@ extension Monitor {
 }
 
 extension ByteBuffer {
-    /// The form of replies that Ceph collects in a stream (``CephFormatter/streamed(_:)``).
+    /// Reply data with the line ending that Ceph gives output collected in a stream
+    /// (``CephFormatter/streamed(_:)``).
     static func streamed(_ text: String) -> ByteBuffer {
         ByteBuffer(bytes: CephFormatter.streamed(text.cephBytes))
     }
