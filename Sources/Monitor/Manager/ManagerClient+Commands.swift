@@ -11,12 +11,12 @@ struct ProxiedCommand {
     let done: (CommandReply) -> Void
 }
 
-/// Commands that clients send to the monitor although managers answer them: old clients know no manager.
-/// Every monitor passes on those of its own clients; a peon does not involve the leader
+/// Relays to the manager the commands that clients send to the monitor, as old clients do for all commands.
+/// Each monitor relays its own clients' commands; a peon does not involve the leader
 /// (`Monitor::handle_command`).
 extension ManagerClient {
-    /// Passes a command to the active manager, now or when there is one.
-    /// - Throws: ``CommandError`` if too many are waiting already.
+    /// Sends a command to the active manager, or queues it until there is one.
+    /// - Throws: ``CommandError`` if the pending commands would exceed their size limit.
     func start(_ message: MMonCommand, _ done: @escaping (CommandReply) -> Void) throws {
         var payload = CephEncoder()
         _ = message.encodePayload(into: &payload)
@@ -46,7 +46,7 @@ extension ManagerClient {
 
     func send(_ command: ProxiedCommand, _ tid: UInt64) {
         let message = command.message
-        // Without the cluster's id: with it, this would be a command for the manager's own process.
+        // Send no fsid: with one, the manager would treat this as a `ceph tell` command for its own process.
         if CephFeatures(rawValue: map.activeFeatures).contains(.serverOctopus) {
             send(MMgrCommand(command: message.command, data: message.data), tid: tid)
         } else {
@@ -64,11 +64,11 @@ extension ManagerClient {
 }
 
 extension Monitor {
-    /// The manager's command that a client means; nil for those of the monitor, and for callers in this
+    /// The manager command that a call refers to; nil for the monitor's own commands and for callers in this
     /// process.
     /// - Parameter own: the monitor's command of the same name.
     func managerCommand(_ call: CommandCall, insteadOf own: Command?) -> Command? {
-        // If OSDs report to the monitors, the monitors know more than a manager.
+        // While OSDs report PG statistics to the monitors, the monitors have better data than a manager.
         if let own, !own.flags.contains(.manager) || service(PGMapService.self).isAwake { return nil }
         guard !call.request.isLocal, !call.prefix.isEmpty else { return nil }
         let ofMonitor = commands.commands.lazy.filter { !$0.flags.contains(.manager) }
@@ -82,7 +82,7 @@ extension Monitor {
 }
 
 extension Command {
-    /// A manager's command in the form of the monitor's own, so that it is checked and audited like them.
+    /// Wraps a manager command as a monitor command, so that it gets the same access check and audit logging.
     fileprivate static func ofManager(_ description: CommandDescription) -> Command {
         Command.monitor("") { monitor, call in
             guard let message = call.request.message.body as? MMonCommand else {

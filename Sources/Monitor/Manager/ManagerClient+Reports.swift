@@ -5,7 +5,8 @@ import NIOCore
 
 /// Reports of counters, options and slow requests.
 extension ManagerClient {
-    /// Takes the manager's wishes for its reports (`handle_mgr_configure`).
+    /// Applies the report period and counter priority threshold that the manager requests
+    /// (`handle_mgr_configure`).
     func configure(_ message: MMgrConfigure) {
         guard let link else { return }
         self.link?.threshold = message.statsThreshold
@@ -83,8 +84,8 @@ extension MMgrReport.CounterType {
 }
 
 extension PerfCounter.Value {
-    /// Writes the value or the sum as u64, times in nanoseconds. After a sum, its count follows twice:
-    /// readers of Ceph's own memory compare both to see whether the sum was complete.
+    /// Encodes the value or sum as a u64, with times in nanoseconds. A sum is followed by its count twice, a
+    /// layout that lets Ceph's lock-free readers detect a concurrent update.
     fileprivate func pack(into encoder: inout CephEncoder) {
         switch self {
         case .gauge(let number), .counter(let number): encoder.integer(number)

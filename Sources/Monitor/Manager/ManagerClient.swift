@@ -6,9 +6,10 @@ import NIOCore
 /// The monitor's own session with the active manager (src/mgr/MgrClient.cc). It carries reports of the
 /// monitor's counters, and commands that only managers answer.
 ///
-/// A session begins with `MMgrOpen`. In `MMgrConfigure` the manager says how often it wants reports, and of
-/// which counters. When the connection breaks, or another manager becomes active, a new session begins, at
-/// the earliest `mgr_connect_retry_interval` after the last one did. Unanswered commands are then sent again.
+/// A session begins with `MMgrOpen`. The manager replies with `MMgrConfigure`, which says how often it wants
+/// reports and of which counters. When the connection breaks or another manager becomes active, a new session
+/// begins, no sooner than `mgr_connect_retry_interval` after the previous one began. Unanswered commands are
+/// then resent.
 public final class ManagerClient {
     /// The state of an open session.
     struct Link {
@@ -33,10 +34,10 @@ public final class ManagerClient {
     private var lastAttempt: Duration?
     private var retryTimer: TimerID?
 
-    // Commands that wait for the manager's answer.
+    // Commands that wait for the manager's reply, by transaction ID.
     var commands: [UInt64: ProxiedCommand] = [:]
     var lastCommand: UInt64 = 0
-    /// The size of their messages in bytes.
+    /// The total size of the messages in ``commands``, in bytes.
     var commandBytes = 0
 
     init(monitor: Monitor) { self.monitor = monitor }
@@ -44,14 +45,14 @@ public final class ManagerClient {
     var environment: any Environment { monitor.environment }
     var map: MgrMap { monitor.service(MgrService.self).map }
 
-    // MARK: The session's life
+    // MARK: Session lifecycle
 
-    /// Follows a new manager map.
+    /// Reconnects if a new manager map names a different active manager, or if there is no session.
     func mapChanged() {
         if link == nil || link?.addresses != map.activeAddresses { reconnect() }
     }
 
-    /// The connection broke, which ends the session.
+    /// Ends the session after its connection broke, and starts a new one.
     func connectionBroke() {
         guard link != nil else { return }
         environment.log(4, .mon, "the connection with mgr.\(map.activeName) is over")
@@ -107,7 +108,7 @@ public final class ManagerClient {
             MessageEnvelope(body, tid: tid, source: EntityName(.mon, Int64(monitor.rank))))
     }
 
-    /// Ends with the monitor. `MMgrClose` is not sent: it is for services, which come and go.
+    /// Ends the session at shutdown. `MMgrClose` is not sent, because it only deregisters service daemons.
     func shutDown() {
         endSession()
         cancelRetry()
@@ -134,13 +135,13 @@ public final class ManagerClient {
 }
 
 extension Monitor {
-    /// A message on the connection that ``Environment/connectToManager(_:)`` made last.
+    /// Handles a message on the connection most recently opened by ``Environment/connectToManager(_:)``.
     public func receiveFromManager(_ message: MessageEnvelope) {
         guard state != .shutdown else { return }
         turn { manager.receive(message) }
     }
 
-    /// That connection broke, or was refused.
+    /// Handles the loss or refusal of the connection to the manager.
     public func managerConnectionBroke() {
         guard state != .shutdown else { return }
         turn { manager.connectionBroke() }
