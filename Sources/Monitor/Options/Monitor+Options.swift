@@ -9,7 +9,7 @@ extension Monitor {
         readTunables()
     }
 
-    /// Derives the tunables anew after a change of options.
+    /// Recomputes the tunables after the options have changed.
     func readTunables() {
         tunables = MonitorTunables(options)
         operations.limits = OperationTracker.Limits(options)

@@ -3,8 +3,8 @@ import CephTypes
 extension MonitorOptions {
     private static let standard = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "")))
 
-    /// A monitor's options.
-    /// - Parameter values: as a configuration file has them.
+    /// Creates a monitor's options from the defaults and `values`.
+    /// - Parameter values: option values by name, written as in a configuration file.
     public init(_ values: [String: String] = [:]) {
         self = Self.standard
         for (name, text) in values {
@@ -16,6 +16,6 @@ extension MonitorOptions {
         }
     }
 
-    /// A time of any unit, with its fraction.
+    /// The value of a time option as a duration, including fractions of a second.
     public func duration(_ name: String) -> Duration { Duration(seconds: float(name)) }
 }

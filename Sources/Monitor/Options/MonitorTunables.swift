@@ -8,15 +8,15 @@ public struct MonitorTunables: Sendable {
 
     public init(_ options: MonitorOptions = MonitorOptions()) { self.options = options }
 
-    /// A time that a quorum needs. With less it could agree on nothing, not even on taking the option back: then the least
-    /// counts.
+    /// Reads a timeout or interval and enforces a minimum. With a smaller value the quorum could commit
+    /// nothing, not even the change that reverts the option.
     private func time(_ name: String, atLeast least: Duration = .milliseconds(100)) -> Duration {
         max(options.duration(name), least)
     }
 
     /// `mon_lease`: how long peons may answer reads without hearing from the leader.
     public lazy var lease = time("mon_lease")
-    /// `mon_short_lease` (not in Ceph); 0: there are none.
+    /// `mon_short_lease` (not in Ceph); 0 turns short leases off.
     public lazy var shortLease = max(options.duration("mon_short_lease"), .zero)
     /// `mon_lease_renew_interval_factor`
     public lazy var leaseRenewIntervalFactor = options.float("mon_lease_renew_interval_factor")
@@ -40,7 +40,7 @@ public struct MonitorTunables: Sendable {
     public lazy var subscribeInterval = options.duration("mon_subscribe_interval")
     /// `paxos_propose_interval`: how long changes are gathered after a commit.
     public lazy var proposeInterval = options.duration("paxos_propose_interval")
-    /// Whether somebody has chosen that interval.
+    /// Whether `paxos_propose_interval` was set explicitly.
     lazy var proposeIntervalIsSet = options.isSet("paxos_propose_interval")
     /// `paxos_min_wait`: how long changes are gathered after a period of inactivity.
     public lazy var minWait = options.duration("paxos_min_wait")
@@ -105,7 +105,7 @@ public struct MonitorTunables: Sendable {
     var acceptTimeout: Duration { mutating get { max(lease.scaled(by: acceptTimeoutFactor), .seconds(1)) } }
     /// How long a leader waits for lease acknowledgements, and a peon for a lease.
     var leaseAckTimeout: Duration { mutating get { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) } }
-    /// How often a leader renews.
+    /// The interval at which a leader renews leases.
     var leaseRenewInterval: Duration {
         mutating get { lease.scaled(by: min(max(leaseRenewIntervalFactor, 0.05), 0.95)) }
     }
