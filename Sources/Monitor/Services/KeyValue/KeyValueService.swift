@@ -6,9 +6,10 @@ import NIOCore
 
 /// Keys and values of users and of the manager's modules: `config-key` (src/mon/KVMonitor.h).
 ///
-/// The values lie under the prefix `mon_config_key`; a version of `kv` says which of them it changed.
+/// The values are stored under the prefix `mon_config_key`. Each version of `kv` records the changes that it
+/// made.
 public final class KeyValueService: ServiceState, PaxosService {
-    /// Where the values are.
+    /// The store prefix that holds the current values.
     static let valuePrefix = "mon_config_key"
 
     /// The changes of the next version; nil erases a key.
@@ -69,10 +70,10 @@ public final class KeyValueService: ServiceState, PaxosService {
         return found
     }
 
-    /// Sets a key with the next version.
+    /// Sets a key in the pending version.
     public func set(_ key: String, to value: ByteBuffer) { pending.changes[key] = .some(value) }
 
-    /// Erases a key with the next version.
+    /// Erases a key in the pending version.
     public func erase(_ key: String) { pending.changes[key] = .some(nil) }
 
     /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
@@ -85,7 +86,8 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     // MARK: Subscribers
 
-    /// `kv:PREFIX`: everything below a prefix, then what changes there (`check_sub`).
+    /// Serves `kv:PREFIX` subscriptions: first all keys with the prefix, then the changes to them
+    /// (`check_sub`).
     public func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("kv:") { tell(session, name) }
