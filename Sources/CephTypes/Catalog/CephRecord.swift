@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// A record that Ceph stores or sends under a name of its own, as `ceph-dencoder` lists them.
+/// A named record type that Ceph stores or sends, as listed by `ceph-dencoder`.
 public protocol CephRecord: CephCodable, CephDumpable, Sendable {
     /// Ceph's C++ name: `OSDMap::Incremental`.
     static var cephTypeName: String { get }
@@ -13,8 +13,8 @@ extension CephRecord {
         try CephDecoder.decode(Self.self, from: bytes, named: cephTypeName, features: features)
     }
 
-    /// The record's bytes in the form of a release.
-    /// - Parameter features: the reader's; nil for those of that release.
+    /// Encodes the record as a given release does.
+    /// - Parameter features: the reader's features; nil for all features of that release.
     public func encoded(features: CephFeatures? = nil, level: CephRelease = .pacific) -> ByteBuffer {
         CephEncoder.encode(self, features: features ?? .all(of: level), level: level)
     }

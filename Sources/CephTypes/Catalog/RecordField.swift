@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A value that a ``SimpleRecord`` can have as a field: it says how Ceph shows it under a name.
+/// A type that can be a field of a ``SimpleRecord``: it can be encoded, and dumped under a name.
 public protocol RecordField: CephCodable {
     func dump(as name: StaticString, to formatter: inout CephFormatter)
 }
@@ -35,7 +35,7 @@ extension String: RecordField {
     }
 }
 
-/// A value that is shown by its description.
+/// A field that is dumped as its description.
 public protocol StreamedField: RecordField, CustomStringConvertible {}
 
 extension StreamedField {
@@ -46,7 +46,7 @@ extension StreamedField {
 extension UTime: StreamedField {}
 extension HealthStatus: StreamedField {}
 
-/// An object with a member a key.
+/// A string map is dumped as an object with one member per key.
 extension CephMap: RecordField where Key == String, Value == String {
     public func dump(as name: StaticString, to formatter: inout CephFormatter) {
         formatter.object(name.description) { for (key, value) in self { $0.string(key, value) } }

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A record whose fields stand in one list, by which it is read, written and shown:
+/// A record that lists its fields once; decoding, encoding and dumping all follow from that list:
 ///
 ///     extension HealthMute: SimpleRecord {
 ///         public static let cephTypeName = "health_mute_t"
@@ -12,33 +12,34 @@ import CephEncoding
 ///         }
 ///     }
 ///
-/// Where Ceph shows the fields in another order, the record has a `dump(to:)` of its own.
+/// If Ceph dumps the fields in a different order, the record implements its own `dump(to:)`.
 public protocol SimpleRecord: CephCodable, CephDumpable, RecordField, TailKeeping, Sendable {
     /// Ceph's C++ name.
     static var cephTypeName: String { get }
-    /// The version that each release writes; 1 unless it says otherwise.
+    /// The encoding version that each release writes; 1 by default.
     static var versions: RecordVersions { get }
-    /// The oldest version of a reader that can make sense of the record.
+    /// The oldest decoder version that can read the record.
     static var compatible: UInt8 { get }
 
     init()
-    /// Names each field to the list, in the order in which they are written.
+    /// Passes each field to `list`, in encoding order.
     mutating func fields<List: RecordFields>(_ list: inout List) throws(List.Failure)
 }
 
-/// What goes over a record's fields: a decoder, an encoder or a formatter.
+/// A visitor of a record's fields: a decoder, an encoder or a formatter.
 public protocol RecordFields {
     associatedtype Failure: Error
 
+    /// Visits one field.
     /// - Parameters:
-    ///   - name: Ceph's, for errors and dumps.
-    ///   - release: which release writes and shows the field first.
+    ///   - name: Ceph's name for the field, used in errors and dumps.
+    ///   - release: the first release that encodes and dumps the field.
     ///   - isShown: false for a field that dumps leave out.
     mutating func field(
         _ name: StaticString, _ value: inout some RecordField, since release: CephRelease, shown isShown: Bool
     ) throws(Failure)
 
-    /// A list, shown as an array of `element`s.
+    /// Visits a list, which is dumped as an array of items named `element`.
     mutating func list<Values: CephCodable & Sequence>(
         _ name: StaticString, each element: StaticString, _ values: inout Values, since release: CephRelease
     ) throws(Failure) where Values.Element: RecordField
@@ -80,7 +81,7 @@ extension SimpleRecord {
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        // The list could change fields, an encoder and a formatter do not.
+        // `fields` is mutating for the decoder's sake; encoding and dumping leave the copy unchanged.
         var copy = self
         encoder.versioned(Self.versions, compatible: Self.compatible, tail: unknownTail) { copy.fields(&$0) }
     }
@@ -95,7 +96,7 @@ extension SimpleRecord {
     }
 }
 
-/// Reads the fields that a writer's version has.
+/// Decodes the fields that are present in the encoded version.
 private struct FieldReader: RecordFields {
     var decoder: CephDecoder
     let version: UInt8

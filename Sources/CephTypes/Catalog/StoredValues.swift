@@ -1,9 +1,9 @@
 import CephEncoding
 import NIOCore
 
-/// Which record a monitor's store keeps at which key.
+/// Maps the keys of a monitor's store to the record types of their values.
 public enum StoredValues {
-    /// The record at `prefix`/`key`; nil where a value has no form that this library knows.
+    /// The record type stored at `prefix`/`key`; nil if this library knows no encoding for that key.
     public static func type(prefix: String, key: String) -> (any CephRecord.Type)? {
         switch prefix {
         case "osdmap": osdMap(key)
@@ -20,8 +20,8 @@ public enum StoredValues {
         }
     }
 
-    /// Decodes a value as the record that its key says.
-    /// - Returns: nil where the key says none.
+    /// Decodes a value as the record type that belongs to its key.
+    /// - Returns: nil if no record type is known for the key.
     public static func decode(
         _ value: ByteBuffer, prefix: String, key: String
     ) throws -> (any CephRecord)? {
@@ -38,8 +38,8 @@ public enum StoredValues {
         "pending_pn",
     ]
 
-    /// The prefix of what `config-key` stores. Users name these keys: one that is called `last_committed`, or `5`, means
-    /// nothing to the monitor.
+    /// The prefix under which `config-key` stores values. Users choose these keys, so a name such as
+    /// `last_committed` or `5` has no special meaning there.
     package static let userPrefix = "mon_config_key"
 
     /// Whether a key holds a bare number in every service.
@@ -49,7 +49,8 @@ public enum StoredValues {
         key == "connectivity_scores" ? ConnectionTracker.self : StoredNumber.self
     }
 
-    /// `CHANNEL/NUMBER`, as 17.2 and later keep each line; the number has eight hexadecimal digits.
+    /// Whether a key is `CHANNEL/NUMBER` with eight hexadecimal digits, under which 17.2 and later store each
+    /// log entry.
     private static func isLogLine(_ key: String) -> Bool {
         guard let slash = key.lastIndex(of: "/") else { return false }
         let number = key[slash...].dropFirst()
@@ -60,7 +61,7 @@ public enum StoredValues {
         stashed(key, OSDMap.Incremental.self, full: OSDMap.self)
     }
 
-    /// A service with a value a version, and whole maps now and then.
+    /// The record type for a key of a service that stores one value per version and occasional full copies.
     private static func stashed(
         _ key: String, _ version: any CephRecord.Type, full: (any CephRecord.Type)?
     ) -> (any CephRecord.Type)? {
@@ -70,7 +71,7 @@ public enum StoredValues {
     }
 }
 
-/// A value without a form: what users keep under `config-key`.
+/// An opaque value, such as one stored with `config-key`.
 public struct StoredBytes: Hashable, Sendable {
     public var bytes: ByteBuffer
     public init(_ bytes: ByteBuffer) { self.bytes = bytes }
