@@ -2,12 +2,12 @@
     import Glibc
 #endif
 
-/// Bytes read as C's own functions read them.
+/// A scanner that parses bytes exactly as the C library's functions do.
 struct CText {
     let bytes: [UInt8]
     var position = 0
 
-    /// What a C string has of a text: it ends at the first zero.
+    /// Creates a scanner that, like a C string, ends at the first NUL byte.
     init(_ text: some StringProtocol) {
         bytes = Array(text.utf8.prefix { $0 != 0 })
     }
@@ -35,7 +35,7 @@ struct CText {
     mutating func skipSpaces() { _ = take(while: Self.isSpace) }
 
     /// `strtoll(…, 10)`.
-    /// - Returns: nil (and nothing is read) where no number stands; a number too large is the nearest there is.
+    /// - Returns: nil, consuming nothing, if there is no number. A number that overflows is clamped.
     mutating func decimal() -> (value: Int64, overflows: Bool)? {
         let start = position
         skipSpaces()
@@ -51,14 +51,14 @@ struct CText {
         return (isNegative ? .min : .max, true)
     }
 
-    /// `atoi`: 0 where no number stands, and the low half of a number that is too large. Nothing is read.
+    /// `atoi`, without advancing: 0 if there is no number, and the low 32 bits of a number that is too large.
     func integer() -> Int32 {
         var copy = self
         return Int32(truncatingIfNeeded: copy.decimal()?.value ?? 0)
     }
 
     /// `strtod`.
-    /// - Returns: nil (and nothing is read) where no number stands.
+    /// - Returns: nil, consuming nothing, if there is no number.
     mutating func double() -> (value: Double, isOutOfRange: Bool)? {
         let text = bytes[position...].map { CChar(bitPattern: $0) } + [0]
         var length = 0

@@ -1,11 +1,11 @@
 import CephEncoding
 import NIOCore
 
-/// What one version of the central configuration changed (src/mon/ConfigMap.h).
+/// The changes that one version made to the central configuration (src/mon/ConfigMap.h).
 ///
-/// It lies among the stored keys (prefix `mon_config_key`): `config-history/VERSION/` has when (utime) and
-/// by what (string), `config-history/VERSION/-KEY` a value that went and `config-history/VERSION/+KEY` one
-/// that came.
+/// A change set is stored under the prefix `mon_config_key`. `config-history/VERSION/` holds its time (utime)
+/// and name (string), `config-history/VERSION/-KEY` an old value, and `config-history/VERSION/+KEY` a new
+/// one.
 public struct ConfigChangeSet: Hashable, Sendable {
     public struct Change: Hashable, Sendable {
         public var previous: String?
@@ -17,14 +17,14 @@ public struct ConfigChangeSet: Hashable, Sendable {
         }
     }
 
-    /// Where history begins among the stored keys.
+    /// The common prefix of all history keys.
     public static let historyPrefix = "config-history/"
 
     public var version: UInt64
     public var stamp: UTime
-    /// `reset to 3`; mostly empty.
+    /// A description such as `reset to 3`; usually empty.
     public var name: String
-    /// By key without `config/`.
+    /// The changes by key, without the `config/` prefix.
     public var changes: CephMap<String, Change>
 
     public init(
@@ -36,12 +36,12 @@ public struct ConfigChangeSet: Hashable, Sendable {
         self.changes = changes
     }
 
-    /// The keys of a version all begin with this.
+    /// The common prefix of one version's keys.
     public static func keyPrefix(of version: UInt64) -> String { "\(historyPrefix)\(version)/" }
 
     /// Loads a version.
-    /// - Parameter keys: stored keys; those that are not the version's are skipped. Without any the set is
-    ///   empty, as for a version that has been forgotten. A head that cannot be read counts for none.
+    /// - Parameter keys: stored keys; those of other versions are skipped. If none remain, the set is empty,
+    ///   as for a trimmed version. A header that cannot be decoded is ignored.
     public init(version: UInt64, keys: some Sequence<(key: String, value: ByteBuffer)>) {
         self.init(version: version)
         let prefix = Self.keyPrefix(of: version)
@@ -98,7 +98,7 @@ extension ConfigChangeSet: CephDumpable {
 }
 
 extension ConfigChangeSet: CustomStringConvertible {
-    /// As `config log` prints it, with the end of its last line.
+    /// The text that `config log` prints, including the final newline.
     public var description: String {
         var text = "--- \(version) --- \(stamp)" + (name.isEmpty ? "" : " --- \(name)") + " ---\n"
         for (key, change) in changes {

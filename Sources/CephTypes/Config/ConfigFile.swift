@@ -1,20 +1,19 @@
 import CephEncoding
 
-/// Where a configuration file is not one, in Ceph's words.
+/// A syntax error in a configuration file, with Ceph's error text.
 public struct ConfigFileError: Error, Hashable, Sendable, CustomStringConvertible {
     public let description: String
 
     public init(_ description: String) { self.description = description }
 }
 
-/// A configuration file, which keyrings are too (src/common/ConfUtils.cc).
+/// A parsed configuration file or keyring; both have the same syntax (src/common/ConfUtils.cc).
 ///
-/// A `#` or `;` begins a comment wherever it is not after a backslash, a backslash takes the next character
-/// as it is, one at the end of a line joins the next line, white space within a key counts as one `_`, and a
-/// value may be quoted. Every line ends with a newline, the last one too. A file without any heading is all
-/// `[global]`.
+/// An unescaped `#` or `;` starts a comment. A backslash escapes the next character, or at the end of a line
+/// joins the next line. White space within a key counts as one `_`, and a value may be quoted. Every line,
+/// including the last, must end with a newline. A file without section headings is read as `[global]`.
 public struct ConfigFile: Hashable, Sendable {
-    /// By name; of equal keys in one section the last counts.
+    /// The sections by name. If a key is repeated within a section, the last value wins.
     public private(set) var sections: CephMap<String, CephMap<String, String>> = [:]
 
     public init() {}
@@ -53,7 +52,7 @@ public struct ConfigFile: Hashable, Sendable {
 
     mutating func set(_ values: CephMap<String, String>, of section: String) { sections[section] = values }
 
-    /// What the first of some sections that has a key says of it.
+    /// The value of a key in the first of the named sections that has it.
     public func value(of key: String, in names: [String]) -> String? {
         for name in names {
             if let value = sections[name]?[key] { return value }
@@ -63,7 +62,7 @@ public struct ConfigFile: Hashable, Sendable {
 }
 
 extension [UInt8] {
-    /// The index after which the bytes are no UTF-8.
+    /// The offset of the first invalid UTF-8 sequence; nil if all bytes are valid.
     fileprivate var firstInvalidUTF8: Int? {
         if allSatisfy({ $0 < 0x80 }) { return nil }
         var decoder = UTF8()
@@ -79,8 +78,8 @@ extension [UInt8] {
     }
 }
 
-/// Reads a ``ConfigFile``'s bytes from the front. A part that stands only partly there is an error at the byte
-/// where it breaks off; one that does not stand there at all leaves the position where it was.
+/// The parser for ``ConfigFile``. A construct that starts but is incomplete is an error at the byte where it
+/// breaks off. A construct that is absent leaves the position unchanged.
 private struct ConfigFileReader {
     private let bytes: [UInt8]
     private var position = 0
@@ -130,8 +129,8 @@ private struct ConfigFileReader {
         return false
     }
 
-    /// The rest of a line if it has nothing but a comment; the last line may lack its end then.
-    /// - Returns: false, and nothing is read, if it has something.
+    /// Skips the rest of a line if it is blank or a comment. A final comment need not end with a newline.
+    /// - Returns: false, consuming nothing, if the line has other content.
     private mutating func skipEmptyLine() -> Bool {
         let start = position
         skipBlanks()
@@ -148,8 +147,8 @@ private struct ConfigFileReader {
         skipEmptyLines()
     }
 
-    /// Characters of a key, name or value, without their backslashes unless `raw`.
-    /// - Parameter joining: whether a backslash at a line's end is no character, but joins the next line.
+    /// Reads the characters of a key, name or value, and removes escaping backslashes unless `raw` is set.
+    /// - Parameter joining: whether a backslash at the end of a line joins the next line.
     private mutating func characters(
         raw: Bool = false, joining: Bool = false, until end: (UInt8) -> Bool
     ) -> [UInt8] {

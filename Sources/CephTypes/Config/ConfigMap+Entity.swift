@@ -7,12 +7,14 @@ extension ConfigMap {
         public let option: MaskedOption
     }
 
-    /// What counts for one daemon or client (`ConfigMap::generate_entity_map`): the global section, its
-    /// type's, then those of its name from the shortest part on; within a section the more precise mask.
+    /// The effective values for one daemon or client (`ConfigMap::generate_entity_map`).
+    ///
+    /// The global section applies first, then the section of the entity's type, then those matching its name
+    /// from the shortest prefix on. Within a section, the more precise mask wins.
     /// - Parameters:
-    ///   - location: by CRUSH type, the bucket that it is under.
-    ///   - crushTypes: the CRUSH map's types and their numbers: the smaller the more precise.
-    ///   - deviceClass: of an OSD; empty for none.
+    ///   - location: the entity's CRUSH location, as bucket names by type.
+    ///   - crushTypes: the CRUSH map's type IDs by name; a smaller ID is more precise.
+    ///   - deviceClass: the device class of an OSD; empty for none.
     public func values(
         for name: AuthEntityName, location: [String: String] = [:], crushTypes: [String: Int] = [:],
         deviceClass: String = ""
@@ -56,7 +58,7 @@ extension ConfigMap {
         ]
     }
 
-    /// What `config dump` prints plainly. Up to 17 the sections are indented.
+    /// The plain output of `config dump`. Up to release 17 the sections are indented.
     public func plain(at level: CephRelease) -> String {
         var table = TextTable(headings: Self.headings)
         for (name, section) in sections {
@@ -66,14 +68,14 @@ extension ConfigMap {
         return table.description
     }
 
-    /// What `config get WHO` prints plainly.
+    /// The plain output of `config get WHO`.
     public static func plain(_ values: CephMap<String, EntityValue>) -> String {
         var table = TextTable(headings: headings)
         for (_, value) in values { table.row(row(value.section, value.option)) }
         return table.description
     }
 
-    /// What `config get WHO -f json` writes.
+    /// Writes the output of `config get WHO -f json`.
     public static func dump(_ values: CephMap<String, EntityValue>, to formatter: inout CephFormatter) {
         formatter.object("config") { config in
             for (name, value) in values {
@@ -87,7 +89,7 @@ extension ConfigMap {
         }
     }
 
-    /// What `config dump -f json` writes: an array.
+    /// Writes the output of `config dump -f json`, which is an array.
     public func dumpList(to formatter: inout CephFormatter) {
         formatter.array("config") { config in
             for (name, section) in sections {
@@ -103,7 +105,8 @@ extension ConfigMap {
 }
 
 extension OptionMask {
-    /// The smaller the more precise: a place by its type's number, then a device class, then everywhere.
+    /// The mask's precision; smaller is more precise. A CRUSH location ranks by its type ID, followed by a
+    /// device class, and then by no mask.
     fileprivate func precision(_ crushTypes: [String: Int]) -> Int {
         if !locationType.isEmpty, let number = crushTypes[locationType], number >= 0 { return number }
         return crushTypes.count + (deviceClass.isEmpty ? 1 : 0)

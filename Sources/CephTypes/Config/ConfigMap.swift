@@ -3,14 +3,14 @@ import NIOCore
 
 /// The central configuration (src/mon/ConfigMap.h).
 ///
-/// It lies among the stored keys (prefix `mon_config_key`), an option a key:
-/// `config/WHO/NAME` with WHO as ``OptionMask/parse(_:)`` reads it. The value is the option's as text.
+/// Each setting is one key under the prefix `mon_config_key`: `config/WHO/NAME`, where WHO has the syntax of
+/// ``OptionMask/parse(_:)``. The key's value is the option's value as text.
 public struct ConfigMap: Hashable, Sendable {
-    /// Options of one section, by name and in the order they were set.
+    /// The options of one section, sorted by name and then in insertion order.
     public struct Section: Hashable, Sendable {
         public fileprivate(set) var options: [MaskedOption] = []
 
-        /// After all of its name, as a std::multimap inserts.
+        /// Inserts an option after all others of the same name, as std::multimap does.
         fileprivate mutating func insert(_ option: MaskedOption) {
             let name = option.option.name
             let place = options.firstIndex { String.precedes(name, $0.option.name) } ?? options.endIndex
@@ -18,23 +18,23 @@ public struct ConfigMap: Hashable, Sendable {
         }
     }
 
-    /// Where the configuration begins among the stored keys.
+    /// The common prefix of the configuration's keys.
     public static let keyPrefix = "config/"
 
     public private(set) var global = Section()
     public private(set) var byType: CephMap<String, Section> = [:]
     public private(set) var byID: CephMap<String, Section> = [:]
-    /// Changes that make old keys new: a value to be stored, or nil for one to be deleted. The keys lack
-    /// `config/`.
+    /// The changes that migrate outdated keys: a value to store, or nil to delete the key. The keys lack the
+    /// `config/` prefix.
     public private(set) var cleanup: CephMap<String, ByteBuffer?> = [:]
 
     public init() {}
 
-    /// Loads what is stored.
+    /// Loads the stored configuration.
     /// - Parameters:
-    ///   - keys: of prefix `mon_config_key`, in the store's order; others than `config/…` are skipped.
-    ///   - renames: whether every monitor is of 16.2 at least, so that options it renamed are cleaned up.
-    ///   - lookup: what is known of an option.
+    ///   - keys: the keys under `mon_config_key`, in store order; those outside `config/` are skipped.
+    ///   - renames: whether all monitors run 16.2 or later, so that options renamed in 16.2 can be migrated.
+    ///   - lookup: finds an option's definition.
     public init(
         keys: some Sequence<(key: String, value: ByteBuffer)>, renames: Bool = true,
         lookup: ConfigOptionLookup = ConfigOptionTable.option(named:)
@@ -76,7 +76,8 @@ public struct ConfigMap: Hashable, Sendable {
         }
     }
 
-    /// Divides `osd/host:box/debug_ms`; a module's option has slashes of its own, `mgr/mgr/dashboard/ssl`.
+    /// Splits a key such as `osd/host:box/debug_ms` into target and option name. The name of a manager
+    /// module's option contains slashes itself: `mgr/mgr/dashboard/ssl`.
     public static func parseKey(_ key: String) -> (who: String, name: String) {
         if let module = key.firstRange(of: "/mgr/") {
             return (String(key[..<module.lowerBound]), String(key[key.index(after: module.lowerBound)...]))
@@ -95,7 +96,7 @@ public struct ConfigMap: Hashable, Sendable {
         "mds_session_blacklist_on_evict": "mds_session_blocklist_on_evict",
     ]
 
-    /// `global`, `osd` or `osd.1`; nil if nothing is set there.
+    /// The section with a name such as `global`, `osd` or `osd.1`; nil if nothing is set there.
     public func section(named name: String) -> Section? {
         name == "global" ? global : name.contains(".") ? byID[name] : byType[name]
     }

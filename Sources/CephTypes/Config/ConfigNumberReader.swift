@@ -1,4 +1,5 @@
-/// Why a value is not what an option takes. A text may be empty: Ceph has none for addresses and uuids.
+/// The reason why a value is invalid for an option. The text is empty where Ceph has none, as for addresses
+/// and UUIDs.
 public struct ConfigValueError: Error, Hashable, Sendable, CustomStringConvertible {
     /// Ceph's error number (`EINVAL`, `ERANGE`), positive.
     public let code: Int32
@@ -10,7 +11,7 @@ public struct ConfigValueError: Error, Hashable, Sendable, CustomStringConvertib
     }
 }
 
-/// Numbers as options have them (src/common/strtol.cc). `K` is 1,000 for a number and 1,024 for a size.
+/// Parses numbers in option values (src/common/strtol.cc). `K` is 1,000 in a number and 1,024 in a size.
 enum ConfigNumberReader {
     /// `strict_strtoll`
     private static func whole(_ text: some StringProtocol) throws(ConfigValueError) -> Int64 {
@@ -30,7 +31,7 @@ enum ConfigNumberReader {
         return value
     }
 
-    /// Seconds, minutes, … before their unit: digits alone.
+    /// Parses the number that precedes a time unit; it takes no suffix of its own.
     static func count(_ text: String) throws(ConfigValueError) -> Int64 { try whole(text) }
 
     private static let plainCharacters = Array("0123456789+-".utf8)
@@ -76,7 +77,7 @@ enum ConfigNumberReader {
         return value.magnitude << UInt64(shift)
     }
 
-    /// How many bits a unit stands for: `K`, `Ki` and `KB` are all 10.
+    /// The bit shift for a size unit: `K`, `Ki` and `KB` are all 10.
     private static func shift(_ unit: ArraySlice<UInt8>) throws(ConfigValueError) -> Int {
         guard let first = unit.first else { return 0 }
         if unit.last == UInt8(ascii: "i"), first == UInt8(ascii: "B") {

@@ -1,5 +1,5 @@
 extension ConfigOption: CephDumpable {
-    /// What `config help NAME -f json` writes.
+    /// Writes the output of `config help NAME -f json`.
     public func dump(to formatter: inout CephFormatter) {
         formatter.string("name", name)
         formatter.string("type", type.rawValue)
@@ -22,7 +22,7 @@ extension ConfigOption: CephDumpable {
         if let value { value.dump(name, to: &formatter) } else { formatter.string(name, "") }
     }
 
-    /// What `config help NAME` prints plainly.
+    /// The plain output of `config help NAME`.
     public var help: String {
         var text = "\(name) - \(summary)\n  (\(type.rawValue), \(level.rawValue))\n"
         if let daemonDefault {
@@ -46,7 +46,7 @@ extension ConfigOption: CephDumpable {
 }
 
 extension ConfigOption.Flags {
-    /// Those that `config help` tells of, in its order.
+    /// The names of the flags that `config help` shows, in its order.
     fileprivate var names: [String] {
         let all: [(ConfigOption.Flags, String)] = [
             (.runtime, "runtime"), (.noMonUpdate, "no_mon_update"), (.startup, "startup"),

@@ -1,9 +1,10 @@
 extension ConfigOption {
-    /// Whether something in a running monitor of 16.2 is told when this changes (`get_tracked_conf_keys`). Of all
-    /// others it says that a change may require a restart, also where the next reader sees it.
+    /// Whether a running ceph-mon 16.2 observes changes to this option (`get_tracked_conf_keys`). For any
+    /// other option it reports that a change may require a restart, even if the next read would see the new
+    /// value.
     public var isObserved: Bool { Self.observed.contains(name) || name.hasPrefix("debug_") }
 
-    /// As a monitor of 16.2.15 said it of each option that was set on its admin socket.
+    /// The observed options, found by setting each option through the admin socket of ceph-mon 16.2.15.
     private static let observed: Set<String> = Set(
         """
         clog_to_graylog clog_to_graylog_host clog_to_graylog_port clog_to_monitors clog_to_syslog

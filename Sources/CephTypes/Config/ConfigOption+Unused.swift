@@ -1,9 +1,10 @@
 extension ConfigOption {
-    /// Whether this monitor does without an option that Ceph's monitor reads. `config set` and `config help` say so, so that
-    /// nobody waits for an effect.
+    /// Whether swift-ceph-mon ignores this option although ceph-mon reads it. `config set` and `config help`
+    /// say so, so that an operator does not expect an effect.
     public var isUnusedByMonitor: Bool { Self.unused.contains(name) }
 
-    /// Nearly all are for debugging, or for caches, threads and queues that this program does not have.
+    /// The ignored options. Nearly all are for debugging, or for caches, threads and queues that
+    /// swift-ceph-mon does not have.
     private static let unused: Set<String> = Set(
         """
         auth_debug chdir clog_to_graylog clog_to_graylog_host clog_to_graylog_port clog_to_monitors clog_to_syslog

@@ -19,13 +19,13 @@ extension ConfigOption {
         return value
     }
 
-    /// What is stored for a text, or why it cannot be.
+    /// The normalized text that is stored for a value, or the reason why the value is invalid.
     public func validate(_ text: String) -> Result<String, ConfigValueError> {
         Result { () throws(ConfigValueError) in try parse(text).description }
     }
 
     /// Applies the option's own check (`Option::pre_validate`).
-    /// - Returns: the text, or the one that it stands for: `5` is `5/5` for the level of a log.
+    /// - Returns: the text, normalized if the check does that: the debug level `5` becomes `5/5`.
     public func preValidate(_ text: String) throws(ConfigValueError) -> String {
         switch check {
         case .none: return text
@@ -72,7 +72,8 @@ extension ConfigOption {
         }
     }
 
-    /// 16.2 keeps these as an unsigned number, which no bound in milliseconds lets pass.
+    /// Parses milliseconds. 16.2 stores them as an unsigned number, which fails every lower bound in
+    /// milliseconds.
     private static func milliseconds(_ text: String) throws(ConfigValueError) -> UInt64 {
         let digits = text.drop { $0 == "-" || $0 == "+" }
         guard text.utf8.count - digits.utf8.count < 2, digits.utf8.allSatisfy(CText.isDigit),
@@ -84,7 +85,7 @@ extension ConfigOption {
         return text.hasPrefix("-") ? 0 &- number : number
     }
 
-    /// With all dashes or none, in braces or not.
+    /// Parses a UUID with all its dashes or none, optionally in braces.
     private static func uuid(_ text: String) -> CephUUID? {
         var inner = Substring(text)
         if inner.hasPrefix("{") {
@@ -98,7 +99,7 @@ extension ConfigOption {
         return CephUUID(high: high, low: low)
     }
 
-    /// `N` or `N/M`; what follows is ignored.
+    /// Validates a debug level, `N` or `N/M`. Trailing text is ignored.
     private static func debugLevels(_ text: String) throws(ConfigValueError) -> String {
         var scanner = CText(text)
         guard let first = scanner.decimal() else {
@@ -118,17 +119,17 @@ extension ConfigOption {
     }
 }
 
-/// The features of an RBD image, as `rbd_default_features` has them (src/librbd/Features.cc).
+/// Parses RBD image features for `rbd_default_features` (src/librbd/Features.cc).
 private enum RBDFeatures {
     private static let names = [
         "layering", "striping", "exclusive-lock", "object-map", "fast-diff", "deep-flatten", "journaling",
         "data-pool", "operations", "migrating", "non-primary", "dirty-cache",
     ]
-    /// Those that a number may have: the others are librbd's own.
+    /// The feature bits that a numeric value may contain; the others are internal to librbd.
     private static let selectable: UInt64 = 0xff
     private static let standard: UInt64 = 0x3d
 
-    /// A number or names with commas between them; nothing at all means the default.
+    /// Parses a bit mask or comma-separated feature names. An empty value means the default features.
     static func parse(_ text: String) throws(ConfigValueError) -> UInt64 {
         var text = text[...]
         while let first = text.utf8.first, CText.isSpace(first) { text.removeFirst() }

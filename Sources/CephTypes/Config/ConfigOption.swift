@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// What Ceph knows of an option (src/common/options.h): its type and bounds, who is meant to change it, and
-/// when a change counts.
+/// The definition of a Ceph option (src/common/options.h): its type and bounds, its intended audience, and
+/// when a change takes effect.
 public struct ConfigOption: Hashable, Sendable {
     /// `Option::type_t`; the raw value is what `config help` says.
     public enum ValueType: String, Sendable, CaseIterable {
@@ -18,26 +18,27 @@ public struct ConfigOption: Hashable, Sendable {
 
         public init(rawValue: UInt32) { self.rawValue = rawValue }
 
-        /// Running daemons take a change, whatever the type.
+        /// Running daemons apply a change, whatever the option's type.
         public static let runtime = Flags(rawValue: 1)
-        /// The monitor does not keep it: it is needed to find the monitor.
+        /// The option cannot be stored in the central configuration, usually because it is needed to reach
+        /// the monitors.
         public static let noMonUpdate = Flags(rawValue: 2)
         /// Read only when a daemon starts.
         public static let startup = Flags(rawValue: 4)
-        /// Read only when a cluster is made.
+        /// Read only when a cluster is created.
         public static let clusterCreate = Flags(rawValue: 8)
-        /// Read only when a daemon's store is made.
+        /// Read only when a daemon's store is created.
         public static let create = Flags(rawValue: 0x10)
-        /// An option of a module of the manager.
+        /// The option belongs to a manager module.
         public static let mgr = Flags(rawValue: 0x20)
-        /// `config generate-minimal-conf` repeats it.
+        /// `config generate-minimal-conf` includes the option.
         public static let minimalConf = Flags(rawValue: 0x40)
     }
 
-    /// What is done to a value before it is read, beyond what its type asks.
+    /// An extra validation or normalization that is applied before a value is parsed as its type.
     public enum Check: Hashable, Sendable {
         case none, debugLevel, powerOfTwo, rbdFeatures
-        /// Of RBD's default pools; another value becomes `fallback`.
+        /// Checks the name of a default pool for RBD; an invalid name is replaced by `fallback`.
         case poolName(allowingEmpty: Bool, fallback: String)
     }
 
@@ -47,19 +48,19 @@ public struct ConfigOption: Hashable, Sendable {
     public var flags: Flags = []
     public var summary = ""
     public var details = ""
-    /// What clients use, and daemons too unless there is a ``daemonDefault``.
+    /// The default for clients, and for daemons too unless there is a ``daemonDefault``.
     public var defaultValue: ConfigValue
-    /// Absent if daemons have no default of their own.
+    /// The default for daemons; nil if it is the same as for clients.
     public var daemonDefault: ConfigValue?
     public var tags: [String] = []
     public var services: [String] = []
     public var seeAlso: [String] = []
-    /// Of a `str`; empty if any text will do.
+    /// The permitted values of a `str` option; empty if any string is allowed.
     public var allowedValues: [String] = []
     public var minimum: ConfigValue?
     public var maximum: ConfigValue?
     public var check = Check.none
-    /// Whose forms of numbers are read.
+    /// The release whose number syntax is accepted.
     var release = CephRelease.pacific
 
     public init(_ name: String, type: ValueType, level: Level) {
@@ -69,16 +70,16 @@ public struct ConfigOption: Hashable, Sendable {
         defaultValue = ConfigValue(zeroOf: type)
     }
 
-    /// What Ceph takes a name for that it does not know: text, which a running daemon does not take.
+    /// The definition that Ceph assumes for an unknown name: a string that cannot be changed at runtime.
     public static func unknown(_ name: String) -> ConfigOption {
         ConfigOption(name, type: .str, level: .unknown)
     }
 
-    /// The monitor does not keep it: it is needed to find the monitor.
+    /// Whether the option cannot be stored in the central configuration (``Flags/noMonUpdate``).
     public var isNotForMonitor: Bool { flags.contains(.noMonUpdate) }
 
-    /// Whether running daemons take a change. Numbers of Ceph itself are read anew whenever they are used; a
-    /// module of the manager reads its options when it starts, unless it says otherwise.
+    /// Whether running daemons apply a change. Ceph reads its own numeric options on every use, whereas a
+    /// manager module reads its options at startup unless it declares otherwise.
     public var canUpdateAtRuntime: Bool {
         guard flags.isDisjoint(with: [.startup, .clusterCreate, .create]) else { return false }
         return flags.contains(.runtime) || !flags.contains(.mgr) && type.isNumber
@@ -99,6 +100,6 @@ extension ConfigOption.ValueType {
     }
 }
 
-/// Finds an option by its name: those of ``ConfigOptionTable``, those that a manager's module declares in
-/// the manager map, or nil.
+/// Finds an option's definition by name, in ``ConfigOptionTable`` or among the module options in the manager
+/// map. Returns nil for an unknown name.
 public typealias ConfigOptionLookup = @Sendable (String) -> ConfigOption?

@@ -1,7 +1,8 @@
 import CephEncoding
 
 extension ConfigOptionTable {
-    /// The names in the order of `config ls`: that of the declarations up to 17, and since 18 with ``moved`` ones elsewhere.
+    /// The names in the order of `config ls`: declaration order up to release 17, and with the ``moved``
+    /// options repositioned since 18.
     static func ordered(_ names: [String], at level: CephRelease) -> [String] {
         guard level >= .reef else { return names }
         var followers: [Substring: [Substring]] = [:]
@@ -15,7 +16,7 @@ extension ConfigOptionTable {
             isMoved.formUnion(words)
             followers[place] = Array(words)
         }
-        // Names that the level does not have are places too.
+        // An option that this release lacks still anchors the options that follow it.
         var missing = Set(names)
         var ordered: [String] = []
         func append(_ name: Substring) {
@@ -32,7 +33,8 @@ extension ConfigOptionTable {
         return ordered
     }
 
-    /// Options that follow another one since 18: the line's first.
+    /// The options whose position changed in release 18. On each line, they follow the option that is named
+    /// first.
     private static let moved = """
         mon_debug_dump_location mon_debug_no_require_quincy mon_debug_no_require_reef
         osd_beacon_report_interval osd_pg_stat_report_interval_max

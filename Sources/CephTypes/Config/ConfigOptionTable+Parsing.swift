@@ -1,22 +1,24 @@
 import CephEncoding
 
-/// The declarations in `Options/` are text, which compiles and loads faster than 2,000 calls. A line that
-/// begins with a letter declares an option:
+/// Parses the option tables in `Options/`. They are text, which compiles and loads faster than 2,000 calls. A
+/// line that begins with a letter declares an option:
 ///
 ///     NAME TYPE LEVEL [+RELEASE] [-RELEASE] [!FLAG]… [@SERVICE]… [#TAG]… [&SEE_ALSO]… [|ALLOWED]… [<MIN] [>MAX]
 ///     [~DAEMON_DEFAULT] [=DEFAULT]
 ///
-/// in one line and in this order. A default goes to the line's end and may have spaces; an option without
-/// one has its type's zero. A `_` in a tag is a space. A line with one space before it describes the option
-/// above it, one with two tells the details.
+/// The parts are on one line, in this order. The default extends to the end of the line and may contain
+/// spaces; without one, the option has its type's zero value. A `_` in a tag stands for a space. A line
+/// indented by one space is the summary of the option above it, and a line indented by two is its long
+/// description.
 ///
-/// `+reef` stands in what exists since 18, `-reef` in what 18 no longer has. A line that begins with `+reef` says what is
-/// different since then: marks of a kind replace all of that kind, and a mark alone, or a text that is only `-`, means
-/// that there is none any more. Only `|` alone is a value, the empty text.
+/// In a declaration, `+reef` marks an option that exists since release 18, and `-reef` one that was removed
+/// by then. A line that begins with `+reef` lists what changed in that release. Its marks replace all earlier
+/// marks of the same kind. A mark without a value clears that kind, except that `|` alone allows the empty
+/// string. A description that is only `-` clears the description.
 extension ConfigOptionTable {
     static func parse(_ text: String, at level: CephRelease) -> [ConfigOption] {
         var options: [ConfigOption] = []
-        // Whether the lines of the option, or of a change to it, count at this level.
+        // Whether the current option exists in this release, and whether the current lines apply to it.
         var exists = false
         var counts = false
         for line in text.split(separator: "\n") {
@@ -50,7 +52,8 @@ extension ConfigOptionTable {
         return options
     }
 
-    /// - Returns: nil if the level does not have the option.
+    /// Parses a declaration line.
+    /// - Returns: nil if the release does not have the option.
     private static func declaration(_ line: Substring, at level: CephRelease) -> ConfigOption? {
         let words = line.split(separator: " ", maxSplits: 3)
         guard words.count >= 3, let type = ConfigOption.ValueType(rawValue: String(words[1])),
@@ -68,7 +71,7 @@ extension ConfigOptionTable {
         return option
     }
 
-    /// Applies what is different since a release: perhaps another type and level, then marks.
+    /// Applies a change line: an optional new type and level, followed by marks.
     private static func change(_ option: inout ConfigOption, _ marks: Substring) -> Bool {
         var marks = marks
         let words = marks.split(separator: " ", maxSplits: 2)
@@ -82,8 +85,8 @@ extension ConfigOptionTable {
         return add(marks, to: &option)
     }
 
-    /// Adds marks. The first of a kind replaces what was there before.
-    /// - Returns: false if a word cannot be meant so.
+    /// Adds marks to an option. The first mark of each kind replaces the earlier values of that kind.
+    /// - Returns: false if a mark is invalid.
     private static func add(_ marks: Substring, to option: inout ConfigOption) -> Bool {
         var rest = marks
         var previous: Character?
@@ -147,7 +150,7 @@ extension ConfigOptionTable {
         "rbd_discard_granularity_bytes": .powerOfTwo,
     ]
 
-    /// How much each part of Ceph logs, and how much it gathers for a crash (src/common/subsys.h).
+    /// The `debug_*` options, which set each subsystem's log level and in-memory level (src/common/subsys.h).
     static func debugOptions(at level: CephRelease) -> [ConfigOption] {
         debugLevels.split(separator: " ").compactMap { entry in
             var entry = entry
@@ -191,7 +194,8 @@ extension ConfigOptionTable {
 }
 
 extension ConfigOption.ValueType {
-    /// A default or bound as `Options/` has it. A bound may lie beyond what a configuration could say.
+    /// Parses a default or bound from `Options/`. A bound may be outside the range that a configuration
+    /// accepts.
     fileprivate func declaredValue(_ text: String) -> ConfigValue? {
         switch self {
         case .str: .string(text)

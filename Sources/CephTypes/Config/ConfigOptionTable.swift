@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// The options that Ceph knows at one level, as `ceph config ls` and `ceph config help` tell. Options of the manager's
+/// The options of one Ceph release, as shown by `ceph config ls` and `ceph config help`. Options of manager
 /// modules come from the manager map instead.
 public final class ConfigOptionTable: Sendable {
     private static let releases = PerRelease { ConfigOptionTable($0) }
@@ -10,13 +10,13 @@ public final class ConfigOptionTable: Sendable {
     private let level: CephRelease
     private let declaredNames: [String]
 
-    /// All, also how much each part of Ceph logs (`debug_PART`, which `config ls` leaves out), by name.
+    /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
     public let sorted: [ConfigOption]
 
-    /// Text options whose defaults may have to be replaced, because they have a check of their own.
+    /// The string options that have a check of their own, which may normalize their defaults.
     let checked: [ConfigOption]
 
-    /// What options are where nobody says anything, by name.
+    /// The default values by option name.
     let defaults: [String: ConfigValue]
     let daemonDefaults: [String: ConfigValue]
 
@@ -38,18 +38,18 @@ public final class ConfigOptionTable: Sendable {
     /// The names of `config ls`, in its order.
     public var listedNames: [String] { Self.ordered(declaredNames, at: level) }
 
-    /// What is known of an option; nil for a name that the level does not have.
+    /// An option's definition; nil if this release does not have it.
     @Sendable
     public func option(named name: String) -> ConfigOption? { table[name] }
 
-    /// What is known of an option at any level, the oldest first: programs are told options before they know their
-    /// cluster.
+    /// An option's definition in any release, trying the oldest first, because options are set before the
+    /// cluster's release is known.
     @Sendable
     public static func option(named name: String) -> ConfigOption? {
         at(.pacific).option(named: name) ?? at(.newest).option(named: name) ?? at(.reef).option(named: name)
     }
 
-    /// The switch that `no_NAME` turns off; nil where that is no switch.
+    /// The boolean option that `no_NAME` turns off; nil if NAME is not one.
     public static func negated(by name: String) -> ConfigOption? {
         guard name.hasPrefix("no_"), let option = option(named: String(name.dropFirst(3))) else { return nil }
         return option.type == .bool ? option : nil

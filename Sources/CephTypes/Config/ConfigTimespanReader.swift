@@ -1,4 +1,4 @@
-/// Spans of time as options have them: `90`, `1h 30m`, `2 weeks` (src/common/ceph_time.cc).
+/// Parses durations in option values: `90`, `1h 30m`, `2 weeks` (src/common/ceph_time.cc).
 enum ConfigTimespanReader {
     private static let units: [String: Int64] = {
         var units: [String: Int64] = [:]

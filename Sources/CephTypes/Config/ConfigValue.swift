@@ -15,7 +15,7 @@ public enum ConfigValue: Hashable, Sendable {
     case size(UInt64)
     case uuid(CephUUID)
 
-    /// What an option has that is declared without a default.
+    /// The value of an option that is declared without a default.
     public init(zeroOf type: ConfigOption.ValueType) {
         self =
             switch type {
@@ -33,7 +33,7 @@ public enum ConfigValue: Hashable, Sendable {
             }
     }
 
-    /// Where its kind stands in the C++ variant: values of different kinds compare by it.
+    /// The index of the value's type in Ceph's C++ variant, which orders values of different types.
     private var kindRank: Int {
         switch self {
         case .string: 1
@@ -50,7 +50,7 @@ public enum ConfigValue: Hashable, Sendable {
         }
     }
 
-    /// Whether it is less as `boost::variant` compares; used for bounds, which only numbers have.
+    /// Compares as `boost::variant` does. Used for bounds, which only numeric options have.
     func isLess(than other: ConfigValue) -> Bool {
         switch (self, other) {
         case (.uint(let left), .uint(let right)), (.size(let left), .size(let right)): left < right
@@ -64,7 +64,7 @@ public enum ConfigValue: Hashable, Sendable {
 }
 
 extension ConfigValue: CustomStringConvertible {
-    /// As Ceph writes it in configurations: floats with six digits after the point, times and sizes as bare
+    /// The value as Ceph writes it in a configuration: floats with six decimals, times and sizes as bare
     /// numbers.
     public var description: String {
         switch self {
@@ -79,7 +79,7 @@ extension ConfigValue: CustomStringConvertible {
         }
     }
 
-    /// Numbers and truth values as such, the rest as text (`Option::dump_value`).
+    /// Dumps numbers and booleans as such, and all other values as strings (`Option::dump_value`).
     public func dump(_ name: String, to formatter: inout CephFormatter) {
         switch self {
         case .uint(let number): formatter.int(name, number)

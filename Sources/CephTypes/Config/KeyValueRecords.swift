@@ -1,8 +1,9 @@
 import CephEncoding
 import NIOCore
 
-/// What prefix `kv` has under a version's number in 16.2: which stored keys the version changed
-/// (src/mon/KVMonitor.cc). Stored: a map of key and optional bufferlist, none for a deleted key.
+/// One version of the `kv` service: the keys that it changed (src/mon/KVMonitor.cc).
+///
+/// It is encoded as a map from key to optional bufferlist; a deleted key has no value.
 public struct KeyValueVersion: Hashable, Sendable {
     /// How many versions are kept besides the newest.
     public static let history: UInt64 = 50
@@ -17,15 +18,15 @@ extension KeyValueVersion: CephCodable {
     public func encode(into encoder: inout CephEncoder) { encoder.encode(changes) }
 }
 
-/// What `config-key` answers of stored keys (prefix `mon_config_key`).
+/// Formats the replies of the `config-key` commands (store prefix `mon_config_key`).
 public enum StoredKeys {
     /// `config-key ls`: an array of keys.
     public static func dumpList(_ keys: some Sequence<String>, to formatter: inout CephFormatter) {
         formatter.strings("keys", each: "key", keys)
     }
 
-    /// `config-key dump`: an object of keys and values; a value with control characters or bytes outside
-    /// ASCII is told by its length alone.
+    /// `config-key dump`: an object of keys and values. A value with control characters or non-ASCII bytes is
+    /// replaced by a note of its length.
     public static func dump(
         _ keys: some Sequence<(key: String, value: ByteBuffer)>, to formatter: inout CephFormatter
     ) {

@@ -26,7 +26,7 @@ extension MonHost {
         return monitors
     }
 
-    /// `v2:host:3300` in three parts; nil if the text is an address already.
+    /// Splits `v2:host:3300` into protocol prefix, host name and port; nil if the text is already an address.
     private static func named(_ part: Substring) -> (prefix: Substring, name: Substring, port: Substring)? {
         guard !part.hasPrefix("["), EntityAddress(part) == nil else { return nil }
         var rest = part

@@ -1,14 +1,14 @@
 import CephEncoding
 
-/// The option `mon_host`, with the monitors' addresses (src/mon/MonMap.cc).
+/// Parses the option `mon_host`, which lists the monitors' addresses (src/mon/MonMap.cc).
 public enum MonHost {
     /// Reads a list of addresses, separated by commas, semicolons or spaces, and of vectors of addresses in
     /// brackets: `[v2:10.0.0.1:3300,v1:10.0.0.1:6789],10.0.0.2`.
     ///
-    /// Each entry is one monitor. An entry without protocol and port stands for both protocols at their usual
-    /// ports; with a protocol alone it has the usual port. If only the port is given and it is a usual one, it determines
-    /// the protocol. A client tries v2 and v1 at any other port; a new cluster's monitor speaks v2 there. A monitor that
-    /// stands there twice counts once.
+    /// Each entry is one monitor. An entry without protocol and port means both protocols at their default
+    /// ports, and one with only a protocol means that protocol's default port. A default port given alone
+    /// determines the protocol. At any other port a client tries both v2 and v1, and a new cluster's monitor
+    /// uses v2. Duplicate monitors are dropped.
     /// - Throws: ``MonHostError`` if an entry is not an address. Names are not looked up: ``resolve(_:)`` does
     ///   that.
     public static func parse(
@@ -28,7 +28,7 @@ public enum MonHost {
         return monitors
     }
 
-    /// The text in words. Commas within brackets do not separate.
+    /// Splits the text into entries. Separators within brackets do not split.
     static func parts(_ text: Substring) -> [Substring] {
         var parts: [Substring] = []
         var (start, depth) = (text.startIndex, 0)
@@ -61,7 +61,7 @@ public enum MonHost {
 }
 
 extension [EntityAddressVector] {
-    /// Adds those of which no address is among these.
+    /// Appends the vectors that share no address with a vector already in the array.
     mutating func add(_ more: [EntityAddressVector]) {
         for vector in more where !contains(where: { $0.addresses.contains(where: vector.addresses.contains) })
         {
@@ -70,7 +70,7 @@ extension [EntityAddressVector] {
     }
 }
 
-/// An entry of `mon_host` that names no monitor.
+/// An error about an entry of `mon_host` that is invalid or cannot be resolved.
 public struct MonHostError: Error, Hashable, CustomStringConvertible {
     public let description: String
     init(_ description: String) { self.description = description }

@@ -1,10 +1,10 @@
 import CephEncoding
 import NIOCore
 
-/// Options as daemons tell managers of them, for `config show` (src/common/config.cc).
+/// Encodes options as daemons report them to the manager, for `config show` (src/common/config.cc).
 extension MonitorOptions {
-    /// What each level says, and what of the monitors' configuration does not count:
-    /// `map<string,map<int32_t,string>>`, `map<string,string>` (`get_config_bl`).
+    /// The values set at each level, then the ignored values of the central configuration, encoded as
+    /// `map<string,map<int32_t,string>>` and `map<string,string>` (`get_config_bl`).
     public var setValues: ByteBuffer {
         let hidden: Set = ["fsid", "host"]
         var all = CephMap(
@@ -21,7 +21,7 @@ extension MonitorOptions {
         return encoder.buffer
     }
 
-    /// What counts where nothing is said: `map<string,string>` (`get_defaults_bl`).
+    /// The defaults of all options, encoded as `map<string,string>` (`get_defaults_bl`).
     public var defaultValues: ByteBuffer {
         CephEncoder.encode(
             CephMap(

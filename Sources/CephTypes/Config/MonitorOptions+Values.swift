@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension MonitorOptions {
-    /// What counts, with names of other options and of the daemon replaced (`$cluster-$name`).
+    /// The effective value of an option, with metavariables such as `$cluster-$name` expanded.
     /// - Returns: nil for a name that no release has.
     public subscript(_ name: String) -> ConfigValue? {
         option(named: name).map(value)
@@ -31,7 +31,7 @@ extension MonitorOptions {
         return flag
     }
 
-    /// A number, or the bytes of a size; an unsigned number that is too large counts as the largest.
+    /// The value of an integer option, or a size in bytes. An unsigned value is clamped to `Int.max`.
     public func int(_ name: String) -> Int {
         switch known(name) {
         case .int(let number), .seconds(let number), .milliseconds(let number): return Int(number)
@@ -40,14 +40,14 @@ extension MonitorOptions {
         }
     }
 
-    /// The same in another type. A number that it cannot hold counts as the nearest that it can.
+    /// The value of an integer option, clamped to the range of another integer type.
     @inlinable
     public func int<Number: FixedWidthInteger>(_ name: String) -> Number {
         let number: Int = int(name)
         return Number(clamping: number)
     }
 
-    /// A number of any kind; times in seconds.
+    /// The value of any numeric option; times are in seconds.
     public func float(_ name: String) -> Double {
         switch known(name) {
         case .float(let number): return number
@@ -63,21 +63,22 @@ extension MonitorOptions {
         return uuid
     }
 
-    /// Replaces `$name` and `${name}` in a text that is no option's value, such as a file's name.
+    /// Expands `$name` and `${name}` in arbitrary text, such as a file name.
     public func expand(_ text: String) -> String {
         var budget = Self.mostReplacements
         return expand(text, within: [], &budget)
     }
 
-    /// How many names are replaced in one value, those in the values that they stand for included: twenty
-    /// options that each name the next twice would come to a million.
+    /// The limit on expansions in one value, including nested ones. Without it, twenty options that each
+    /// refer to the next twice would need a million.
     private static let mostReplacements = 1000
 
     private static func isNamePart(_ byte: UInt8) -> Bool {
         (0x61...0x7a).contains(byte) || byte == UInt8(ascii: "_")
     }
 
-    /// - Parameter stack: the options whose values are being replaced: one that comes again stays.
+    /// - Parameter stack: the options that are being expanded. A cyclic reference to one of them stays
+    ///   unexpanded.
     private func expand(_ text: String, within stack: [String], _ budget: inout Int) -> String {
         let bytes = Array(text.cephBytes)
         var result: [UInt8] = []
@@ -133,14 +134,14 @@ extension MonitorOptions {
         return expand(text, within: stack + [option.name], &budget)
     }
 
-    /// What `config show` writes: everything that counts, as text.
+    /// Writes the output of `config show`: every effective value, as a string.
     public func show(to formatter: inout CephFormatter) {
         formatter.string("name", identity.name.description)
         formatter.string("cluster", identity.cluster)
         for option in table.sorted { formatter.string(option.name, value(option).description) }
     }
 
-    /// What `config diff` writes: of each option of which something is said, what each level says.
+    /// Writes the output of `config diff`: for each option that is set, its value at each level.
     public func diff(to formatter: inout CephFormatter) {
         formatter.object("diff") { diff in
             for (name, levels) in said {
@@ -156,7 +157,7 @@ extension MonitorOptions {
         }
     }
 
-    /// Truth values, signed numbers and floats as such, the rest as text.
+    /// Dumps booleans, signed integers and floats as such, and all other values as strings.
     private static func dump(_ name: String, _ value: ConfigValue, to formatter: inout CephFormatter) {
         switch value {
         case .int, .float, .bool: value.dump(name, to: &formatter)

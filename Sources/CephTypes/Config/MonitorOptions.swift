@@ -1,16 +1,16 @@
 import CephEncoding
 
-/// The options of one daemon: what its configuration file, its command line and the monitors' configuration
-/// say, over the defaults (`md_config_t`).
+/// The options of one daemon: the defaults, overridden by the central configuration, the configuration file
+/// and the command line (`md_config_t`).
 ///
-/// A value is looked up by the option's name; a name that no release has, or one of another type, is an
-/// error of the program and stops it.
+/// Values are looked up by option name. Passing the typed accessors a name that no release has, or an option
+/// of the wrong type, is a programming error and traps.
 public struct MonitorOptions: Sendable {
-    /// Where a value comes from; the later counts.
+    /// The source of a value. Later cases override earlier ones.
     public enum Level: Int, Comparable, CaseIterable, Sendable {
         /// A default that the program sets (`--default-NAME`).
         case `default`
-        /// The monitors' configuration (`config set`).
+        /// The central configuration (`config set`).
         case mon
         case file
         /// `CEPH_ARGS`
@@ -21,11 +21,11 @@ public struct MonitorOptions: Sendable {
 
         public static func < (left: Level, right: Level) -> Bool { left.rawValue < right.rawValue }
 
-        /// As `config diff` calls it.
+        /// The level's name in `config diff`.
         var label: String { String(describing: self) }
     }
 
-    /// What `$name`, `$cluster`, `$host` and `$pid` stand for in a value.
+    /// The values of the metavariables `$name`, `$cluster`, `$host` and `$pid`.
     public struct Identity: Hashable, Sendable {
         public var name: AuthEntityName
         public var cluster: String
@@ -46,22 +46,22 @@ public struct MonitorOptions: Sendable {
     }
 
     public var identity: Identity
-    /// The cluster's level, whose defaults count.
+    /// The cluster's release, which determines the defaults.
     public var level = CephRelease.pacific { didSet { table = .at(level) } }
     public private(set) var table = ConfigOptionTable.at(.pacific)
-    /// Whether defaults of daemons count.
+    /// Whether the daemon defaults apply.
     public let isDaemon: Bool
-    /// Whether options that are only read at start have been read.
+    /// Whether startup is over, after which options that are read only at startup cannot be changed.
     public var isRunning = false
-    /// Levels that say something, ascending.
+    /// The values that are set for each option, in ascending order of level.
     private(set) var values: [String: [(level: Level, value: ConfigValue)]] = [:]
-    /// What the monitors' configuration says and this daemon cannot take.
+    /// The values from the central configuration that this daemon could not apply.
     public private(set) var ignoredMonValues: [String: String] = [:]
 
     public init(identity: Identity, isDaemon: Bool = true) {
         self.identity = identity
         self.isDaemon = isDaemon
-        // The text of some defaults is not yet what they stand for.
+        // Some declared defaults must be normalized, such as RBD feature names to a bit mask.
         for option in table.checked {
             let text = option.defaultValue(forDaemon: isDaemon).description
             if let value = try? option.parse(text), value.description != text {
@@ -70,7 +70,8 @@ public struct MonitorOptions: Sendable {
         }
     }
 
-    /// A monitor's options, with the defaults that `ceph-mon` has of its own; and with LevelDB for new stores.
+    /// Creates a monitor's options, with the defaults that are specific to `ceph-mon` and with LevelDB for
+    /// new stores.
     public init(monitor identity: Identity) {
         self.init(identity: identity)
         for (name, value) in [
@@ -83,29 +84,30 @@ public struct MonitorOptions: Sendable {
         }
     }
 
-    /// An option of the level, or else one that another release has: programs are told options before they know their
-    /// cluster.
+    /// An option's definition in the cluster's release, or else in any other: options are set before the
+    /// cluster's release is known.
     func option(named name: String) -> ConfigOption? {
         table.option(named: name) ?? ConfigOptionTable.option(named: name)
     }
 
-    /// What counts, as it was set: names of other options are not yet replaced by their values.
+    /// The effective value of an option, before metavariables are expanded.
     func raw(_ option: ConfigOption) -> ConfigValue {
         values[option.name]?.last?.value ?? option.defaultValue(forDaemon: isDaemon)
     }
 
-    /// What each level says, ascending; only options of which some level says something.
+    /// The options that are set at any level, sorted by name, each with its values in ascending order of
+    /// level.
     var said: [(name: String, levels: [(level: Level, value: ConfigValue)])] {
         values.map { ($0.key, $0.value) }.sorted { String.precedes($0.0, $1.0) }
     }
 
-    /// Options of which some level says something.
+    /// The names of the options that are set at any level.
     public var namesSet: some Collection<String> { values.keys }
 
     /// Whether a value was set explicitly, even one equal to the default.
     public func isSet(_ name: String) -> Bool { values[name]?.contains { $0.level > .default } ?? false }
 
-    /// What a level says.
+    /// The value that is set at one level, if any.
     public func value(of name: String, at level: Level) -> ConfigValue? {
         values[name]?.first { $0.level == level }?.value
     }
@@ -119,8 +121,9 @@ extension MonitorOptions {
         case notAtRuntime(String)
     }
 
-    /// Whether a running daemon takes over a change although the option is marked as one for its start: what it asks of
-    /// peers is looked at for each that connects (src/auth/AuthRegistry.cc, `get_tracked_conf_keys`).
+    /// Whether a running daemon applies a change even though the option is flagged as startup-only.
+    /// Authentication methods and connection modes are read for each new connection
+    /// (src/auth/AuthRegistry.cc, `get_tracked_conf_keys`).
     private static func isWatched(_ name: String) -> Bool {
         switch name {
         case "auth_supported", "auth_client_required", "auth_cluster_required", "auth_service_required",
@@ -132,8 +135,8 @@ extension MonitorOptions {
     }
 
     /// Sets a value.
-    /// - Parameter name: with `_` between its words; white space counts as one.
-    /// - Returns: whether what counts is another value now.
+    /// - Parameter name: the option's name; white space may be used instead of `_`.
+    /// - Returns: whether the effective value changed.
     @discardableResult
     public mutating func set(
         _ name: String, to text: String, at level: Level
@@ -154,8 +157,8 @@ extension MonitorOptions {
         }
     }
 
-    /// Takes away what a level says of an option.
-    /// - Returns: whether what counts is another value now.
+    /// Removes the value that is set at one level.
+    /// - Returns: whether the effective value changed.
     @discardableResult
     public mutating func remove(_ name: String, at level: Level) -> Bool {
         guard let option = option(named: name) else { return false }
@@ -172,8 +175,8 @@ extension MonitorOptions {
         return raw(option) != before
     }
 
-    /// Takes over what the monitors' configuration says of this daemon, and forgets what it said before.
-    /// - Returns: the options of which another value counts now.
+    /// Replaces all values from the central configuration.
+    /// - Returns: the options whose effective value changed.
     public mutating func setMonValues(_ new: some Sequence<(key: String, value: String)>) -> Set<String> {
         var changed: Set<String> = []
         var mentioned: Set<String> = []
@@ -197,9 +200,9 @@ extension MonitorOptions {
         return changed
     }
 
-    /// Takes over what a configuration file says of this daemon: its own section before its type's before
-    /// `[global]`.
-    /// - Returns: what could not be set, a line each.
+    /// Applies a configuration file. This daemon's own section takes precedence over its type's, and that
+    /// over `[global]`.
+    /// - Returns: one error message for each option that could not be set.
     public mutating func read(_ file: ConfigFile) -> [String] {
         let sections = [identity.name.description, identity.name.type.cephName, "global"]
         var complaints: [String] = []
@@ -220,7 +223,7 @@ extension MonitorOptions {
         return complaints
     }
 
-    /// A name as files may have it: white space at its ends does not count, and within counts as `_`.
+    /// Normalizes an option name from a file: trims white space and replaces each inner run of it with `_`.
     public static func normalized(_ name: String) -> String {
         guard name.utf8.contains(where: CText.isSpace) else { return name }
         return name.split(whereSeparator: \.isWhitespace).joined(separator: "_")

@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// Where an option counts: at a place in the CRUSH hierarchy, for a device class (src/mon/ConfigMap.h).
+/// Restricts a setting to a CRUSH location, a device class, or both (src/mon/ConfigMap.h).
 public struct OptionMask: Hashable, Sendable {
-    /// `host`, `rack`, …; empty for everywhere.
+    /// The CRUSH bucket type, such as `host` or `rack`; empty for any location.
     public var locationType = ""
     public var locationValue = ""
-    /// Empty for all.
+    /// The device class; empty for any class.
     public var deviceClass = ""
 
     public init() {}
@@ -36,10 +36,10 @@ public struct OptionMask: Hashable, Sendable {
         return (section, mask)
     }
 
-    /// Whether it counts for a daemon.
+    /// Whether the mask applies to a daemon.
     /// - Parameters:
-    ///   - location: by CRUSH type, the name of the bucket that the daemon is under.
-    ///   - deviceClass: empty for none.
+    ///   - location: the daemon's CRUSH location, as bucket names by type.
+    ///   - deviceClass: the daemon's device class; empty for none.
     public func matches(location: [String: String], deviceClass: String) -> Bool {
         if !self.deviceClass.isEmpty, self.deviceClass != deviceClass { return false }
         return locationType.isEmpty || location[locationType] == locationValue
@@ -66,7 +66,7 @@ extension OptionMask: CustomStringConvertible {
     }
 }
 
-/// An option's value and where it counts.
+/// An option's value together with the mask that restricts it.
 public struct MaskedOption: Hashable, Sendable {
     public let option: ConfigOption
     public var rawValue: String

@@ -1,9 +1,10 @@
 import CephEncoding
 
-/// A configuration file or keyring as an editor left it. Ceph refuses several forms that look all right in one; this brings
-/// them into the one that it reads, and leaves what that form means as it is.
+/// Normalizes a configuration file or keyring as saved by an editor. Ceph rejects or misreads several
+/// variants that look correct on screen; they are converted to the syntax that it expects.
 enum SavedText {
-    /// Without a byte-order mark, in UTF-8, with plain spaces, with headings at the start of their lines, and with an end of the last line.
+    /// The text as UTF-8 without a byte-order mark, with plain spaces, unindented headings and a final
+    /// newline.
     static func plain(_ saved: [UInt8]) -> [UInt8] {
         var bytes = withPlainSpaces(decoded(saved))
         if let last = bytes.last, last != lineFeed, last != carriageReturn { bytes.append(lineFeed) }
@@ -18,7 +19,7 @@ enum SavedText {
             result.append(lineFeed)
             isContinued = line.last { $0 != carriageReturn } == UInt8(ascii: "\\")
         }
-        // The last piece is what follows the last line's end: nothing.
+        // The split yields an empty piece after the final newline; drop the newline that was added for it.
         result.removeLast()
         return result
     }
@@ -26,7 +27,8 @@ enum SavedText {
     private static let (lineFeed, carriageReturn) = (UInt8(ascii: "\n"), UInt8(ascii: "\r"))
     private static let bracket = UInt8(ascii: "[")
 
-    /// `[Global]` and `[OSD.3]` are other sections for Ceph, which nobody reads.
+    /// Lowercases the type in a heading. Ceph would treat `[Global]` or `[OSD.3]` as sections that no daemon
+    /// reads.
     private static func heading(_ line: ArraySlice<UInt8>) -> [UInt8] {
         let type = line.dropFirst().prefix { $0 != UInt8(ascii: ".") && $0 != UInt8(ascii: "]") }
         let lower = type.map { (0x41...0x5a).contains($0) ? $0 + 0x20 : $0 }
@@ -35,7 +37,8 @@ enum SavedText {
         return [bracket] + lower + line[type.endIndex...]
     }
 
-    /// What is copied from a page in a browser has spaces that no line breaks at. They would be a part of the names beside them.
+    /// Replaces non-breaking spaces, which text copied from a browser often has and which would become part
+    /// of a name.
     private static func withPlainSpaces(_ bytes: [UInt8]) -> [UInt8] {
         guard bytes.contains(0xc2) else { return bytes }
         var result: [UInt8] = []
@@ -63,7 +66,8 @@ enum SavedText {
 }
 
 extension ConfigFile {
-    /// Reads a file from the disk, in the forms in which people and editors save it. Options may have capital letters.
+    /// Parses a file as saved by an editor, tolerating other encodings, indented headings and uppercase
+    /// option names.
     public init(saved bytes: some Sequence<UInt8>) throws(ConfigFileError) {
         let file = try ConfigFile(bytes: SavedText.plain(Array(bytes)))
         self.init(file.sections.map { name, values in (name, values.map { ($0, $1) }) })
@@ -75,7 +79,7 @@ extension ConfigFile {
             var section: CephMap<String, String> = [:]
             for (key, value) in values {
                 let lower = key.lowercased()
-                // An option that is spelled right counts before the others.
+                // The lowercase spelling of an option takes precedence over any other.
                 if key == lower || section[lower] == nil { section[lower] = value }
             }
             set(section, of: name)
