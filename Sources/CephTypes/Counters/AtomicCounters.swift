@@ -1,6 +1,6 @@
 import Synchronization
 
-/// A number that any thread may change, and any may read.
+/// A counter that any thread may update or read.
 public struct AtomicCounter: ~Copyable, Sendable {
     private let number = Atomic<UInt64>(0)
 
@@ -17,7 +17,7 @@ public struct AtomicCounter: ~Copyable, Sendable {
     public var value: UInt64 { number.load(ordering: .relaxed) }
 }
 
-/// How often something was done, and how long that took in all, from any thread.
+/// The number and total duration of operations; any thread may update it.
 public struct AtomicLatency: ~Copyable, Sendable {
     private let count = Atomic<UInt64>(0)
     private let nanoseconds = Atomic<UInt64>(0)
@@ -44,6 +44,6 @@ public struct AtomicLatency: ~Copyable, Sendable {
 
     public var sum: Duration { .nanoseconds(Int64(truncatingIfNeeded: nanoseconds.load(ordering: .relaxed))) }
 
-    /// As a counter of an average.
+    /// The current totals as the value of an averaging performance counter.
     public var value: PerfCounter.Value { .average(count: times, sum: sum) }
 }

@@ -1,16 +1,16 @@
-/// One of a daemon's performance counters (src/common/perf_counters.h): what `perf dump` and `perf schema` show of
-/// it, and what a manager is told.
+/// One of a daemon's performance counters (src/common/perf_counters.h), as shown by `perf dump` and
+/// `perf schema` and reported to the manager.
 public struct PerfCounter: Sendable {
     public enum Value: Hashable, Sendable {
-        /// What is so now.
+        /// A current value, which may go up or down.
         case gauge(UInt64)
-        /// Only goes up.
+        /// A count that only increases.
         case counter(UInt64)
-        /// How long in all.
+        /// A total duration.
         case time(Duration)
-        /// How many, and how much in all.
+        /// A number of samples and their sum.
         case sum(count: UInt64, sum: UInt64)
-        /// How often, and how long in all.
+        /// A number of operations and their total duration.
         case average(count: UInt64, sum: Duration)
     }
 
@@ -20,13 +20,14 @@ public struct PerfCounter: Sendable {
         case none
     }
 
-    /// What it is shown with: `leveldb`, `paxos`, …
+    /// The section that contains the counter, such as `leveldb` or `paxos`.
     public var group: String
     public var name: String
     public var description: String
     public var value: Value
     public var nick: String
-    /// Managers are told of those from 5 on (`mgr_stats_threshold`).
+    /// The counter's priority. By default, counters of priority 5 or more are reported to the manager
+    /// (`mgr_stats_threshold`).
     public var priority: UInt8
     public var unit: Unit
 
@@ -45,7 +46,8 @@ public struct PerfCounter: Sendable {
 }
 
 extension PerfCounter.Value {
-    /// `perfcounter_type_d`: 1 for a time, 2 for a number, with 4 an average of many, with 8 only going up.
+    /// The `perfcounter_type_d` bits: 1 for a time or 2 for a number, plus 4 for an average or 8 for a
+    /// monotonic counter.
     public var kind: UInt8 {
         switch self {
         case .time: 1
@@ -56,7 +58,7 @@ extension PerfCounter.Value {
         }
     }
 
-    /// What has been counted since it was `earlier`. What is so now is so whatever was before.
+    /// The increase since an earlier value. A gauge is returned unchanged.
     public func since(_ earlier: Self) -> Self {
         switch (self, earlier) {
         case (.counter(let now), .counter(let then)): .counter(now.reduced(by: then))
@@ -75,7 +77,7 @@ extension UInt64 {
 }
 
 extension PerfCounter {
-    /// As `perf dump` shows it.
+    /// Writes the counter's entry in `perf dump`.
     public func dumpValue(to formatter: inout CephFormatter) {
         switch value {
         case .gauge(let value), .counter(let value): formatter.int(name, value)
@@ -94,7 +96,7 @@ extension PerfCounter {
         }
     }
 
-    /// As `perf schema` shows it.
+    /// Writes the counter's entry in `perf schema`.
     public func dumpSchema(to formatter: inout CephFormatter) {
         formatter.object(name) { item in
             item.int("type", value.kind)
@@ -107,7 +109,7 @@ extension PerfCounter {
         }
     }
 
-    /// Seconds, with all nine places.
+    /// Formats a duration in seconds with nine decimals.
     private static func text(_ time: Duration) -> String {
         let (seconds, attoseconds) = max(time, .zero).components
         let fraction = String(attoseconds / 1_000_000_000)
