@@ -6,7 +6,7 @@ import Synchronization
 // Long documents in JSON can be written in parts, by several threads.
 
 extension CephFormatter {
-    /// Members of an outermost JSON object, to be put into it later by ``join(members:)``.
+    /// Renders members of a top-level JSON object, to be inserted later with ``join(members:)``.
     public static func members(
         isPretty: Bool, level: CephRelease, _ body: (inout CephFormatter) -> Void
     ) -> ByteBuffer {
@@ -15,7 +15,7 @@ extension CephFormatter {
         return formatter.output
     }
 
-    /// An array that may have thousands of elements: all processors write them at once.
+    /// Writes an array that may have thousands of elements. Long JSON arrays are rendered on several threads.
     public mutating func array<Elements: RandomAccessCollection & Sendable>(
         _ name: String, of elements: Elements,
         _ write: @Sendable (inout CephFormatter, Elements.Element) -> Void

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// Writes values as Ceph's `Formatter` does: same names, nesting, order, number forms and white space.
+/// Writes values as Ceph's `Formatter` does: same names, nesting, order, number formats and white space.
 ///
 /// A value that can be written adopts ``CephDumpable`` and names its fields in Ceph's order.
 public struct CephFormatter {
@@ -16,15 +16,16 @@ public struct CephFormatter {
         case tableKeyValue = "table-kv"
     }
 
-    /// Long answers are asked in JSON, so that it goes a shorter way than the other languages.
+    /// The JSON writer; nil for other styles. Long replies are nearly always JSON, so it bypasses the backend
+    /// protocol.
     private(set) var json: JSONWriter?
-    /// Nil where JSON is written.
+    /// The backend for XML and tables; nil for JSON.
     private var backend: (any FormatterBackend)?
     /// The text of the value that is being written.
     private var scratch: [UInt8] = []
-    /// The texts of fractions that were written, by their bits.
+    /// A cache of formatted floats, by bit pattern.
     private var floats: [UInt64: String] = [:]
-    /// The release whose fields, names and order are shown, as its own monitor would answer.
+    /// The release whose monitor the output imitates in its fields, names and order.
     public let level: CephRelease
 
     public init(_ style: Style = .json, level: CephRelease = .pacific) {
@@ -49,11 +50,11 @@ public struct CephFormatter {
         self.level = level
     }
 
-    /// What has been written so far.
+    /// The output written so far.
     public var output: ByteBuffer { json?.output ?? ByteBuffer(bytes: backend?.output ?? []) }
     public var text: String { String(cephBytes: output.byteArray) }
 
-    /// Hands over what has been written, so that long output need not be kept in memory.
+    /// Returns and clears the output written so far, so that long output need not be kept in memory.
     public mutating func drain() -> [UInt8] {
         defer { json?.output.clear() }
         return json?.output.byteArray ?? backend?.drain() ?? []
@@ -68,7 +69,7 @@ public struct CephFormatter {
         return formatter.text
     }
 
-    /// Takes over members that were written apart. For JSON alone.
+    /// Inserts members that were rendered separately. Has no effect on styles other than JSON.
     public mutating func join(members: ByteBuffer) { json?.join(members: members) }
 
     // MARK: Sections
@@ -132,7 +133,7 @@ public struct CephFormatter {
 
     /// `dump_float`: up to 17 significant digits, as an ostream of that precision prints a double.
     public mutating func float(_ name: String, _ value: Double) {
-        // Weights and ratios are whole more often than not.
+        // Most weights and ratios are integers.
         if value.sign == .plus, value < 100_000, value == value.rounded() {
             int(name, UInt64(value))
         } else {
@@ -140,7 +141,7 @@ public struct CephFormatter {
         }
     }
 
-    /// Thousands of disks have few sizes, and printing a weight takes longer than the rest of its line.
+    /// Formats a float through the cache. Thousands of disks share few weights, and formatting one is slow.
     private mutating func general(_ value: Double) -> String {
         if let known = floats[value.bitPattern] { return known }
         let text = CephNumber.general(value, precision: 17)
@@ -151,7 +152,7 @@ public struct CephFormatter {
     /// `dump_string`.
     public mutating func string(_ name: String, _ value: String) { write(name, .string, value) }
 
-    /// The same for a value that is written without a string between.
+    /// `dump_string` for a value that writes its own bytes, which avoids creating a `String`.
     public mutating func string(_ name: String, _ body: (inout [UInt8]) -> Void) {
         write(name, .string, body)
     }
@@ -174,7 +175,7 @@ public struct CephFormatter {
     /// `dump_null`.
     public mutating func null(_ name: String) { write(name, .number, "null") }
 
-    /// `dump_format_unquoted`: a number in a form of its own, such as `%.2f`.
+    /// `dump_format_unquoted`: a number that is already formatted, such as with `%.2f`.
     public mutating func unquoted(_ name: String, _ text: String) { write(name, .number, text) }
 
     private mutating func write(_ name: String, _ kind: FormatterValueKind, _ value: String) {
@@ -212,13 +213,13 @@ public protocol CephDumpable {
     func dump(to formatter: inout CephFormatter)
 }
 
-/// One output language of ``CephFormatter``.
+/// One output format of ``CephFormatter``.
 protocol FormatterBackend {
     var output: [UInt8] { get set }
     mutating func open(_ name: String, isArray: Bool)
     mutating func close()
     mutating func value(_ name: String, _ bytes: [UInt8], _ kind: FormatterValueKind)
-    /// Gives what is complete, and forgets it.
+    /// Returns and clears the part of the output that is complete.
     mutating func drain() -> [UInt8]
 }
 

@@ -2,11 +2,11 @@
     import Glibc
 #endif
 
-/// Number forms of C and C++ streams, which Ceph's output has.
+/// Formats numbers as C's `printf` and C++ streams do, to match Ceph's output.
 public enum CephNumber {
     /// `%.*g`: what `std::ostream` prints with that precision (6 unless set).
     public static func general(_ value: Double, precision: Int32 = 6) -> String {
-        // Nearly all numbers are whole, and these have no exponent.
+        // Fast path: nearly all numbers are small integers, which are printed without an exponent.
         if value.magnitude < 100_000, precision >= 6, value == value.rounded(),
             value.sign == .plus || value != 0
         {

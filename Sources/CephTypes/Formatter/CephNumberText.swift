@@ -4,10 +4,9 @@ import CephEncoding
     import Glibc
 #endif
 
-/// Numbers as Ceph reads them from commands and options, with its words for what is none
-/// (src/common/strtol.cc).
+/// Parses numbers in commands and options as Ceph does, with Ceph's error texts (src/common/strtol.cc).
 public enum CephNumberText {
-    /// Why a text is no number.
+    /// The reason why a string is not a valid number.
     public struct Failure: Error, Hashable, Sendable, CustomStringConvertible {
         public let description: String
         init(_ description: String) { self.description = description }
@@ -48,8 +47,8 @@ public enum CephNumberText {
     private static let units = Array("BKMGTPE".utf8)
     private static let plain = Array("0123456789-+".utf8)
 
-    /// `10GiB` as `10Gi`, which all releases read. Since 20 Ceph takes the long form too; what an older daemon can't read must
-    /// not be stored for it.
+    /// Shortens `10GiB` to `10Gi`, which all releases can parse. Ceph accepts the long unit since release 20,
+    /// but a stored value must remain readable by older daemons.
     public static func withShortUnit(_ text: String, at level: CephRelease) -> String {
         level >= .tentacle && text.hasSuffix("iB") ? String(text.dropLast()) : text
     }

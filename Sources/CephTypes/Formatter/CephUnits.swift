@@ -15,7 +15,7 @@ public enum CephUnits {
         var whole = count
         var multiple: UInt64 = 1
         var unit = units.first ?? ""
-        // 2^64 is less than the base to the power of the units there are.
+        // The units cannot run out: 2^64 is less than the base raised to their number.
         for larger in units.dropFirst() where whole >= base {
             whole /= base
             multiple *= base

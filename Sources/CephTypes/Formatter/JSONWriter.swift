@@ -2,16 +2,17 @@ import CephEncoding
 import Glibc
 import NIOCore
 
-/// JSON with Ceph's white space: none at all, or four blanks a level and a newline at the very end.
+/// Writes JSON with Ceph's white space: either none, or four spaces per level and a final newline.
 ///
-/// Large clusters' answers have a hundred thousand fields: each is written at once, into the buffer that is sent.
+/// Replies in large clusters have a hundred thousand fields, so each field is written directly into the
+/// output buffer.
 struct JSONWriter {
     private struct Section {
         let isArray: Bool
         var isEmpty = true
     }
 
-    /// Writes into memory that is large enough.
+    /// A write cursor without bounds checks; the caller must have reserved enough memory.
     private struct Pen {
         var place: UnsafeMutablePointer<UInt8>
 
@@ -48,13 +49,14 @@ struct JSONWriter {
     private let pretty: Bool
     private var sections: [Section] = []
 
-    /// - Parameter isInObject: to write members of an outermost object that another one writes.
+    /// - Parameter isInObject: whether to write only members of a top-level object that another writer opens
+    ///   and closes.
     init(pretty: Bool, isInObject: Bool = false) {
         self.pretty = pretty
         if isInObject { sections = [Section(isArray: false)] }
     }
 
-    /// Writes members of the present section, for ``join(members:)``.
+    /// A writer for further members of the current section, whose output is passed to ``join(members:)``.
     var part: JSONWriter {
         var part = JSONWriter(pretty: pretty)
         part.sections = sections
@@ -74,7 +76,7 @@ struct JSONWriter {
         if pretty, sections.isEmpty { output.writeInteger(UInt8(ascii: "\n")) }
     }
 
-    /// Takes over what a ``part`` or a writer `isInObject` has written.
+    /// Appends the output of a ``part``, or of a writer created with `isInObject`.
     mutating func join(members: ByteBuffer) {
         guard members.readableBytes > 0, let section = sections.last else { return }
         if !section.isEmpty { output.writeInteger(UInt8(ascii: ",")) }
@@ -105,7 +107,8 @@ struct JSONWriter {
         }
     }
 
-    /// Returns whether the text stands for itself: a character of four bytes can stand for one that is no UTF-8.
+    /// Calls `body` with the string's UTF-8 and returns true, unless the string may contain an escape for a
+    /// byte that is not valid UTF-8. Such escapes are four-byte characters starting with 0xF4.
     @inline(__always)
     private static func withBytes(of text: String, _ body: (UnsafeBufferPointer<UInt8>) -> Void) -> Bool {
         var text = text
@@ -116,7 +119,7 @@ struct JSONWriter {
         }
     }
 
-    /// Comma, line break, name and value; `room` is as much as the value can take.
+    /// Writes the comma, line break, name and value. `room` is an upper bound on the value's size in bytes.
     @inline(__always)
     private mutating func write(_ name: String, room: Int, _ value: (inout Pen) -> Void) {
         guard sections.last?.isArray == false else { return write(nil, room: room, value) }

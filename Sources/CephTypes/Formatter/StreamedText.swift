@@ -3,9 +3,10 @@ import Glibc
 import NIOCore
 
 extension CephFormatter {
-    /// What becomes of a reply that a Ceph command collects in a stringstream and hands over from there, as
-    /// `ceph mon dump` and most others do: bufferlist's `append(istream)` copies line by line, loses empty
-    /// lines, and ends the last line. (Why `ceph fs dump` prints blanks where it wants an empty line.)
+    /// Applies the changes that Ceph makes to a reply collected in a stringstream, as for `ceph mon dump` and
+    /// most other commands. bufferlist's `append(istream)` copies line by line, drops empty lines, and
+    /// terminates the last line. This is why `ceph fs dump` prints a space on lines that are meant to be
+    /// empty.
     public static func streamed(_ text: consuming ByteBuffer) -> ByteBuffer {
         let newline = UInt8(ascii: "\n")
         if text.withUnsafeReadableBytes(hasEmptyLine) {

@@ -8,9 +8,10 @@ struct TableBackend: FormatterBackend {
     private let keyValue: Bool
     private var rows: [[Cell]] = []
     private var sections: [String] = []
-    /// How often a label came since the section that it counts in was closed.
+    /// How often each label has occurred since its section was last closed.
     private var counts: [String: Int] = [:]
-    /// A `dump_stream` that Ceph turns into a cell with the next value, wherever that is.
+    /// A `dump_stream` value. Ceph adds its cell only when the next value is written, in whichever section is
+    /// open then.
     private var pending: (name: String, bytes: [UInt8])?
 
     init(keyValue: Bool) { self.keyValue = keyValue }
@@ -34,7 +35,7 @@ struct TableBackend: FormatterBackend {
     }
 
     private mutating func add(_ name: String, _ bytes: [UInt8]) {
-        // Outside all sections, a row begins where its first label comes again.
+        // Outside all sections, a new row begins when the first label repeats.
         if rows.isEmpty || rows.last?.first?.label == name.cephBytes { rows.append([]) }
         let cell: Cell = (label(name), bytes)
         rows[rows.count - 1].append(cell)
@@ -60,7 +61,7 @@ struct TableBackend: FormatterBackend {
         }
     }
 
-    /// A column is as wide as its widest cell: nothing is complete before all is.
+    /// Returns nothing while a section is open, because column widths are known only at the end.
     mutating func drain() -> [UInt8] {
         guard sections.isEmpty else { return [] }
         defer { output = [] }

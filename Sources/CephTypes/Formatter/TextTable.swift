@@ -18,19 +18,19 @@ public struct TextTable: Sendable {
 
     private var columns: [Column] = []
     private var rows: [[String]] = []
-    /// Blanks before every column.
+    /// The spaces printed before every column.
     private let margin: String
     private let separator: String
 
     /// - Parameters:
-    ///   - indent: blanks before every column, not the first alone.
-    ///   - separator: what stands between two columns.
+    ///   - indent: the number of spaces before every column, not just the first.
+    ///   - separator: the text between two columns.
     public init(indent: Int = 0, separator: String = "  ") {
         margin = String(repeating: " ", count: max(0, indent))
         self.separator = separator
     }
 
-    /// Adds a column; rows may be shorter than there are columns.
+    /// Adds a column.
     public mutating func column(_ heading: String, _ headingAlignment: Alignment, _ alignment: Alignment) {
         columns.append(
             Column(
@@ -48,20 +48,21 @@ public struct TextTable: Sendable {
         rows.append(cells)
     }
 
-    /// Forgets the rows; columns are as wide as their headings again.
+    /// Removes all rows and resets each column to the width of its heading.
     public mutating func removeAllRows() {
         rows = []
         for index in columns.indices { columns[index].width = columns[index].heading.cephBytes.count }
     }
 
-    /// Ceph counts bytes, not what they look like.
+    /// Pads a cell. Like Ceph, this counts bytes, not displayed characters.
     private static func pad(_ text: String, to width: Int, _ alignment: Alignment) -> String {
         let length = text.cephBytes.count
         let missing = max(0, width - length)
         let left =
             switch alignment {
             case .left: 0
-            // Half of each, rounded down: not the same as half of the difference.
+            // Ceph halves width and length separately, which rounds differently from halving their
+            // difference.
             case .center: min(missing, width / 2 - length / 2)
             case .right: missing
             }
@@ -70,7 +71,7 @@ public struct TextTable: Sendable {
 }
 
 extension TextTable: CustomStringConvertible {
-    /// Every line ends; cells are padded on the right too, as in Ceph.
+    /// The table as text. As in Ceph, every line ends with a newline and the last column is padded too.
     public var description: String {
         var text = line(columns.map { Self.pad($0.heading, to: $0.width, $0.headingAlignment) })
         for row in rows {

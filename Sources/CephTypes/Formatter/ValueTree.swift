@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// What a value dumps, as a tree: for looking into it rather than showing it.
+/// A value's dump as a tree, for programs that inspect it instead of printing it.
 public indirect enum ValueTree: Hashable, Sendable {
     public struct Member: Hashable, Sendable {
         public let name: String
@@ -11,10 +11,10 @@ public indirect enum ValueTree: Hashable, Sendable {
     case number(String)
     case string(String)
     case array([ValueTree])
-    /// In the order in which they were dumped.
+    /// An object's members, in the order in which they were dumped.
     case object([Member])
 
-    /// The tree of what `value` dumps.
+    /// Builds the tree from the dump of `value`.
     public init(of value: some CephDumpable) {
         let backend = ValueTreeBackend()
         var formatter = CephFormatter(backend: backend)
@@ -43,7 +43,7 @@ public indirect enum ValueTree: Hashable, Sendable {
         return members.first { $0.name == name }?.value
     }
 
-    /// Dumps it again, under a name.
+    /// Dumps the tree under a name.
     public func dump(_ name: String, to formatter: inout CephFormatter) {
         switch self {
         case .number(let text): formatter.unquoted(name, text)
@@ -66,7 +66,7 @@ extension ValueTree: CustomStringConvertible {
     }
 }
 
-/// Keeps what is dumped in a tree. A class: the formatter's copy and the caller's are the same one.
+/// A backend that builds a ``ValueTree``. It is a class so that the caller can read what the formatter wrote.
 final class ValueTreeBackend: FormatterBackend {
     private struct Section {
         let name: String
@@ -77,7 +77,7 @@ final class ValueTreeBackend: FormatterBackend {
     }
 
     var output: [UInt8] = []
-    /// What stands in no section.
+    /// The members outside any section.
     private(set) var members: [ValueTree.Member] = []
     private var sections: [Section] = []
 

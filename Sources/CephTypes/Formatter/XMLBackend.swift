@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// XML as Ceph's `XMLFormatter` writes it: an element a value, named as in JSON; one blank a level when
-/// pretty, and then an empty line at the very end.
+/// Writes XML as Ceph's `XMLFormatter` does: one element per value, named as in JSON. Pretty output is
+/// indented by one space per level and ends with an empty line.
 struct XMLBackend: FormatterBackend {
     var output: [UInt8] = []
     private let pretty: Bool
@@ -27,7 +27,7 @@ struct XMLBackend: FormatterBackend {
     }
 
     mutating func value(_ name: String, _ bytes: [UInt8], _ kind: FormatterValueKind) {
-        // A stream's name goes out as it came.
+        // Ceph does not sanitize the name of a `dump_stream` value.
         let name = kind == .stream ? name.cephBytes : Self.elementName(name)
         indent()
         append(tag: name)
@@ -40,7 +40,7 @@ struct XMLBackend: FormatterBackend {
         newline()
     }
 
-    /// Blanks become underscores; nothing else is looked at.
+    /// Replaces spaces with underscores. Like Ceph, this leaves all other characters as they are.
     private static func elementName(_ name: String) -> [UInt8] {
         name.cephBytes.map { $0 == UInt8(ascii: " ") ? UInt8(ascii: "_") : $0 }
     }
@@ -61,8 +61,8 @@ struct XMLBackend: FormatterBackend {
         output.append(contentsOf: repeatElement(UInt8(ascii: " "), count: sections.count))
     }
 
-    /// `escape_xml_attr` (src/common/escape.cc): markup by name, control characters by number, but for tab
-    /// and newline.
+    /// Escapes a byte as `escape_xml_attr` does (src/common/escape.cc): markup characters as named entities,
+    /// and control characters other than tab and newline as numeric ones.
     private mutating func append(escaping byte: UInt8) {
         let entity: String? =
             switch byte {
