@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// How much a line of the cluster log matters: `clog_type` (src/common/ostream_temp.h). On the wire u16.
+/// The severity of a cluster log entry: `clog_type` (src/common/ostream_temp.h). Encoded as a u16.
 public struct ClogType: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt16
     public init(rawValue: UInt16) { self.rawValue = rawValue }
@@ -11,7 +11,7 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
     public static let warn = ClogType(rawValue: 3)
     public static let error = ClogType(rawValue: 4)
 
-    /// Whether it matters at least as much as `level`, by Ceph's numbers.
+    /// Whether this severity is at least `level`, in Ceph's numeric order.
     public func isAtLeast(_ level: ClogType) -> Bool {
         rawValue >= level.rawValue
     }
@@ -52,7 +52,7 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         }
     }
 
-    /// syslog's priority for it (`LOG_DEBUG` is 7 … `LOG_CRIT` is 2).
+    /// The corresponding syslog priority (`LOG_DEBUG` is 7 … `LOG_CRIT` is 2).
     public var syslogPriority: Int? {
         switch self {
         case .debug: 7
@@ -64,8 +64,8 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         }
     }
 
-    /// syslog's priority of a name, as the options `mon_cluster_log_file_level` and the like have it; what
-    /// is unknown lets everything through.
+    /// The syslog priority for a name in options such as `mon_cluster_log_file_level`. An unknown name means
+    /// `LOG_DEBUG`, which lets everything through.
     public static func syslogPriority(named name: String) -> Int {
         switch name.lowercased() {
         case "info", "notice": 6
@@ -78,7 +78,7 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
 }
 
 extension ClogType: CustomStringConvertible {
-    /// As a line of the log has it.
+    /// The tag that marks this severity in a log line.
     public var description: String {
         switch self {
         case .debug: "[DBG]"

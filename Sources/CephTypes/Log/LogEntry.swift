@@ -2,12 +2,13 @@ import CephEncoding
 
 /// One line of the cluster log (src/common/LogEntry.h).
 ///
-/// On the wire: envelope of version 5; before nautilus (4) rank and a single address came first and the
-/// name last, before channels (2) every line was of the cluster's, and version 1 had no envelope.
+/// The current encoding is version 5. Before nautilus (version 4), the rank and a single address came first
+/// and the name last. Version 2 had no channel, so its entries belong to `cluster`. Version 1 had no
+/// envelope.
 public struct LogEntry: Hashable, Sendable {
-    /// Who logs, as its key calls it; empty before mimic.
+    /// The sender's cephx name, such as `mon.a`; empty before mimic.
     public var name: AuthEntityName
-    /// Who logs, as its connection calls it.
+    /// The sender's messenger name, such as `mon.0`.
     public var rank: EntityName
     public var addresses: EntityAddressVector
     public var stamp: UTime
@@ -31,7 +32,7 @@ public struct LogEntry: Hashable, Sendable {
         self.channel = channel
     }
 
-    /// By which the log knows an entry that it has already.
+    /// The key by which the log detects duplicates of this entry.
     public var key: LogEntryKey { LogEntryKey(rank: rank, stamp: stamp, sequence: sequence) }
 }
 
@@ -95,7 +96,7 @@ extension LogEntry: CephRecord {
         body.encode(message)
     }
 
-    /// The one address that an old reader is told (`entity_addrvec_t::as_legacy_addr`).
+    /// The single address that is encoded for pre-nautilus readers (`entity_addrvec_t::as_legacy_addr`).
     private var legacyAddress: EntityAddress {
         if let legacy = addresses.legacy { return legacy }
         let any = addresses.addresses.first { $0.kind == .any }
@@ -115,14 +116,15 @@ extension LogEntry: CephRecord {
 }
 
 extension LogEntry: CustomStringConvertible {
-    /// A line of the cluster log, without the end of line.
+    /// The entry as a line of the cluster log, without a newline.
     public var description: String {
         var text: [UInt8] = []
         write(to: &text)
         return String(cephBytes: text)
     }
 
-    /// Appends the bytes of ``description``: every member writes a line for each command.
+    /// Appends the bytes of ``description`` without creating a string, because every monitor logs a line for
+    /// each command.
     package func write(to text: inout [UInt8]) {
         let space = UInt8(ascii: " ")
         stamp.write(to: &text)
@@ -144,7 +146,7 @@ extension LogEntry: CustomStringConvertible {
 }
 
 extension EntityName {
-    /// As Ceph prints it, whatever its type.
+    /// The name as Ceph prints it, for any entity type.
     var logDescription: String {
         var text: [UInt8] = []
         write(as: type.cephName, to: &text)
@@ -180,7 +182,7 @@ extension EntityAddress {
     }
 }
 
-/// What tells one entry of the log from all others: rank, stamp, sequence (u64).
+/// The unique identity of a log entry: its sender's rank, its time stamp and its sequence number (u64).
 public struct LogEntryKey: Hashable, Sendable {
     public var rank: EntityName
     public var stamp: UTime

@@ -1,15 +1,15 @@
 import CephEncoding
 
-/// What `ceph log last` answers (src/mon/LogMonitor.cc).
+/// The reply to `ceph log last` (src/mon/LogMonitor.cc).
 public struct LogLast: Hashable, Sendable {
     public let entries: [LogEntry]
 
-    /// Chooses lines of a summary.
+    /// Selects the latest entries of a summary.
     /// - Parameters:
-    ///   - count: how many lines are wanted. Ceph 16.2 goes one further: where there are more, it answers
-    ///     one line more than it was asked for, if that line too is of the level. So does this.
-    ///   - level: lines that matter less are left out.
-    ///   - channel: nil, or `*`, for all.
+    ///   - count: the number of entries requested. Like Ceph 16.2, this returns one extra entry if the entry
+    ///     just before the requested ones also passes `level`.
+    ///   - level: the lowest severity to include.
+    ///   - channel: the channel to read; nil or `*` for all.
     public init(
         of summary: LogSummary, count: Int64 = 20, level: ClogType = .info,
         channel: String? = LogChannel.cluster
@@ -29,17 +29,17 @@ public struct LogLast: Hashable, Sendable {
         entries = lines.dropFirst(max(first, 0)).filter { $0.priority.isAtLeast(level) }
     }
 
-    /// Chooses among lines that have keys of their own.
+    /// Filters by severity entries that were read from their own store keys, as since 17.2.
     public init(_ lines: [LogEntry], level: ClogType) {
         entries = lines.filter { $0.priority.isAtLeast(level) }
     }
 
-    /// The plain answer: a line an entry.
+    /// The plain output, with one line per entry.
     public var plain: String { entries.map { "\($0)\n" }.joined() }
 }
 
 extension LogLast {
-    /// An array of entries, as the answer in JSON or XML is.
+    /// Dumps the entries as an array, for JSON or XML output.
     public func dump(to formatter: inout CephFormatter) {
         formatter.dump("tail", each: "entry", entries)
     }

@@ -1,14 +1,17 @@
 import CephEncoding
 
-/// What prefix `logm` has under a version's number: the lines of one commit (src/mon/LogMonitor.cc).
+/// One version of the `logm` service: the log entries of one commit (src/mon/LogMonitor.cc).
 ///
-/// Stored up to 16.2: version byte 1, entries to the end of the value; beside it lies `full_N`, a
-/// ``LogSummary``, for every version, `full_latest`, `first_committed` and `last_committed` (u64 each).
-/// From quincy on: version byte 2, count u32, entries, and by channel the number of the first line that
-/// is kept; every line then lies under `CHANNEL/NUMBER` (eight hexadecimal digits) as well.
+/// Up to 16.2, the encoding is the version byte 1 followed by entries to the end of the value. The same
+/// prefix holds a
+/// ``LogSummary`` at `full_N` for every version, and `full_latest`, `first_committed` and `last_committed`
+/// (u64 each).
+///
+/// Since quincy, it is the version byte 2, a u32 count, the entries, and for each channel the number of the
+/// first entry to keep. Each entry is then also stored at `CHANNEL/NUMBER` (eight hexadecimal digits).
 public struct LogVersion: Hashable, Sendable {
     public var entries: [LogEntry]
-    /// Quincy's trimming bounds by channel; nil is the form that 16.2 writes.
+    /// The first entry to keep in each channel, since quincy; nil selects the encoding of 16.2.
     public var pruneChannelsTo: CephMap<String, UInt64>?
 
     public init(_ entries: [LogEntry] = [], pruneChannelsTo: CephMap<String, UInt64>? = nil) {
@@ -46,8 +49,8 @@ extension LogVersion: CephCodable {
 }
 
 extension LogSummary {
-    /// Goes on to the next version.
-    /// - Parameter max: lines kept a channel, `mon_log_max_summary`.
+    /// Advances the summary by one version.
+    /// - Parameter max: the number of entries to keep per channel (`mon_log_max_summary`).
     public mutating func apply(_ version: LogVersion, keeping max: Int = 50) {
         self.version &+= 1
         if let pruned = version.pruneChannelsTo {
@@ -55,7 +58,7 @@ extension LogSummary {
             for entry in version.entries { count(entry) }
             for (channel, first) in pruned { channelBounds[channel, default: Pair(0, 0)].first = first }
         } else {
-            // Of a busy channel's lines most would be pruned at once.
+            // Skip the entries that would be pruned immediately, which is most of them on a busy channel.
             let channel = version.entries.first?.channel
             let isOneChannel = version.entries.allSatisfy { $0.channel == channel }
             let kept = version.entries.suffix(isOneChannel && max > 0 ? max : .max)

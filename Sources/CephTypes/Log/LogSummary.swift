@@ -1,19 +1,19 @@
 import CephEncoding
 
-/// The newest lines of every channel, by which `log last` answers and repeated lines are known
+/// The newest entries of every channel, used to serve `log last` and to detect duplicates
 /// (src/common/LogEntry.h).
 ///
-/// On the wire: envelope of version 3: version u64, sequence u64, by channel the lines with their
-/// sequence numbers. Version 2 (before mimic) had the lines of all channels in one list; version 4
-/// (quincy) has bounds by channel and recent keys besides, its lines lie in keys of their own.
+/// Encoding version 3 has the version (u64), the sequence number (u64), and each channel's entries with their
+/// sequence numbers. Version 2 (before mimic) had the entries of all channels in one list. Version 4 (quincy)
+/// adds bounds per channel and recent keys, and its entries are stored under their own keys instead.
 public struct LogSummary: Hashable, Sendable {
     public var version: UInt64
     /// The sequence number of the newest line.
     public var sequence: UInt64
     public private(set) var tailByChannel: CephMap<String, [Pair<UInt64, LogEntry>]>
-    /// Since 17.2: by channel the number of the first line that has a key of its own, and that after the last one.
+    /// Since 17.2: for each channel, the number of the first stored entry and the number after the last.
     public var channelBounds: CephMap<String, Pair<UInt64, UInt64>>
-    /// Since 17.2: by which repeated lines are known, oldest first.
+    /// Since 17.2: the keys of recent entries, oldest first, for detecting duplicates.
     public private(set) var recentKeys: [LogEntryKey]
     private var keys: Set<LogEntryKey>
     public var unknownTail = UnknownTail.none
@@ -36,14 +36,14 @@ public struct LogSummary: Hashable, Sendable {
         tailByChannel[entry.channel, default: []].append(Pair(sequence, entry))
     }
 
-    /// Forgets the lines: from 17 on they have keys of their own.
+    /// Drops the entries from the summary, because since release 17 they are stored under their own keys.
     mutating func dropTail() {
         guard !tailByChannel.isEmpty else { return }
         tailByChannel = [:]
         keys = Set(recentKeys)
     }
 
-    /// Notes a line that has a key of its own.
+    /// Records an entry that is stored under its own key.
     mutating func count(_ entry: LogEntry) {
         if keys.insert(entry.key).inserted { recentKeys.append(entry.key) }
         channelBounds[entry.channel, default: Pair(0, 0)].second &+= 1
@@ -61,7 +61,7 @@ public struct LogSummary: Hashable, Sendable {
         recentKeys = recentKeys.suffix(max)
     }
 
-    /// The lines of all channels by their sequence numbers.
+    /// The entries of all channels, ordered by sequence number.
     public var orderedTail: [LogEntry] {
         // Sorted by number already within each channel; numbers are unique in what Ceph writes.
         tailByChannel.values.joined().sorted { $0.first < $1.first }.map(\.second)
