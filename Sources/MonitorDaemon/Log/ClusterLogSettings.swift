@@ -1,7 +1,7 @@
 import CephTypes
 
-/// Where lines of the cluster log go, and which: `mon_cluster_log_…`, whose values stand for all channels or are given by
-/// channel (`default=false cluster=true`).
+/// The destinations and severity filters of the cluster log, from the `mon_cluster_log_…` options. Each
+/// option has one value for all channels or a value per channel (`default=false cluster=true`).
 struct ClusterLogSettings: Equatable, Sendable {
     /// Files by channel; `default` stands for all other channels.
     var paths: [String: String]
@@ -28,7 +28,7 @@ struct ClusterLogSettings: Equatable, Sendable {
         levels = Self.values(options.string(isNew ? "mon_cluster_log_level" : "mon_cluster_log_file_level"))
     }
 
-    /// What becomes of the lines of one channel. Nil stands for nowhere.
+    /// The severity filter and destinations of one channel. A nil destination is turned off.
     struct Route {
         let channel: String
         fileprivate let level: ClogType?
@@ -64,7 +64,7 @@ struct ClusterLogSettings: Equatable, Sendable {
         values[channel] ?? values["default"]
     }
 
-    /// `default=false cluster=true`, or one value for all.
+    /// Parses `default=false cluster=true`, or a single value for all channels.
     private static func values(_ text: String) -> [String: String] {
         var values: [String: String] = [:]
         for part in text.split(whereSeparator: { " ,;\t".contains($0) }) {
@@ -74,7 +74,8 @@ struct ClusterLogSettings: Equatable, Sendable {
         return values
     }
 
-    /// `default=/var/log/ceph/$cluster.$channel.log cluster=/var/log/ceph/$cluster.log`, or one path for all.
+    /// Parses log paths by channel, or a single path for all, and expands `$channel` for the well-known
+    /// channels.
     static func channels(_ text: String) -> [String: String] {
         var paths = values(text)
         for channel in [LogChannel.cluster, LogChannel.audit, "cephadm"] {

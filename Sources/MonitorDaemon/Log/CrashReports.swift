@@ -5,14 +5,14 @@ import FoundationEssentials
 import Glibc
 import Monitor
 
-/// Reports for `ceph crash`, a folder each in `crash_dir`. The service `ceph-crash` takes them to the cluster, which then
-/// warns of a recent crash (src/global/signal_handler.cc).
+/// Writes reports for `ceph crash`, one directory each in `crash_dir` (src/global/signal_handler.cc). The
+/// `ceph-crash` service uploads them, and the cluster then warns of a recent crash.
 struct CrashReports {
     private let folder: String
-    /// What is known of the process before anything happens.
+    /// The fields of a report that are known before any crash.
     private let facts: [(name: String, value: String)]
 
-    /// - Returns: nil where no reports are wanted.
+    /// Fails if `crash_dir` is empty, which turns reports off.
     init?(_ configuration: DaemonConfiguration) {
         folder = configuration.path("crash_dir")
         guard !folder.isEmpty else { return nil }
@@ -23,14 +23,14 @@ struct CrashReports {
             ] + HostMetadata.crashFacts
     }
 
-    /// Has signals that end the process leave a report first, and a line in the log.
+    /// Installs handlers for fatal signals that write a report and a log line before the process dies.
     func watch(log: String?) {
         let known = object { _ in }.dropFirst(2).dropLast(3)
-        // These texts are needed until the very end.
+        // The copies are never freed, because the signal handler may need them until the process exits.
         crash_report_install(strdup(folder), strdup(known + ",\n"), log.flatMap { strdup($0) })
     }
 
-    /// Writes the report of a monitor that ends itself because it can't go on.
+    /// Writes a report for a monitor that aborts because of an unrecoverable error.
     func write(_ reason: String, at time: UTime) throws {
         let stamp = time.description.prefix(26) + "Z"
         let id = "\(stamp)_\(UUID().uuidString.lowercased())"

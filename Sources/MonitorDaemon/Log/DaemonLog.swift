@@ -4,13 +4,13 @@ import Monitor
 
 /// The destination of the daemon's own log lines, and of the cluster log.
 public protocol DaemonLog: Sendable {
-    /// Whether lines of this level are written or kept. Others are not even composed.
+    /// Whether lines of this level are written or kept in memory. Callers skip formatting all other lines.
     func isWanted(_ level: Int, _ subsystem: LogSubsystem) -> Bool
     func write(_ level: Int, _ subsystem: LogSubsystem, _ line: String, at time: UTime)
     func writeCluster(_ entries: [LogEntry])
 }
 
-/// Writes errors to standard error and drops everything else: for benchmarks and offline answers.
+/// Writes errors to standard error and drops everything else. Used by benchmarks and offline queries.
 public struct QuietLog: DaemonLog {
     public init() {}
     public func isWanted(_ level: Int, _ subsystem: LogSubsystem) -> Bool { level < 0 }

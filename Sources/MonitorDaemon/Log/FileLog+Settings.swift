@@ -5,7 +5,7 @@ import Monitor
 extension FileLog.Settings {
     /// - Parameters:
     ///   - toStandardError: `-d`: everything goes to standard error, and nothing to a file.
-    ///   - isWatched: somebody looks at standard error, and gets the lines too.
+    ///   - isWatched: standard error is a terminal, and gets a copy of every line.
     init(_ options: MonitorOptions, toStandardError: Bool, isWatched: Bool = false) {
         func levels(_ name: String) -> LogLevels {
             LogLevels(options.string(name)) ?? LogLevels(written: 1, kept: 5)
@@ -36,7 +36,7 @@ extension FileLog.Settings {
 }
 
 extension FileLog {
-    /// The log of a daemon, as its command line and its options want it.
+    /// Creates a daemon's log from its command line and options.
     convenience init(_ configuration: DaemonConfiguration) {
         let commandLine = configuration.commandLine
         var settings = Settings(

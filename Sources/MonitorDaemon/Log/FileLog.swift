@@ -6,7 +6,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Synchronization
 
-/// The daemon's log in Ceph's form, to a file, to standard error, or both.
+/// The daemon's log in Ceph's format, written to a file, standard error, the journal, syslog or Graylog.
 final class FileLog: DaemonLog {
     /// The options of the log.
     struct Settings: Sendable {
@@ -17,9 +17,9 @@ final class FileLog: DaemonLog {
         /// The path of the file; nil for none.
         var path: String?
         var toStandardError: Bool
-        /// Whether errors go there in any case.
+        /// Whether errors go to standard error even if other lines do not.
         var errorsToStandardError: Bool
-        /// `log_stderr_prefix`: `debug ` tells these lines from the cluster log's.
+        /// `log_stderr_prefix`, such as `debug `, which distinguishes these lines from the cluster log's.
         var standardErrorPrefix: String
         var toJournal: Bool
         var errorsToJournal: Bool
@@ -31,7 +31,7 @@ final class FileLog: DaemonLog {
         var errorsToGraylog: Bool
         var graylog: Graylog.Server
         var cluster: ClusterLogSettings
-        /// What the process was started with, and no option changes.
+        /// Whether the process was started with `-d`. No option can change this.
         let isOnStandardErrorAlone: Bool
         let isWatched: Bool
 
@@ -41,30 +41,33 @@ final class FileLog: DaemonLog {
     private struct Files {
         var own: LogFile?
         var cluster: [String: LogFile] = [:]
-        /// Cluster logs that could not be opened, and were complained about.
+        /// The cluster log paths that were already tried, so that a failure to open one is reported only
+        /// once.
         var missing: Set<String> = []
         private var looked = NIODeadline.now()
 
-        /// Opens renamed files again. Who rotates logs tells processes called `ceph-mon`, which this one may not be.
+        /// Reopens files that were rotated. logrotate signals only processes named `ceph-mon`, and this
+        /// process may have another name.
         mutating func followRotation() {
             let now = NIODeadline.now()
             guard now - looked >= .seconds(1) else { return }
             looked = now
-            // Where that fails, the renamed file serves until it works.
+            // If opening fails, keep writing to the renamed file and try again later.
             if let own, own.isRenamed, let new = FileLog.open(own.path) { self.own = new }
             cluster = cluster.filter { !$0.value.isRenamed }
         }
     }
 
     private let settings: NIOLockedValueBox<Settings>
-    /// The highest level of any subsystem. Each request asks for several lines that nobody wants.
+    /// The highest level of any subsystem. Every request checks several debug levels, and this rejects them
+    /// without a lock.
     private let highestLevel: Synchronization.Atomic<Int>
     private let files = NIOLockedValueBox(Files())
     private let recent: NIOLockedValueBox<RecentLines>
     private let journal: Journal
     private let syslog: Syslog
     private let graylog: Graylog
-    /// What the options said when they were last adopted.
+    /// The settings from the last call of `adopt`, used to find which options changed.
     private let adopted = NIOLockedValueBox<Settings?>(nil)
 
     init(
@@ -80,7 +83,7 @@ final class FileLog: DaemonLog {
         reopen()
     }
 
-    /// Where the file is; nil for none.
+    /// The path of the log file; nil for none.
     var path: String? { settings.withLockedValue { $0.path } }
 
     /// Opens the files again after they were renamed.
@@ -164,10 +167,10 @@ final class FileLog: DaemonLog {
         }
     }
 
-    /// A line about the process itself.
+    /// Logs a line about the process itself, outside any subsystem.
     func note(_ line: String, level: Int = 0) { write(level, .none, line, at: SystemTime.now) }
 
-    /// An error that standard error gets anyway.
+    /// Writes an error only to the log file, for callers that print it to standard error themselves.
     func writeToFileOnly(_ text: String) {
         let line = RecentLines.Line(
             time: SystemTime.now, thread: UInt64(pthread_self()), level: -1, subsystem: .none,
@@ -219,7 +222,7 @@ final class FileLog: DaemonLog {
 
     func writeCluster(_ entries: [LogEntry]) {
         let settings = settings.withLockedValue { $0 }
-        // A busy cluster has hundreds of lines in a commit: they go to each file together.
+        // A commit in a busy cluster has hundreds of lines, so collect them into one write per file.
         var texts: [String: [UInt8]] = [:]
         var route = settings.cluster.route(LogChannel.cluster)
         var text: [UInt8] = []
@@ -228,7 +231,7 @@ final class FileLog: DaemonLog {
             if channel != route.channel { route = settings.cluster.route(channel) }
             guard route.takes(entry) else { continue }
             LogText.write(entry, over: &text)
-            // What the system's logs do not take must not be lost.
+            // An entry that the journal or syslog rejects goes to standard error instead.
             var isLost = route.toJournal && !journal.write(entry, channel: channel)
             if let facility = route.syslogFacility, !syslog.write(entry, facility: facility) { isLost = true }
             if let server = route.graylog { graylog.write(entry, channel: channel, to: server) }

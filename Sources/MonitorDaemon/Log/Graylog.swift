@@ -7,21 +7,22 @@ import NIOConcurrencyHelpers
 import NIOCore
 import SystemPackage
 
-/// Graylog servers, by UDP: each line is a datagram of compressed JSON (GELF), with the fields that Ceph's daemons give it.
+/// Sends log lines to Graylog over UDP, each as one datagram of compressed JSON (GELF) with the fields that
+/// Ceph's daemons use.
 ///
-/// Nobody says whether a line has come, and the monitor never waits: neither for a name's address nor for the network.
+/// Delivery is not acknowledged, and the monitor never blocks on DNS or on the network.
 final class Graylog: Sendable {
     struct Server: Hashable, Sendable {
         var host: String
         var port: Int
     }
 
-    /// Where a server is, as far as that is known.
+    /// The state of resolving a server's address.
     private enum Place: Sendable {
         case known(NIOCore.SocketAddress)
-        /// Its name is being looked up. These lines wait for that.
+        /// The lookup is in progress; the associated datagrams are sent when it succeeds.
         case sought([[UInt8]])
-        /// Nobody knows the name; it is looked up again then.
+        /// The lookup failed, and is not tried again before the deadline.
         case unknown(until: NIODeadline)
     }
 
@@ -32,7 +33,7 @@ final class Graylog: Sendable {
 
     /// - Parameters:
     ///   - host: this host's short name.
-    ///   - fsid: the cluster's, as the configuration has it.
+    ///   - fsid: the cluster's fsid from the configuration.
     init(host: String, fsid: String) {
         (self.host, self.fsid) = (host, fsid)
         var sockets: [Int32: SystemPackage.FileDescriptor] = [:]
@@ -46,7 +47,7 @@ final class Graylog: Sendable {
 
     deinit { for socket in sockets.values { try? socket.close() } }
 
-    /// A line of the daemon's own log.
+    /// Sends a line of the daemon's own log.
     func write(_ line: RecentLines.Line, to server: Server) {
         send(to: server) { message in
             message.string("short_message", line.text)
@@ -60,7 +61,7 @@ final class Graylog: Sendable {
         }
     }
 
-    /// A line of the cluster log.
+    /// Sends an entry of the cluster log.
     func write(_ entry: LogEntry, channel: String, to server: Server) {
         send(to: server) { message in
             message.string("short_message", LogText.line(entry.message))
@@ -136,7 +137,7 @@ final class Graylog: Sendable {
 }
 
 extension UTime {
-    /// `1798089163.644720`
+    /// The time in seconds with six decimals, such as `1798089163.644720`.
     fileprivate var inSeconds: String {
         let microseconds = String(nanoseconds / 1000)
         return
@@ -145,7 +146,7 @@ extension UTime {
 }
 
 extension LogEntry {
-    /// Two objects side by side, in a text.
+    /// The `_who` field: the sender's name and addresses, as two concatenated JSON objects.
     fileprivate var graylogSender: String {
         var name = CephFormatter(.json)
         name.object("") { item in

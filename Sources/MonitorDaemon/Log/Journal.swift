@@ -2,7 +2,7 @@ import CephTypes
 import Glibc
 import SystemPackage
 
-/// systemd's journal, with the fields that Ceph's daemons give it.
+/// Writes to the systemd journal, with the fields that Ceph's daemons use.
 final class Journal: Sendable {
     private static let path = "/run/systemd/journal/socket"
     /// `mon.a`
@@ -17,7 +17,7 @@ final class Journal: Sendable {
 
     deinit { try? socket?.close() }
 
-    /// - Returns: whether the journal has the line.
+    /// - Returns: whether the journal accepted the line.
     func write(_ line: RecentLines.Line) -> Bool {
         send([
             ("PRIORITY", line.level < 0 ? "3" : line.level == 0 ? "5" : line.level < 5 ? "6" : "7"),
@@ -26,7 +26,7 @@ final class Journal: Sendable {
         ])
     }
 
-    /// - Returns: whether the journal has the line.
+    /// - Returns: whether the journal accepted the entry.
     func write(_ entry: LogEntry, channel: String) -> Bool {
         return send([
             ("PRIORITY", "\(entry.priority.syslogPriority ?? 7)"), ("CEPH_CHANNEL", channel),
@@ -36,7 +36,7 @@ final class Journal: Sendable {
         ])
     }
 
-    /// Values must be one line each.
+    /// Sends one journal entry. The values must not contain newlines.
     private func send(_ fields: [(name: String, value: String)]) -> Bool {
         guard let socket else { return false }
         var text = "SYSLOG_IDENTIFIER=ceph-mon\nCEPH_NAME=\(name)\n"

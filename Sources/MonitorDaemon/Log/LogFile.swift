@@ -13,7 +13,8 @@ final class LogFile: Sendable {
             descriptor = try FileDescriptor.open(
                 FilePath(path), .writeOnly, options: [.append, .create, .exclusiveCreate, .closeOnExec],
                 permissions: .ownerReadWrite)
-            // Whoever collects logs reads them, although this process keeps its other files to itself.
+            // Log collectors must be able to read the file, although this process creates its other files as
+            // private.
             _ = fchmod(descriptor.rawValue, 0o644)
         } catch Errno.fileExists {
             descriptor = try FileDescriptor.open(
@@ -24,14 +25,14 @@ final class LogFile: Sendable {
 
     deinit { try? descriptor.close() }
 
-    /// Whether its name belongs to another file by now, or to none: somebody has rotated the log.
+    /// Whether the path now names another file or none, as after log rotation.
     var isRenamed: Bool {
         var (named, open) = (stat(), stat())
         guard fstat(descriptor.rawValue, &open) == 0 else { return false }
         return stat(path, &named) != 0 || named.st_ino != open.st_ino || named.st_dev != open.st_dev
     }
 
-    /// Lines that a full disk refuses are lost: a monitor does not stop for its log.
+    /// Appends bytes and ignores errors such as a full disk, because a monitor must not stop for its log.
     func write(_ bytes: some Sequence<UInt8>) { _ = try? descriptor.writeAll(bytes) }
 }
 

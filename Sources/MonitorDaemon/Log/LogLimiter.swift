@@ -1,8 +1,8 @@
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Keeps strangers from filling the log: it passes a limited number of lines a second, then reports how many
-/// were left out.
+/// Keeps unauthenticated peers from flooding the log. It passes a limited number of lines per second, then
+/// reports how many were dropped.
 final class LogLimiter: Sendable {
     private struct State {
         var began = NIODeadline.uptimeNanoseconds(0)
@@ -10,7 +10,7 @@ final class LogLimiter: Sendable {
         var dropped = 0
     }
 
-    /// Bytes in a line that a stranger caused.
+    /// The length in bytes at which a line is truncated.
     private static let longestLine = 512
     private let limit: Int
     private let state = NIOLockedValueBox(State())

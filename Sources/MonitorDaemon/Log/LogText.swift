@@ -1,19 +1,19 @@
 import CephEncoding
 import CephTypes
 
-/// A line of a log is one line, whatever names and words from outside are in it.
+/// Sanitizes log text, so that untrusted input cannot break a line or inject terminal controls.
 enum LogText {
-    /// Longer lines are cut off.
+    /// The length in bytes at which a line is truncated.
     static let longest = 8 << 10
 
-    /// Without control characters, and not too long.
+    /// The text with control characters escaped, truncated to ``longest`` bytes.
     static func line(_ text: String) -> String {
         let count = text.utf8.count
         guard count > longest else { return escaped(text) }
         return escaped(String(decoding: text.utf8.prefix(longest), as: UTF8.self)) + "… (\(count) bytes)"
     }
 
-    /// Replaces `text` by a line of the cluster log, with its end.
+    /// Replaces the contents of `text` with an entry's log line, including the newline.
     static func write(_ entry: LogEntry, over text: inout [UInt8]) {
         text.removeAll(keepingCapacity: true)
         entry.write(to: &text)
@@ -22,13 +22,13 @@ enum LogText {
     }
 
     private static func mayHaveControls(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
-        // Without a branch, so that many bytes are looked at at once.
+        // The loop has no branches, so that the compiler can vectorize it.
         var found: UInt8 = 0
         for byte in bytes { found |= (byte < 0x20 ? 1 : 0) | (byte == 0x7f ? 1 : 0) | (byte == 0xc2 ? 1 : 0) }
         return found != 0
     }
 
-    /// Control characters as `\\x0a`: those that end a line, and those that a terminal obeys.
+    /// Escapes all control characters except tab, for example a newline as `\x0a`.
     static func escaped(_ text: String) -> String {
         var text = text
         guard text.withUTF8(mayHaveControls) else { return text }

@@ -7,7 +7,7 @@ import Monitor
 struct RecentLines {
     struct Line {
         var time: UTime
-        /// The thread that wrote it, as Ceph's lines name theirs.
+        /// The ID of the logging thread, which Ceph's log format includes.
         var thread: UInt64
         var level: Int
         var subsystem: LogSubsystem
@@ -32,7 +32,7 @@ struct RecentLines {
     }
 }
 
-/// The levels up to which lines are written, and up to which they are kept: Ceph's `1/5`.
+/// The highest debug levels that are written to the log and kept in memory, as in Ceph's `1/5`.
 struct LogLevels: Hashable, Sendable {
     var written: Int
     /// Never less than ``written``: written lines are kept as well.

@@ -2,7 +2,7 @@ import CephTypes
 import Glibc
 import SystemPackage
 
-/// The system's log, by its socket: a monitor must not wait for it, as `syslog(3)` does.
+/// Writes directly to the syslog socket, because `syslog(3)` can block and a monitor must not.
 final class Syslog: Sendable {
     private let path: String
     private let socket: FileDescriptor?
@@ -15,22 +15,22 @@ final class Syslog: Sendable {
 
     deinit { try? socket?.close() }
 
-    /// A line of the daemon's own log.
-    /// - Returns: whether the system has the line.
+    /// Sends a line of the daemon's own log.
+    /// - Returns: whether syslog accepted the line.
     func write(_ line: RecentLines.Line) -> Bool {
-        // As Ceph's: user messages, by their level.
+        // As in Ceph, the facility is `user` and the priority follows the debug level.
         send(8 | (line.level < 0 ? 3 : line.level == 0 ? 5 : line.level < 5 ? 6 : 7), line.text)
     }
 
-    /// A line of the cluster log.
+    /// Sends an entry of the cluster log.
     /// - Parameter facility: `daemon`, `local0` …
-    /// - Returns: whether the system has the line.
+    /// - Returns: whether syslog accepted the entry.
     func write(_ entry: LogEntry, facility: String) -> Bool {
         let text = "\(entry.name) \(entry.rank) \(entry.sequence) : \(LogText.line(entry.message))"
         return send(Self.code(ofFacility: facility) << 3 | (entry.priority.syslogPriority ?? 7), text)
     }
 
-    /// `string_to_syslog_facility`; what is unknown is `user`.
+    /// The code of a facility name (`string_to_syslog_facility`); an unknown name means `user`.
     static func code(ofFacility name: String) -> Int {
         let names = [
             "kern", "user", "mail", "daemon", "auth", "syslog", "lpr", "news", "uucp", "cron", "authpriv",
@@ -56,7 +56,7 @@ final class Syslog: Sendable {
 }
 
 extension FileDescriptor {
-    /// Sends a datagram to a local socket, if that takes it at once.
+    /// Sends a datagram to a Unix socket without blocking, and returns whether it was accepted.
     func send(_ text: String, to path: String) -> Bool {
         var address = sockaddr_un()
         address.sun_family = sa_family_t(AF_UNIX)
