@@ -42,17 +42,15 @@ enum Rules {
         }
     }
 
-    /// Words in messages that readers have taken for their opposite.
+    /// Words that are ambiguous in a message: "behind" can mean earlier or later.
     static let misleadingWords = ["behind": "say «after», «above» or «older than»"]
 
-    /// Texts that are Ceph's own stay as they are.
-    private static let textsOfCeph = (
-        folder: "Sources/CephTypes/Config/Options/", phrase: "ehind on trimming"
-    )
+    /// Part of the MDS_TRIM health message, which must equal Ceph's because scripts match it.
+    private static let healthMessage = "ehind on trimming"
 
     static func misleadingMessages(_ tree: SourceTree) -> [Untidy] {
-        places(tree.without("Tests/").without(textsOfCeph.folder)) { lines, index in
-            guard !lines[index].strings.contains(textsOfCeph.phrase) else { return nil }
+        places(tree.without("Tests/")) { lines, index in
+            guard !lines[index].strings.contains(healthMessage) else { return nil }
             let words = lines[index].strings.lowercased().split { !$0.isLetter }
             for (word, advice) in misleadingWords where words.contains(where: { $0 == word }) {
                 return "a message with «\(word)»: \(advice)"

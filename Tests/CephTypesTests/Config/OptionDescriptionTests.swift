@@ -1,0 +1,12 @@
+import CephEncoding
+import CephTypes
+import Testing
+
+struct OptionDescriptionTests {
+    @Test(arguments: [CephRelease.pacific, .quincy, .reef, .squid, .tentacle])
+    func `every basic or advanced option has a description`(level: CephRelease) {
+        let options = ConfigOptionTable.at(level).sorted.filter { $0.level != .dev }
+        #expect(options.count > 1000)
+        #expect(options.filter(\.summary.isEmpty).map(\.name) == [])
+    }
+}
