@@ -39,6 +39,7 @@ extension ErasureCode {
         try fields.checkMapping(chunks: k.addingReportingOverflow(m).partialValue)
         try fields.check(dataChunks: k, codingChunks: m)
         try check(technique, k: k, m: m, w: w, fields)
+        try checkMatrix(technique, k: k, m: m, w: w, fields)
         var packet = 1
         if technique.hasPackets {
             packet = try fields.int("packetsize", default: 2048)
@@ -80,7 +81,7 @@ extension ErasureCode {
                 }
                 // Once accepted by mistake, and so for ever.
             } else if w != 7 {
-                guard w > 2, isPrime(w + 1) else {
+                guard w > 2, w < .max, isPrime(w + 1) else {
                     throw fields.error("w=\(w) must be greater than two and w+1 must be prime")
                 }
             }
@@ -96,6 +97,24 @@ extension ErasureCode {
         guard w > 0, w <= 1024 else { throw fields.error("w=\(w) must be positive and at most 1024") }
     }
 
+    /// Refuses the numbers for which jerasure has no coding matrix. Ceph's plug-in does not check them, and crashes.
+    private static func checkMatrix(
+        _ technique: Technique, k: Int, m: Int, w: Int, _ fields: ProfileFields
+    ) throws(ErasureCodeError) {
+        switch technique {
+        case .cauchyOrig, .cauchyGood:
+            guard w <= 32 else { throw fields.error("\(technique.rawValue): w=\(w) must be at most 32") }
+            // cauchy_good has ready-made matrices for m=2, with one more data chunk.
+            let most = (1 << w) + (technique == .cauchyGood && m == 2 && w > 1 ? 1 : 0)
+            guard k + m <= most else {
+                throw fields.error("\(technique.rawValue): k+m=\(k + m) must be at most \(most) with w=\(w)")
+            }
+        case .liberation, .blaumRoth:
+            guard m <= 2 else { throw fields.error("\(technique.rawValue): m=\(m) must be at most 2") }
+        case .reedSolVan, .reedSolR6, .liber8tion: break
+        }
+    }
+
     private static func checkPacket(
         _ packet: Int, _ technique: Technique, _ fields: ProfileFields
     ) throws(ErasureCodeError) {
@@ -109,7 +128,8 @@ extension ErasureCode {
     }
 
     private static func isPrime(_ number: Int) -> Bool {
-        guard number > 1, number < 1 << 20 else { return false }
+        // The plug-in's table of primes ends at 257.
+        guard number > 1, number <= 257 else { return false }
         var divisor = 2
         while divisor * divisor <= number {
             if number % divisor == 0 { return false }
@@ -121,7 +141,7 @@ extension ErasureCode {
     /// `LARGEST_VECTOR_WORDSIZE`, and the size of an int.
     private static let (vector, word) = (16, 4)
 
-    static func padding(
+    private static func padding(
         k: Int, w: Int, packet: Int, hasPackets: Bool, _ isPerChunk: Bool
     ) -> ChunkPadding {
         let unit = w * packet

@@ -62,12 +62,18 @@ extension ErasureCode {
         case nil: break
         default: throw lrcError(12, "the second element of an entry in \(text) is neither string nor object")
         }
-        func count(_ place: Unicode.Scalar) -> String {
-            String(places.utf8.count { $0 == UInt8(ascii: place) })
-        }
+        func count(_ place: Unicode.Scalar) -> Int { places.utf8.count { $0 == UInt8(ascii: place) } }
+        return completedLayer(profile, dataChunks: count("D"), codingChunks: count("c"), level)
+    }
+
+    /// A layer's profile, with defaults for the fields that it lacks.
+    static func completedLayer(
+        _ given: CephMap<String, String>, dataChunks: Int, codingChunks: Int, _ level: CephRelease
+    ) -> CephMap<String, String> {
+        var profile = given
         let standards = [
-            ("k", count("D")), ("m", count("c")), ("plugin", level >= .tentacle ? "isa" : "jerasure"),
-            ("technique", "reed_sol_van"),
+            ("k", String(dataChunks)), ("m", String(codingChunks)),
+            ("plugin", level >= .tentacle ? "isa" : "jerasure"), ("technique", "reed_sol_van"),
         ]
         for (name, value) in standards where profile[name] == nil { profile[name] = value }
         return profile

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Numbers and checks of the other plug-ins: src/erasure-code/isa, shec, clay, lrc.
+// Numbers and checks of the other plug-ins: src/erasure-code/isa, shec, lrc.
 
 extension ErasureCode {
     static func isa(_ fields: inout ProfileFields) throws(ErasureCodeError) -> ErasureCode {
@@ -16,6 +16,9 @@ extension ErasureCode {
         let m = try fields.int("m", default: 3)
         try fields.checkMapping(chunks: k.addingReportingOverflow(m).partialValue)
         try fields.check(dataChunks: k, codingChunks: m)
+        guard fields.level < .tentacle || m <= 32 else {
+            throw fields.error("isa: m=\(m) should be less/equal than 32 : revert to m=32")
+        }
         if technique == "reed_sol_van" {
             guard k <= 32 else {
                 throw fields.error("Vandermonde: m=\(m) should be less/equal than 32 : revert to k=32")
@@ -70,41 +73,6 @@ extension ErasureCode {
         text.flatMap { try? CephNumberText.integer($0) }.map { Int($0) } ?? 0
     }
 
-    /// Coupled layers: a chunk is repaired with parts of `d` others.
-    static func clay(_ fields: inout ProfileFields) throws(ErasureCodeError) -> ErasureCode {
-        let k = try fields.int("k", default: 4)
-        let m = try fields.int("m", default: 2)
-        try fields.check(dataChunks: k, codingChunks: m)
-        let d = try fields.int("d", default: k + m - 1)
-        let scalar = fields["scalar_mds"].flatMap { $0.isEmpty ? nil : $0 } ?? "jerasure"
-        guard ["jerasure", "isa", "shec"].contains(scalar) else {
-            throw fields.error(
-                "scalar_mds is not currently supported, use one of 'jerasure', 'isa', 'shec'"
-            )
-        }
-        guard (k...(k + m - 1)).contains(d) else {
-            throw fields.error("value of d \(d) must be within [ \(k),\(k + m - 1)]")
-        }
-        let q = d - k + 1
-        let padded = k + m + (q - (k + m) % q) % q
-        guard padded <= 254 else { throw fields.error("") }
-        var parts = 1
-        for _ in 0..<(padded / q) {
-            let (product, overflow) = parts.multipliedReportingOverflow(by: q)
-            guard !overflow, product <= 1 << 30 else {
-                throw fields.error("k=\(k) m=\(m) d=\(d): a chunk would have too many parts")
-            }
-            parts = product
-        }
-        try fields.readPlacement()
-        // What the inner code of two by two chunks pads one byte to.
-        let inner = padding(k: 2, w: 8, packet: 1, hasPackets: false, false)
-            .chunkSize(stripeWidth: 1, dataChunks: 2)
-        return ErasureCode(
-            dataChunks: k, codingChunks: m, profile: fields.profile,
-            padding: ChunkPadding(alignment: parts * k * inner, isPerChunk: false))
-    }
-
     /// Locally repairable: every `l` chunks get one more; or layers that are written out one by one.
     static func locallyRepairable(
         _ fields: inout ProfileFields, level: CephRelease,
@@ -145,6 +113,10 @@ extension ErasureCode {
             throw ErasureCodeError(lrcModuloM, "m must be a multiple of (k + m) / l in \(words(fields))")
         }
         try fields.check(dataChunks: k, codingChunks: m)
+        // One layer covers all data, and one layer covers each local group. OSDs load a plug-in for each.
+        let global = try makeLayer(completedLayer([:], dataChunks: k, codingChunks: m, level))
+        _ = try makeLayer(completedLayer([:], dataChunks: l, codingChunks: 1, level))
+        if level >= .tentacle { try fields.check(dataChunks: k, codingChunks: m + groups) }
         try fields.readPlacement()
         let domain = fields["crush-failure-domain"] ?? "host"
         var steps = [RuleStep(isLeaf: true, type: domain, count: 0)]
@@ -155,8 +127,8 @@ extension ErasureCode {
             ]
         }
         return ErasureCode(
-            dataChunks: k, codingChunks: m + groups, profile: fields.profile,
-            padding: padding(k: k, w: 8, packet: 1, hasPackets: false, false), ruleSteps: steps)
+            dataChunks: k, codingChunks: m + groups, profile: fields.profile, sizedAs: global,
+            ruleSteps: steps)
     }
 
     /// Error numbers of the plug-in's own (`MAX_ERRNO` and so on, src/erasure-code/lrc/ErasureCodeLrc.h).

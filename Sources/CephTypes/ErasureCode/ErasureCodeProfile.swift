@@ -119,7 +119,7 @@ extension ErasureCode {
         level: CephRelease = .unknown
     ) throws(ErasureCodeError) {
         let plugin = profile["plugin"] ?? ""
-        var fields = ProfileFields(profile, countsDomains: level >= .squid)
+        var fields = ProfileFields(profile, level: level)
         switch plugin {
         case "jerasure": self = try .jerasure(&fields)
         case "isa": self = try .isa(&fields)

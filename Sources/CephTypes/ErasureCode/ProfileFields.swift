@@ -3,15 +3,17 @@ import CephEncoding
 /// A profile while a plug-in reads it: what is missing gets its default value, and is then part of it.
 struct ProfileFields {
     private(set) var profile: CephMap<String, String>
+    /// The release whose plug-ins read the profile.
+    let level: CephRelease
     /// Since squid a profile says how many failure domains there are, and how many chunks go into each.
-    private let countsDomains: Bool
+    private var countsDomains: Bool { level >= .squid }
 
     /// Of jerasure. Up to 18 the default profile names one, and any other has to as well.
     var standardTechnique: String { countsDomains ? "reed_sol_van" : "" }
 
-    init(_ profile: CephMap<String, String>, countsDomains: Bool = false) {
+    init(_ profile: CephMap<String, String>, level: CephRelease) {
         self.profile = profile
-        self.countsDomains = countsDomains
+        self.level = level
     }
 
     func contains(_ name: String) -> Bool { profile.contains(name) }
@@ -62,6 +64,10 @@ struct ProfileFields {
         guard m >= 1 else { throw error("m=\(m) must be >= 1") }
         // More no pool can have (its size is a byte), and sizes must not overflow.
         guard k <= 1024, m <= 1024 else { throw error("k=\(k) m=\(m): there can be 1024 of each") }
+        // OSDs of 20.2 keep shards in a set of fixed size.
+        guard level < .tentacle || k + m <= Int8.max else {
+            throw error("(k+m)=\(k + m) must be <= \(Int8.max)")
+        }
     }
 
     /// The order of chunks that a profile may give. Ceph reads it twice before a profile is accepted and

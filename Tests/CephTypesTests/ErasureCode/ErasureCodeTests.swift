@@ -1,5 +1,6 @@
 import CephEncoding
 import CephTypes
+import Foundation
 import Testing
 
 /// What Ceph 16.2.15's monitor made of these profiles.
@@ -99,6 +100,8 @@ import Testing
             "plugin=isa k=22 m=4", 22,
             "Vandermonde: k=22 should be less than 22 to guarantee an MDS codec with m=4: revert to k=21"
         ),
+        ("plugin=jerasure technique=liberation k=2 m=3", 22, "liberation: m=3 must be at most 2"),
+        ("plugin=jerasure technique=blaum_roth k=2 m=3 w=6", 22, "blaum_roth: m=3 must be at most 2"),
         ("plugin=shec k=4", 22, ""),
         ("plugin=clay d=9", 22, "value of d 9 must be within [ 4,5]"),
         (
@@ -176,5 +179,21 @@ import Testing
         if !mapping.isEmpty { given["mapping"] = mapping }
         let error = #expect(throws: ErasureCodeError.self) { try ErasureCode(profile: given) }
         #expect(error?.errno == errno && error?.description == words)
+    }
+
+    @Test func `A profile is accepted exactly if the OSDs' plug-in loads it`() throws {
+        let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+            .appendingPathComponent("../../Fixtures/erasure-code/profiles.txt").standardized
+        let rows = try String(contentsOf: file, encoding: .utf8).split(separator: "\n")
+            .filter { !$0.hasPrefix("#") }.map { $0.split(separator: " ").map(String.init) }
+        #expect(rows.count > 100)
+        for row in rows {
+            let given = profile(row[0].replacingOccurrences(of: ",", with: " "))
+            for (level, expected) in zip([CephRelease.pacific, .tentacle], row.dropFirst()) {
+                let code = try? ErasureCode(profile: given, level: level)
+                let found = code.map { "\($0.chunks)/\($0.chunkSize(stripeWidth: 16384))" } ?? "refused"
+                #expect(found == expected, "\(row[0]) at \(level)")
+            }
+        }
     }
 }

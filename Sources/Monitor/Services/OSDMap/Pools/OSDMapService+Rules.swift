@@ -91,11 +91,20 @@ extension OSDMapService {
 
     func code(of profile: CephMap<String, String>) throws -> ErasureCode {
         do {
-            return try ErasureCode(
+            let code = try ErasureCode(
                 profile: profile, directory: settings.pluginDirectory, level: monitor.level)
+            // OSDs can be newer than the monitors' release, and the plug-ins of 20.2 load fewer profiles.
+            if monitor.level < .tentacle, hasTentacleOSDs {
+                _ = try ErasureCode(profile: profile, level: .tentacle)
+            }
+            return code
         } catch {
             throw CommandError(erasureCode: error)
         }
+    }
+
+    private var hasTentacleOSDs: Bool {
+        map.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
     }
 
     func stripeWidth(of code: ErasureCode) -> UInt32 {
