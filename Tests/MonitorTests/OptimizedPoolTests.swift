@@ -96,4 +96,36 @@ import Testing
         let plain = try #require(world.map.pools.keys.last)
         #expect(plain != pool && world.map.pools[plain]?.allowsECOptimizations == false)
     }
+
+    @Test func `pg repeer writes a pg_temp with an entry for each shard`() throws {
+        let (world, pool) = try world()
+        #expect(try optimize(world).code == 0)
+        let pg = PGID(pool: pool, seed: 3)
+        let primary = world.map.placement(of: pg).actingPrimary
+        #expect(try world.monitor.ask("pg repeer", ["pgid": .string("\(pg)")]).code == 0)
+        #expect(world.map.pgTemp[pg] == [primary] + Array(repeating: CrushMapper.none, count: 3))
+    }
+
+    @Test func `a short pg_temp never reaches the OSDs of an optimized pool`() throws {
+        let (world, pool) = try world()
+        func setShort(_ pg: PGID) throws -> CommandReply {
+            try world.monitor.ask("osd pg-temp", ["pgid": .string("\(pg)"), "id": .ints([0, 1, 2])])
+        }
+        let (earlier, later) = (PGID(pool: pool, seed: 1), PGID(pool: pool, seed: 2))
+        #expect(try setShort(earlier).code == 0)
+        #expect(try optimize(world).code == 0)
+        #expect(world.map.pgTemp[earlier] == leadersFirst([0, 1, 2, CrushMapper.none]))
+        #expect(try setShort(later).code == -22)
+        try world.tell(
+            MOSDPGTemp(mapEpoch: world.map.epoch, pgTemp: [later: [0, 1]]),
+            from: world.osd(world.map.placement(of: later).actingPrimary))
+        #expect(world.map.pgTemp[later] == nil)
+    }
+
+    @Test func `a clay profile with one parity chunk is refused at 20.2`() throws {
+        let reply = try World(osds: 1, release: .tentacle).monitor.ask(
+            "osd erasure-code-profile set",
+            ["name": .string("thin"), "profile": .strings(["plugin=clay", "k=2", "m=1"])])
+        #expect(reply.code == -22 && reply.status == "value of d 2 must be within [3,2]")
+    }
 }

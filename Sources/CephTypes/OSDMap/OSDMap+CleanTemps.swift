@@ -19,6 +19,8 @@ extension OSDMap.Incremental {
     private func isUseless(_ pg: PGID, _ osds: [Int32], _ mapper: PGMapper) -> Bool {
         guard let pool = mapper.map.pools[pg.pool], mapper.map.pgExists(pg) else { return true }
         guard osds.contains(where: mapper.map.isUp), osds.count <= pool.size else { return true }
+        // OSDs abort on a short pg_temp in such a pool.
+        if pool.allowsECOptimizations, osds.count < pool.size { return true }
         mapper.locate(pg)
         guard mapper.placement.up == pool.inShardOrder(osds) else { return false }
         guard pool.allowsECOptimizations else { return true }

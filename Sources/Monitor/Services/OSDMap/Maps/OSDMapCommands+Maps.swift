@@ -83,14 +83,16 @@ extension OSDMapService {
         let placement = map.placement(of: pg)
         let primary = placement.actingPrimary
         guard primary >= 0 else { throw CommandError(.again, "pg currently has no primary") }
-        if placement.acting.count > 1 {
-            pending.newPGTemp[pg] = [primary]
-        } else {
+        var osds = [primary]
+        if placement.acting.count <= 1 {
             guard let other = map.osdNumbers.first(where: { $0 != primary && map.isUp($0) }) else {
                 throw CommandError(.again, "not enough up OSDs in the cluster to force repeer")
             }
-            pending.newPGTemp[pg] = [primary, other]
+            osds.append(other)
         }
+        // In a pool with EC optimizations, OSDs abort on a pg_temp that lacks an entry for a shard.
+        if call.level >= .tentacle, let pool = map.pools[pg.pool] { osds = pool.resized(osds) }
+        pending.newPGTemp[pg] = osds
         return .propose("")
     }
 }

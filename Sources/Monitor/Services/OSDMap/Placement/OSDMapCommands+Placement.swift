@@ -79,6 +79,12 @@ extension OSDMapService {
         }
         for osd in osds { try checkExists(osd) }
         try checkCount(osds.count, pool)
+        guard !pool.allowsECOptimizations || osds.count == Int(pool.size) else {
+            throw CommandError(
+                .invalid,
+                "pg_temp of \(pg) needs \(pool.size) osds, one for each shard, because its pool has"
+                    + " allow_ec_optimizations")
+        }
         pending.newPGTemp[pg] = osds
         return .propose("set \(pg) pg_temp mapping to \(osds.inBrackets)")
     }

@@ -57,7 +57,14 @@ extension OSDMapService {
             pending.newPGTemp[pg] = osds
         }
         for (pg, osds) in pending.newPGTemp where pg.pool == number {
-            pending.newPGTemp[pg] = pool.leadersFirst(osds)
+            pending.newPGTemp[pg] = osds.isEmpty ? [] : pool.leadersFirst(pool.resized(osds))
         }
+    }
+}
+
+extension PGPool {
+    /// A pg_temp with exactly one entry for each shard or replica.
+    func resized(_ osds: [Int32]) -> [Int32] {
+        (0..<Int(size)).map { $0 < osds.count ? osds[$0] : CrushMapper.none }
     }
 }
