@@ -31,6 +31,8 @@ public final class OSDMapService: ServiceState, PaxosService {
     public internal(set) var creating = CreatingPGs()
     /// Groups that OSDs have created since the last commit.
     var pendingCreatedPGs: [PGID] = []
+    /// PGs that `osd force-create-pg` adds with the next epoch.
+    var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
     /// The full maps that are kept when others are pruned.
     var manifest: OSDMapManifest?
     /// Whether pools have recovery priorities that OSDs know, as far as this process has led.
@@ -100,6 +102,7 @@ public final class OSDMapService: ServiceState, PaxosService {
         pendingMetadata = [:]
         pendingMetadataRemovals = []
         pendingPseudoPurgedSnaps = [:]
+        pendingForcedPGs = [:]
         // Maps of old clusters may lack these ratios.
         if map.backfillFullRatio <= 0 { pending.newBackfillFullRatio = settings.backfillFullRatio }
         if map.fullRatio <= 0 { pending.newFullRatio = settings.fullRatio }

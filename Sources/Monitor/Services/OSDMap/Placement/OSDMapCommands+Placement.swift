@@ -200,7 +200,7 @@ extension OSDMapService {
         var info = CreatingPGs.PG()
         info.createEpoch = map.epoch
         info.createStamp = environment.now
-        creating.pgs[pg] = info
+        pendingForcedPGs[pg] = info
         // OSDs must not ignore the group, and the pool's number of groups stays the same until it exists.
         withPendingPool(pg.pool) { $0.flags.insert(.creating) }
         return .propose("pg \(pg) now creating, ok")

@@ -13,6 +13,7 @@ extension OSDMapService {
 
     /// Sets the actual number of groups, which the manager brings to the target step by step.
     func setActualPGNum(_ change: PoolChange, of pool: inout PGPool) throws -> Bool {
+        if monitor.level >= .reef { try checkPGChange(pool, "pg_num") }
         let value = try change.int()
         if value == Int64(pool.pgNum) { return false }
         guard value >= 0, value <= settings.maxPoolPGNum, let count = UInt32(exactly: value) else {

@@ -21,6 +21,7 @@ extension OSDMapService {
             pendingCreatedPGs = []
             result.lastScanEpoch = map.epoch
         }
+        for (pg, info) in pendingForcedPGs { result.pgs[pg] = info }
         result.pgs.removeAll { !next.pgExists($0.key) }
         takeFromQueue(&result)
         trackIntervals(&result, next)
@@ -42,11 +43,12 @@ extension OSDMapService {
         }
     }
 
+    /// Up to 19.2, `mon_osd_max_creating_pgs` limits the PGs in creation. The limit applies to each pool, so that a
+    /// pool without OSDs cannot block the others.
     private func takeFromQueue(_ result: inout CreatingPGs) {
-        let most = max(1, settings.maxCreatingPGs)
-        while result.pgs.count < most, let (number, entry) = result.queue.first {
-            var entry = entry
-            let room = UInt64(most - result.pgs.count)
+        let most = monitor.level >= .tentacle ? Int.max : max(1, settings.maxCreatingPGs)
+        for (number, var entry) in result.queue {
+            let room = UInt64(max(0, most - result.pgs.count { $0.key.pool == number }))
             let end = min(entry.end, entry.start.addingReportingOverflow(room).partialValue)
             for seed in entry.start..<max(entry.start, end) {
                 let pg = PGID(pool: number, seed: UInt32(truncatingIfNeeded: seed))
