@@ -130,8 +130,6 @@ public struct Subscription: Hashable, Sendable {
     public var next: UInt64
     /// Whether it ends after one answer.
     public var isOneTime: Bool
-    /// Whether only increments follow the first full map.
-    public var incrementalOnly = false
 
     public init(next: UInt64, isOneTime: Bool) {
         self.next = next

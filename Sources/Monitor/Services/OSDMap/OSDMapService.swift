@@ -92,6 +92,8 @@ public final class OSDMapService: ServiceState, PaxosService {
     var news = OSDMapNews()
     /// The last epoch that was sent to an OSD unasked.
     var sharedEpoch: UInt32 = 0
+    /// Whether a timer will send more maps to subscribers that lag.
+    var isCatchUpScheduled = false
 
     public var isLarge: Bool { map.maxOSD >= 200 }
 

@@ -26,8 +26,9 @@ extension OSDMapService {
         return map.encodedWithCRC(features: features).bytes
     }
 
-    /// A message with the increments of these epochs, and a full map where there is no increment
-    /// (`build_incremental`). It is encoded anew for peers that need older forms.
+    /// A message with the incrementals of these epochs, and a full map where there is no incremental
+    /// (`build_incremental`). The message ends early, after the map that reaches `osd_map_message_max_bytes`.
+    /// It is encoded again for peers that need older encodings.
     /// - Throws: ``MonitorStartError`` if an epoch is missing that should be there.
     public func buildMaps(from first: UInt32, to last: UInt32) throws -> MOSDMap {
         guard first == last, last == map.epoch else { return try collectMaps(from: first, to: last) }
@@ -37,14 +38,18 @@ extension OSDMapService {
     private func collectMaps(from first: UInt32, to last: UInt32) throws -> MOSDMap {
         var message = emptyMapMessage()
         guard first <= last else { return message }
+        var bytesLeft = settings.mapMessageMaxBytes
         for epoch in max(first, 1)...max(last, 1) {
             if let incremental = try value(UInt64(epoch)) {
                 message.incrementalMaps[epoch] = incremental
+                bytesLeft -= incremental.readableBytes
             } else if let full = try fullMap(UInt64(epoch)) {
                 message.maps[epoch] = full
+                bytesLeft -= full.readableBytes
             } else {
                 throw MonitorStartError("osdmap/\(epoch) is not in the store")
             }
+            if bytesLeft <= 0 { break }
         }
         return message
     }
@@ -67,34 +72,31 @@ extension OSDMapService {
             oldestMap: UInt32(truncatingIfNeeded: firstCommitted), newestMap: map.epoch)
     }
 
-    /// The maps from an epoch on that a session lacks, in messages of at most `osd_map_message_max` epochs
-    /// (`send_incremental`).
-    /// - Parameter single: returns only the first message; the session asks again.
-    func mapMessages(for session: Session, from first: UInt32, single: Bool) throws -> [MOSDMap] {
-        var first = max(first, session.osdEpoch == .max ? .max : session.osdEpoch + 1)
-        if first == 0 { return [] }
-        var messages: [MOSDMap] = []
-        if UInt64(first) < firstCommitted {
-            first = UInt32(truncatingIfNeeded: firstCommitted)
-            var message = emptyMapMessage()
+    /// The next message for a session that lacks the maps from an epoch on, with at most `osd_map_message_max` epochs
+    /// (`send_incremental`). Returns nil if the session was sent all of them.
+    func nextMaps(for session: Session, from epoch: UInt32) throws -> MOSDMap? {
+        guard session.osdEpoch < map.epoch, epoch <= map.epoch else { return nil }
+        let first = max(epoch, session.osdEpoch + 1)
+        guard UInt64(first) >= firstCommitted else {
             guard let full = try fullMap(firstCommitted) else {
                 throw MonitorStartError("osdmap/full_\(firstCommitted) is not in the store")
             }
-            message.maps[first] = full
-            messages.append(message)
-            session.osdEpoch = first
-            if single { return messages }
-            first &+= 1
+            session.osdEpoch = UInt32(truncatingIfNeeded: firstCommitted)
+            var message = emptyMapMessage()
+            message.maps[session.osdEpoch] = full
+            return message
         }
-        while first <= map.epoch {
-            let last = min(
-                map.epoch, first.addingReportingOverflow(max(1, settings.mapMessageMax) - 1).partialValue)
-            messages.append(try buildMaps(from: first, to: last))
-            session.osdEpoch = last
-            if single { break }
-            first = last &+ 1
+        let more = first == map.epoch ? 0 : min(map.epoch - first, max(1, settings.mapMessageMax) - 1)
+        let message = try buildMaps(from: first, to: first + more)
+        session.osdEpoch = first + UInt32(message.incrementalMaps.count + message.maps.count - 1)
+        return message
+    }
+
+    /// Sends a session the first message of the maps from an epoch on. The receiver asks for the rest.
+    func pushMaps(to session: Session, from epoch: UInt32) {
+        reportingErrors {
+            if let message = try nextMaps(for: session, from: epoch) { monitor.push(message, to: session) }
         }
-        return messages
     }
 
     /// Answers a request with the maps from an epoch on; 0 asks for the present full map (`send_latest`).
@@ -102,9 +104,7 @@ extension OSDMapService {
         if start == 0 {
             return monitor.reply(to: request, try buildLatestFullMap())
         }
-        guard let message = try mapMessages(for: request.session, from: start, single: true).first else {
-            return
-        }
+        guard let message = try nextMaps(for: request.session, from: start) else { return }
         monitor.reply(to: request, message)
     }
 

@@ -14,7 +14,7 @@ extension OSDMapService {
         }
     }
 
-    private func reportingErrors(_ body: () throws -> Void) {
+    func reportingErrors(_ body: () throws -> Void) {
         do {
             try body()
         } catch {
@@ -31,7 +31,12 @@ extension OSDMapService {
             .filter { $0.name.type == .osd && map.isUp(Int32(clamping: $0.name.number)) }
         var random = EnvironmentRandom(environment)
         guard let chosen = candidates.randomElement(using: &random) else { return }
-        reportingErrors { monitor.push(try buildMaps(from: map.epoch &- 1, to: map.epoch), to: chosen) }
+        reportingErrors {
+            let both = try buildMaps(from: map.epoch &- 1, to: map.epoch)
+            // A large previous epoch fills the message by itself.
+            let hasNewest = both.incrementalMaps.contains(map.epoch)
+            monitor.push(hasNewest ? both : try buildMaps(from: map.epoch, to: map.epoch), to: chosen)
+        }
     }
 
     /// Each OSD that is up has work with a map, and so have clients that follow it. Its increment goes to each of them: at
@@ -50,16 +55,46 @@ extension OSDMapService {
         guard subscription.next <= UInt64(map.epoch) else {
             return notice(epoch: subscription.next - 1, of: session)
         }
-        if subscription.next >= 1 {
-            let first = UInt32(truncatingIfNeeded: subscription.next)
-            for message in try mapMessages(for: session, from: first, single: subscription.incrementalOnly) {
-                monitor.push(message, to: session)
-            }
-        } else {
+        var next = UInt64(map.epoch) + 1
+        let first = UInt32(truncatingIfNeeded: subscription.next)
+        if first == 0 {
             monitor.push(try buildLatestFullMap(), to: session)
+        } else if subscription.isOneTime {
+            // The subscriber asks again after each message, so further messages would arrive twice.
+            pushMaps(to: session, from: first)
+        } else if try !pushBatch(to: session, from: first) {
+            next = UInt64(session.osdEpoch) + 1
+            scheduleCatchUp()
         }
         session.subscriptions["osdmap"] =
-            subscription.isOneTime ? nil : Subscription(next: UInt64(map.epoch) + 1, isOneTime: false)
+            subscription.isOneTime ? nil : Subscription(next: next, isOneTime: false)
+    }
+
+    /// Sends maps until `osd_map_message_max_bytes` are reached: the messenger closes a connection whose queue is too
+    /// long.
+    /// - Returns: whether the session was sent the newest epoch.
+    private func pushBatch(to session: Session, from first: UInt32) throws -> Bool {
+        var bytes = 0
+        while let message = try nextMaps(for: session, from: first) {
+            monitor.push(message, to: session)
+            guard session.osdEpoch < map.epoch else { break }
+            bytes += (message.maps.values + message.incrementalMaps.values).reduce(0) {
+                $0 + $1.readableBytes
+            }
+            if bytes >= settings.mapMessageMaxBytes { return false }
+        }
+        return true
+    }
+
+    /// Sends the next batch to all subscribers that still lack maps, after a pause in which they can read the last one.
+    private func scheduleCatchUp() {
+        guard !isCatchUpScheduled else { return }
+        isCatchUpScheduled = true
+        _ = monitor.schedule(after: .milliseconds(500)) { [self] in
+            isCatchUpScheduled = false
+            guard monitor.state != .shutdown else { return }
+            for session in monitor.sessionsInOrder { checkSubscriptions(of: session) }
+        }
     }
 
     // MARK: Creating groups
