@@ -130,6 +130,10 @@ extension Monitor {
             routed[message.sessionMonTid]?.epoch == electionEpoch,
             let routed = routed.removeValue(forKey: message.sessionMonTid)
         else { return }
+        // A leader of Ceph's leaves it to the peon to send OSD maps.
+        if message.sendOSDMapFirst > 0 {
+            service(OSDMapService.self).pushMaps(to: routed.request.session, from: message.sendOSDMapFirst)
+        }
         guard let answer = message.message else { return endWithoutReply(routed.request) }
         guard routed.request.takeAnswer() else { return }
         if let localReply = routed.request.localReply {
