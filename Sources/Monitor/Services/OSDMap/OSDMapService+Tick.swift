@@ -47,7 +47,7 @@ extension OSDMapService {
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
             )
-            pending.newState[osd] = .up
+            pending.setPendingState(osd, .up)
             changed = true
         }
         return changed

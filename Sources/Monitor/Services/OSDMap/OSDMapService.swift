@@ -38,8 +38,8 @@ public final class OSDMapService: ServiceState, PaxosService {
     /// Whether pools have recovery priorities that OSDs know, as far as this process has led.
     var hasConvertedPriorities = false
 
-    /// Failure reports, by the OSD that they are about.
-    var failures: [Int32: FailureInfo] = [:]
+    var failures = FailureReports()
+    var sessionFailures = SessionFailureReports()
     /// When each OSD was last heard of, and the interval of its beacons in seconds.
     var lastReports: [Int32: (time: UTime, interval: Int32)] = [:]
     /// The epoch of each OSD's map.

@@ -112,7 +112,7 @@ extension OSDMapService {
         }
         if map.isUp(osd) {
             // The OSD is still up from an earlier start, so that one goes down first.
-            if !(pending.newState[osd]?.contains(.up) ?? false) { pending.newState[osd] = .up }
+            pending.setPendingState(osd, .up)
             return .retry(.whenCommitted)
         }
         if pending.newUpClient.contains(osd) { return .retry(.whenCommitted) }

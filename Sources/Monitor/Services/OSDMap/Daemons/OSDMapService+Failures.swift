@@ -1,28 +1,13 @@
 import CephEncoding
-import CephMessages
 import CephTypes
 
-// Failure reports, and the rules for marking OSDs.
+// The rules for marking OSDs down, up, out and in.
 
 #if canImport(Glibc)
     import Glibc
 #endif
 
 extension OSDMapService {
-    /// Answers the reports about OSDs that are down by now, with the map that shows it.
-    func answerSettledFailures() {
-        for osd in failures.keys.sorted() where !map.isUp(osd) {
-            for request in failures.removeValue(forKey: osd)?.requests ?? [] {
-                guard let report = request.message.body as? MOSDFailure else { continue }
-                do {
-                    try sendLatest(request, from: report.epoch)
-                } catch {
-                    environment.log(0, .mon, "osdmap: no maps for \(request.session.name): \(error)")
-                }
-            }
-        }
-    }
-
     /// Whether a flag of the map, the OSD, its class or a bucket above it forbids a change
     /// (`OSDMap::is_nodown` and the like).
     /// - Parameter map: the present one. A loop over many OSDs reads it once.
@@ -59,40 +44,37 @@ extension OSDMapService {
     }
 
     /// The time in seconds after which a silent OSD counts as failed (`get_grace_time`).
-    func graceTime(of osd: Int32, _ failure: FailureInfo) -> Double {
+    private func graceTime(of osd: Int32, failedFor: Double, _ reporters: [Int32]) -> Double {
         let grace = Double(settings.heartbeatGrace)
         guard settings.adjustsHeartbeatGrace, map.osdXInfos.indices.contains(Int(osd)) else { return grace }
-        let failedFor = environment.now.since(failure.failedSince).inSeconds
         let own = laggyGrace(map.osdXInfos[Int(osd)], after: failedFor)
         var peers = 0.0
-        for reporter in failure.reporters.keys where map.exists(reporter) {
+        for reporter in reporters {
             let info = map.osdXInfos[Int(reporter)]
             peers += laggyGrace(info, after: environment.now.since(info.downStamp).inSeconds)
         }
-        return grace + own + peers / Double(max(1, failure.reporters.count))
+        return grace + own + peers / Double(max(1, reporters.count))
     }
 
     /// Marks an OSD down if enough others, in different places, have missed it for long enough
     /// (`check_failure`).
     func checkFailure(of osd: Int32) -> Bool {
         if pending.newState[osd]?.contains(.up) ?? false { return true }
-        guard var failure = failures[osd] else { return false }
-        let level = settings.reporterSubtreeLevel
+        for reporter in failures.reporters(of: osd) where !map.exists(reporter) {
+            failures.cancel(osd, by: reporter)
+        }
+        guard let since = failures.failedSince(osd) else { return false }
+        let (level, reporters) = (settings.reporterSubtreeLevel, failures.reporters(of: osd))
         var places: Set<String> = []
-        for reporter in failure.reporters.keys {
-            guard map.exists(reporter) else {
-                failure.cancel(reporter)
-                continue
-            }
+        for reporter in reporters {
             let bucket = facts.parents.location(of: reporter).first { $0.type == level }
             places.insert(bucket?.name ?? "osd.\(reporter)")
         }
-        failures[osd] = failure.isEmpty ? nil : failure
         guard Int64(places.count) >= settings.minDownReporters else { return false }
-        let failedFor = environment.now.since(failure.failedSince).inSeconds
-        let grace = graceTime(of: osd, failure)
+        let failedFor = (environment.monotonicTime - since).inSeconds
+        let grace = graceTime(of: osd, failedFor: failedFor, reporters)
         guard failedFor >= grace else { return false }
-        pending.newState[osd] = .up
+        pending.setPendingState(osd, .up)
         monitor.clusterLog(
             .info,
             "osd.\(osd) failed (\(facts.parents.locationText(of: osd))) (\(places.count) reporters from different"
@@ -103,15 +85,20 @@ extension OSDMapService {
 
     /// Marks all OSDs down that are due, and drops stale reports (`check_failures`).
     func checkFailures() -> Bool {
+        failures.lead(in: monitor.electionEpoch)
         var found = false
-        for osd in failures.keys.sorted() {
-            if mayMarkDown(osd) {
-                if checkFailure(of: osd) { found = true }
-            } else if let failure = failures[osd] {
-                let age = environment.now.since(failure.failedSince).inSeconds
-                if age >= Double(settings.heartbeatGrace + settings.heartbeatStale) { failures[osd] = nil }
+        for osd in failures.targets {
+            if mayMarkDown(osd), checkFailure(of: osd) {
+                found = true
+            } else if let since = failures.failedSince(osd),
+                environment.monotonicTime - since >= longestFailure
+            {
+                failures.remove(osd)
             }
         }
         return found
     }
+
+    /// The age at which a report is stale: its reporter probably failed to cancel it.
+    var longestFailure: Duration { .seconds(settings.heartbeatGrace) + .seconds(settings.heartbeatStale) }
 }

@@ -2,64 +2,9 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-// Messages from running OSDs, about themselves and about each other.
+// Messages from running OSDs, about themselves and their PGs.
 
 extension OSDMapService {
-    // MARK: Failures
-
-    func preprocess(_ message: MOSDFailure, _ request: Request) throws -> Bool {
-        guard message.fsid == monitor.monmap.fsid, let reporter = sender(of: request) else { return true }
-        let target = message.targetOSD
-        let isFailure = message.flags.contains(.failed)
-        if !map.exists(reporter) || !addresses(of: reporter).legacyEquals(request.session.addresses)
-            || map.isDown(reporter) && isFailure
-        {
-            try sendLatest(request, from: message.epoch &+ 1)
-            return true
-        }
-        if map.isDown(target) || addresses(of: target) != message.targetAddresses
-            || map.osdInfos[Int(target)].upFrom > message.epoch
-        {
-            if message.epoch < map.epoch { try sendLatest(request, from: message.epoch &+ 1) }
-            return true
-        }
-        return !mayMarkDown(target)
-    }
-
-    func prepare(_ message: MOSDFailure, _ request: Request) -> RequestOutcome {
-        let target = message.targetOSD
-        guard let reporter = sender(of: request), map.isUp(target) else { return .answered }
-        guard message.flags.contains(.failed) else {
-            monitor.clusterLog(
-                .debug, "osd.\(target) failure report canceled by \(request.session.name)")
-            failures[target]?.cancel(reporter)
-            if failures[target]?.isEmpty ?? false { failures[target] = nil }
-            return .answered
-        }
-        if message.flags.contains(.immediate) {
-            monitor.clusterLog(
-                .debug, "osd.\(target) reported immediately failed by \(request.session.name)")
-            forceFailure(of: target, by: reporter)
-            return .changed()
-        }
-        monitor.clusterLog(.debug, "osd.\(target) reported failed by \(request.session.name)")
-        let since = environment.now.advanced(by: .seconds(-Int64(message.failedFor)))
-        failures[target, default: FailureInfo()].add(reporter, failedSince: since, request)
-        return checkFailure(of: target) ? .changed() : .later
-    }
-
-    /// Nothing listens at the OSD's address, so it is certainly dead.
-    private func forceFailure(of osd: Int32, by reporter: Int32) {
-        guard !(pending.newState[osd]?.contains(.up) ?? false) else { return }
-        pending.newState[osd] = .up
-        let epoch = pending.epoch
-        pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }
-        monitor.clusterLog(
-            .info,
-            "osd.\(osd) failed (\(facts.parents.locationText(of: osd))) (connection refused reported by"
-                + " osd.\(reporter))")
-    }
-
     // MARK: Going down by itself
 
     func preprocess(_ message: MOSDMarkMeDown, _ request: Request) throws -> Bool {
@@ -84,7 +29,7 @@ extension OSDMapService {
         let osd = message.targetOSD
         monitor.clusterLog(
             .info, "osd.\(osd) marked itself \(message.downAndDead ? "down and dead" : "down")")
-        pending.newState[osd] = .up
+        pending.setPendingState(osd, .up)
         if message.downAndDead {
             let epoch = message.epoch
             pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }

@@ -27,7 +27,7 @@ extension OSDMapService {
         noteRequirements()
         noteDownOSDs()
         noteStretchRecovery()
-        answerSettledFailures()
+        settleFailures()
     }
 
     func loadManifest() throws {
@@ -122,6 +122,7 @@ extension OSDMapService {
         for (osd, bits) in incremental.newState where bits.contains(.up) || bits.isEmpty {
             lastReports[osd] = nil
             osdEpochs[osd] = nil
+            failures.remove(osd)
         }
         for number in incremental.oldPools { lastEpochClean.remove(number) }
     }

@@ -1,0 +1,93 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+@testable import Monitor
+
+/// Three monitors in stepped time, with a network that delivers at once and can cut one of them off.
+final class SteppedQuorum {
+    private(set) var monitors: [Monitor] = []
+    private var environments: [TestEnvironment] = []
+    private let addresses = (1...3).map {
+        EntityAddressVector("[v2:127.0.0.\($0):3300/0,v1:127.0.0.\($0):6789/0]") ?? EntityAddressVector()
+    }
+    /// Messages from and to this rank are lost.
+    var isolated: Int?
+    /// What the monitors have sent to peers other than monitors.
+    private(set) var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
+    /// The connections below this number are the monitors' ranks.
+    private var nextConnection: UInt64 = 3
+
+    init(settings: [String: String]) throws {
+        let names = ["a", "b", "c"]
+        var map = MonMap()
+        map.fsid = CephUUID(high: 1, low: 2)
+        for (name, own) in zip(names, addresses) { _ = map.add(MonInfo(name: name, publicAddresses: own)) }
+        let keyring = "[mon.]\n\tkey = AQA2gwFrhBYdBRAA7zbzgBrGJdMSMhBgMuGtyA==\n\tcaps mon = \"allow *\"\n"
+        for name in names {
+            let environment = TestEnvironment()
+            try environment.memory.apply(
+                MonitorMkfs(monmap: map, keyring: ByteBuffer(string: keyring)).transaction)
+            let monitor = Monitor(
+                name: name, monmap: try MonMap.stored(in: environment.store), environment: environment,
+                options: MonitorOptions(settings))
+            try monitor.load()
+            monitor.start()
+            monitors.append(monitor)
+            environments.append(environment)
+        }
+        try advance(seconds: 10)
+    }
+
+    func advance(seconds: Int) throws {
+        for _ in 0..<seconds * 4 {
+            for environment in environments { try environment.advance(by: .milliseconds(250)) }
+            while try deliver() {}
+        }
+    }
+
+    /// Opens a session with all capabilities on one monitor.
+    func connect(_ name: EntityName, at own: EntityAddressVector, to rank: Int) -> Session {
+        nextConnection += 1
+        return open(ConnectionID(nextConnection), name, own, rank)
+    }
+
+    private func open(
+        _ connection: ConnectionID, _ name: EntityName, _ own: EntityAddressVector, _ rank: Int
+    ) -> Session {
+        let session = Session(connection: connection, name: name, addresses: own)
+        session.caps = .allowAll
+        session.isAuthenticated = true
+        monitors[rank].sessionOpened(session)
+        return session
+    }
+
+    /// - Returns: whether any message was waiting.
+    private func deliver() throws -> Bool {
+        var messages: [(message: MessageEnvelope, from: Int, to: Int)] = []
+        for (rank, environment) in environments.enumerated() {
+            try environment.completeWrites()
+            for (message, target) in environment.sentToMonitors {
+                if let peer = addresses.firstIndex(of: target) { messages.append((message, rank, peer)) }
+            }
+            for one in environment.sent {
+                if one.connection.rawValue < 3 {
+                    messages.append((one.message, rank, Int(one.connection.rawValue)))
+                } else {
+                    sent.append(one)
+                }
+            }
+            (environment.sentToMonitors, environment.sent) = ([], [])
+        }
+        for (message, from, to) in messages where from != isolated && to != isolated {
+            let connection = ConnectionID(UInt64(from))
+            if monitors[to].sessions[connection] == nil {
+                _ = open(connection, EntityName(.mon, Int64(from)), addresses[from], to)
+            }
+            monitors[to].receive(message, on: connection)
+        }
+        return !messages.isEmpty
+    }
+}
