@@ -13,7 +13,7 @@ extension OSDMapService {
             try loadManifest()
             var changed = markSilentOSDsDown()
             if checkFailures() { changed = true }
-            if shouldPrune { changed = true }
+            if try isPruneDue() { changed = true }
             if markDownOSDsOut() { changed = true }
             if expireBlocklist() { changed = true }
             if try takePurgedSnaps(reportedPurgedSnaps) { changed = true }

@@ -35,6 +35,8 @@ public final class OSDMapService: ServiceState, PaxosService {
     var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
     /// The full maps that are kept when others are pruned.
     var manifest: OSDMapManifest?
+    /// The first epoch after the last trim that this leader has handed to Paxos.
+    var queuedTrim: UInt64 = 0
     /// Whether pools have recovery priorities that OSDs know, as far as this process has led.
     var hasConvertedPriorities = false
 
@@ -144,6 +146,7 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     public func onRestart() {
         (soundUpmaps, readableMap) = (nil, nil)
+        queuedTrim = 0
         lastReports = [:]
         seenDigest = nil
         forgetNewerOSDs()

@@ -9,7 +9,7 @@ import NIOCore
 
 extension OSDMapService {
     public func trimTarget() throws -> UInt64 {
-        guard monitor.isInQuorum, creating.pgs.isEmpty, !settings.blocksTrim else { return 0 }
+        guard monitor.isInQuorum, !isTrimming, creating.pgs.isEmpty, !settings.blocksTrim else { return 0 }
         var floor = UInt64(minLastEpochClean)
         let forced = settings.forceTrimTo
         if forced > 0, UInt64(forced) < lastCommitted { floor = UInt64(forced) }
@@ -34,14 +34,40 @@ extension OSDMapService {
             throw MonitorStartError("osdmap/full_\(first), the first map that stays, cannot be made")
         }
         transaction.put(name, fullKey(first), full)
-        guard var manifest, first > manifest.firstPinned else { return }
-        manifest.pinned.insert(first)
-        manifest.pinned = CephSet(manifest.pinned.filter { $0 >= first })
-        if manifest.pinned.count == 1 || manifest.lastPinned == first + 1 {
-            transaction.erase(name, Self.manifestKey)
+        encodeManifest(trimmedTo: first, into: &transaction)
+        queuedTrim = first
+    }
+
+    /// Whether a trim is on its way through Paxos. Until it commits, `firstCommitted` and `manifest` are outdated, and
+    /// a change that is based on them would undo parts of the trim.
+    private var isTrimming: Bool { queuedTrim > firstCommitted }
+
+    private func encodeManifest(trimmedTo first: UInt64, into transaction: inout StoreTransaction) {
+        guard let manifest, first > manifest.firstPinned else { return }
+        if let rest = manifest.trimmed(to: first) {
+            transaction.put(name, Self.manifestKey, CephEncoder.encode(rest))
         } else {
-            transaction.put(name, Self.manifestKey, CephEncoder.encode(manifest))
+            transaction.erase(name, Self.manifestKey)
         }
+    }
+
+    /// Whether the next epoch would prune full maps or repair the manifest.
+    func isPruneDue() throws -> Bool { try !isTrimming && (repairedStart() != nil || shouldPrune) }
+
+    private func repairedStart() throws -> UInt64? {
+        try manifest?.repairedStart(first: firstCommitted) {
+            try $0 <= lastCommitted && value(fullKey($0)) != nil
+        }
+    }
+
+    /// Unpins trimmed maps, and trims the epochs whose full maps cannot be rebuilt.
+    private func repairManifest(start: UInt64, into transaction: inout StoreTransaction) {
+        for version in firstCommitted..<start { transaction.erase(name, String(version)) }
+        transaction.put(name, "first_committed", version: start)
+        encodeManifest(trimmedTo: start, into: &transaction)
+        monitor.clusterLog(
+            .warn,
+            "repairing the osdmap manifest, which pins trimmed maps; the oldest osdmap is now e\(start)")
     }
 
     /// The end of the epochs that may be pruned.
@@ -49,7 +75,7 @@ extension OSDMapService {
         lastCommitted > settings.minOSDMapEpochs ? lastCommitted - settings.minOSDMapEpochs : 0
     }
 
-    var shouldPrune: Bool {
+    private var shouldPrune: Bool {
         guard settings.isPruneEnabled, pruneOptionsMakeSense,
             lastCommitted - firstCommitted > settings.minOSDMapEpochs, lastToPin > firstCommitted,
             lastToPin - firstCommitted >= settings.pruneMin
@@ -65,6 +91,8 @@ extension OSDMapService {
 
     /// Erases the full maps between pinned ones, as many as fit into one transaction (`do_prune`).
     func prune(into transaction: inout StoreTransaction) throws {
+        guard !isTrimming else { return }
+        if let start = try repairedStart() { return repairManifest(start: start, into: &transaction) }
         guard shouldPrune else { return }
         var manifest = self.manifest ?? OSDMapManifest()
         manifest.pinned.insert(self.manifest?.lastPinned ?? firstCommitted)
