@@ -72,6 +72,8 @@ public enum Remedy: Hashable, Sendable {
     case restartLog(UInt64)
     /// Makes a full OSD map from the one before it and the increment.
     case rebuildFullMap(UInt64)
+    /// Lets the OSD map history begin at this epoch, and unpins the full maps before it.
+    case restartOSDMaps(UInt64)
 
     /// Remedies of a lower stage come first. A new check follows them, because it may judge the other
     /// findings differently.
@@ -83,6 +85,7 @@ public enum Remedy: Hashable, Sendable {
         case .restartLog: 2
         case .eraseVersions(let prefix, _, _, _): prefix == "paxos" ? 2 : 4
         case .put, .putMagic: 3
+        case .restartOSDMaps: 4
         case .rebuildFullMap: 5
         }
     }
@@ -99,6 +102,7 @@ extension Remedy: CustomStringConvertible {
         case .replay(let key, let version): return "bring \(key) to what paxos/\(version) made of it"
         case .restartLog(let version):
             return "begin the Paxos log anew with an empty paxos/\(version)"
+        case .restartOSDMaps(let epoch): return "begin the OSD maps and their manifest at epoch \(epoch)"
         case .rebuildFullMap(let epoch):
             return "make osdmap/full_\(epoch) of the map before and osdmap/\(epoch)"
         }

@@ -48,7 +48,7 @@ extension StoreChecker {
             list.add(
                 .info, "osdmap/full_latest", "is \(latest): the monitor goes on to \(last) when it starts")
         }
-        let pruned = try prunedRange(fulls)
+        let pruned = try prunedRange(fulls, first: first)
         var walk = OSDMapWalk()
         // Epochs of which the store has anything.
         let known = VersionRuns(Set(changes.versions).union(fulls.versions))
@@ -115,30 +115,29 @@ extension StoreChecker {
     }
 
     /// Epochs between which `osdmap_manifest` allows full maps to be missing (OSDMonitor::do_prune).
-    private mutating func prunedRange(_ fulls: VersionRuns) throws -> ClosedRange<UInt64>? {
-        let key = StoreKey("osdmap", "osdmap_manifest")
+    private mutating func prunedRange(_ fulls: VersionRuns, first: UInt64) throws -> ClosedRange<UInt64>? {
+        let key = ManifestRepair.key
         guard let value = try reader.value(of: key) else { return nil }
         do {
-            let pinned = try CephDecoder.decode(PinnedMaps.self, from: value).epochs
-            guard let low = pinned.min(), let high = pinned.max() else { return nil }
-            for epoch in pinned where !fulls.contains(epoch) {
+            let manifest = try CephDecoder.decode(OSDMapManifest.self, from: value)
+            guard !manifest.pinned.isEmpty else { return nil }
+            let start = manifest.repairedStart(first: first) { fulls.contains($0) }
+            if let start {
+                let lost =
+                    start > first ? ", and the full maps \(first) to \(start - 1) cannot be rebuilt" : ""
+                list.add(
+                    .error, key, "pins full maps that were trimmed\(lost)",
+                    mend: .repair(.restartOSDMaps(start)))
+            }
+            for epoch in manifest.pinned where !fulls.contains(epoch) && (start == nil || epoch >= first) {
                 list.add(
                     .error, "osdmap/full_\(epoch)", "is pinned by the manifest, but can't be read",
                     mend: .advice(Self.elsewhere))
             }
-            return low...high
+            return manifest.firstPinned...manifest.lastPinned
         } catch let error as CephDecodingError {
             damaged(key, error.description)
             return nil
-        }
-    }
-
-    /// `osdmap_manifest_t`.
-    private struct PinnedMaps: CephDecodable {
-        let epochs: [UInt64]
-
-        init(from decoder: inout CephDecoder) throws {
-            epochs = try decoder.versioned(upTo: 1) { _, body in try body.decode("pinned") }
         }
     }
 }

@@ -12,6 +12,7 @@ extension StoreChecker {
             guard let outcome = replay.outcomes[key], try !replay.agrees(key, outcome, in: reader) else {
                 continue
             }
+            if try ManifestRepair.explains(key, replay, in: reader) { continue }
             if outcome.paxosVersion < replay.unbrokenFrom {
                 try reportUncertain(key, outcome)
             } else {

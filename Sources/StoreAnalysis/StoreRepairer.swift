@@ -91,6 +91,7 @@ public struct StoreRepairer {
             }
             transaction.put("paxos", "\(version)", StoreTransaction().encoded())
             transaction.put("paxos", "first_committed", version: version)
+        case .restartOSDMaps(let epoch): return try ManifestRepair.transaction(start: epoch, in: store)
         case .rebuildFullMap(let epoch):
             guard let bytes = try OSDMapRebuild.bytes(of: epoch, in: store) else { return nil }
             transaction.put("osdmap", "full_\(epoch)", bytes)

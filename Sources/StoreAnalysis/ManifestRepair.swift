@@ -1,0 +1,45 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The offline repair of an `osdmap_manifest` that pins trimmed maps. A leader proposes the same change.
+enum ManifestRepair {
+    static let key = StoreKey("osdmap", "osdmap_manifest")
+
+    /// Lets the OSD map history begin at `start`; nil if the manifest or `first_committed` cannot be read.
+    static func transaction(start: UInt64, in reader: any KeyValueReader) throws -> StoreTransaction? {
+        guard let manifest = try reader.value(of: key).flatMap(decode),
+            let first = try reader.version("osdmap", "first_committed"), first <= start
+        else { return nil }
+        var transaction = StoreTransaction()
+        for version in try reader.keys(of: "osdmap").compactMap({ versionNumber($0) })
+        where version >= first && version < start {
+            transaction.erase("osdmap", String(version))
+        }
+        transaction.put("osdmap", "first_committed", version: start)
+        if let rest = manifest.trimmed(to: start) {
+            transaction.put(key.prefix, key.key, CephEncoder.encode(rest))
+        } else {
+            transaction.erase(key.prefix, key.key)
+        }
+        return transaction
+    }
+
+    /// Whether this repair is the reason why a key differs from the Paxos log, which still has the faulty manifest.
+    static func explains(_ other: StoreKey, _ replay: PaxosReplay, in reader: any KeyValueReader) throws
+        -> Bool
+    {
+        guard other.prefix == key.prefix, let version = replay.outcomes[key]?.paxosVersion,
+            let first = try? reader.version("osdmap", "first_committed"),
+            other == key || other.key == "first_committed" || versionNumber(other.key) ?? .max < first,
+            case .put(let value) = try PaxosReplay.value(of: key, after: version, in: reader),
+            let agreed = decode(value), agreed.firstPinned < first
+        else { return false }
+        return try reader.value(of: key) == agreed.trimmed(to: first).map { CephEncoder.encode($0) }
+    }
+
+    private static func decode(_ value: ByteBuffer) -> OSDMapManifest? {
+        try? CephDecoder.decode(OSDMapManifest.self, from: value)
+    }
+}
