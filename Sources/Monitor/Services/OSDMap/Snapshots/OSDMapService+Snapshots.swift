@@ -64,8 +64,9 @@ extension OSDMapService {
                 CephEncoder.encode(pending.newPurgedSnaps))
         }
         for (pool, snaps) in pending.newPurgedSnaps {
+            var last: SnapRange?
             for interval in snaps.intervals {
-                try notePurged(pool, interval.start, interval.end, into: &transaction)
+                last = try notePurged(pool, interval.start, interval.end, after: last, into: &transaction)
             }
         }
         for (pool, snaps) in pendingPseudoPurgedSnaps {
@@ -73,11 +74,15 @@ extension OSDMapService {
         }
     }
 
+    /// - Parameter last: the range that this transaction has written before. The store does not show it yet.
+    /// - Returns: the joined range.
+    @discardableResult
     private func notePurged(
-        _ pool: Int64, _ begin: UInt64, _ end: UInt64, into transaction: inout StoreTransaction
-    ) throws {
+        _ pool: Int64, _ begin: UInt64, _ end: UInt64, after last: SnapRange? = nil,
+        into transaction: inout StoreTransaction
+    ) throws -> SnapRange {
         var range = SnapRange(begin: begin, end: end, epoch: pending.epoch)
-        if begin > 0, let before = try purgedRange(pool, holding: begin - 1) {
+        if begin > 0, let before = last?.end == begin ? last : try purgedRange(pool, holding: begin - 1) {
             transaction.erase(
                 SnapKey.prefix, SnapKey.purgedSnap(pool: pool, last: before.end &- 1).description)
             range.begin = before.begin
@@ -86,6 +91,7 @@ extension OSDMapService {
         transaction.put(
             SnapKey.prefix, SnapKey.purgedSnap(pool: pool, last: range.end &- 1).description,
             CephEncoder.encode(range))
+        return range
     }
 
     /// Removes snapshots from the queue that all OSDs have purged (`try_prune_purged_snaps`).
