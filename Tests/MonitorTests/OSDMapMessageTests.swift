@@ -329,4 +329,29 @@ import Testing
         message.forms = OSDMapForms()
         for _ in 0..<2 { #expect(message.encodedPayload(features: .nautilus).front == alone) }
     }
+
+    @Test func `an OSD with a blank address does not boot`() throws {
+        let world = try World(osds: 0)
+        _ = try world.monitor.ask("osd new", ["uuid": .string("\(World.uuid(0))")])
+        world.osd(0).addresses = try #require(EntityAddressVector("[v2:0.0.0.0:6800/7]"))
+        try world.boot(0)
+        #expect(world.map.isDown(0))
+    }
+
+    @Test func `fencing a daemon overrides a pending removal from the blocklist`() throws {
+        let world = try World(osds: 1)
+        let text = "10.0.0.1:0/5"
+        let address = try #require(EntityAddress(text))
+        _ = try world.monitor.ask("osd blocklist", ["blocklistop": "add", "addr": .string(text)])
+        world.monitor.turn {
+            world.monitor.execute(
+                CommandArguments(prefix: "osd blocklist", ["blocklistop": "rm", "addr": .string(text)]),
+                session: world.osd(0)
+            ) { _ in }
+            world.monitor.service(OSDMapService.self)
+                .blocklist(address, until: world.environment.now.advanced(by: .seconds(100)))
+        }
+        try world.environment.advance(by: .seconds(2))
+        #expect(world.map.blocklist.contains(address.with(kind: .any)))
+    }
 }

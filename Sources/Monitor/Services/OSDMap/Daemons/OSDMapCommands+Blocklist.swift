@@ -24,7 +24,10 @@ extension OSDMapService {
     /// - Returns: that epoch.
     @discardableResult
     public func blocklist(_ address: EntityAddress, until: UTime) -> UInt32 {
-        pending.newBlocklist[blocklistForm(of: address)] = until
+        let entry = blocklistForm(of: address)
+        pending.newBlocklist[entry] = until
+        // An incremental applies removals after additions.
+        pending.oldBlocklist.removeAll { $0 == entry }
         return pending.epoch
     }
 

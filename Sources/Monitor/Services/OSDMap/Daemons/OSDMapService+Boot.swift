@@ -16,6 +16,10 @@ extension OSDMapService {
             )
             return true
         }
+        guard !session.addresses.front.socket.isBlank else {
+            environment.log(0, .mon, "boot of \(session.name) ignored: its address is blank")
+            return true
+        }
         meet(session, with: UInt64(message.superblock.currentEpoch))
         if let reason = reasonAgainst(message) {
             monitor.clusterLog(
