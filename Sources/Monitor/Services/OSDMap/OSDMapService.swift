@@ -20,6 +20,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     }
     /// The leader's next increment. Commands of other services (CRUSH, file systems) change it too.
     public var pending = OSDMap.Incremental()
+    var pendingClaims = PendingClaims()
 
     /// Changes of the other prefixes that come with the next epoch.
     var pendingMetadata: CephMap<Int32, ByteBuffer> = [:]
@@ -103,6 +104,7 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     public func createPending() throws {
         pending = OSDMap.Incremental(epoch: map.epoch &+ 1, fsid: monitor.monmap.fsid)
+        pendingClaims = PendingClaims()
         pendingMetadata = [:]
         pendingMetadataRemovals = []
         pendingPseudoPurgedSnaps = [:]

@@ -106,7 +106,10 @@ extension OSDMapService {
     }
 
     public func mayChange(_ request: Request) throws -> Bool {
-        guard let refusal else { return true }
+        guard let refusal else {
+            if let claim = RoundClaim(request) { try admit(claim) }
+            return true
+        }
         if request.message.body is MMonCommand { throw refusal }
         newerOSDs.waiting.add { [monitor] reason in
             if reason != .cancelled { monitor.redispatch(request) }
