@@ -13,7 +13,7 @@ extension MonMapService {
 
     private func enableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
         let osdMaps = monitor.service(OSDMapService.self)
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         guard !monitor.monmap.stretchModeEnabled else {
             throw CommandError(.invalid, "stretch mode is already engaged")
         }
@@ -42,7 +42,7 @@ extension MonMapService {
 
     private func disableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
         let osdMaps = monitor.service(OSDMapService.self)
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         guard pending.stretchModeEnabled else {
             throw CommandError(.invalid, "stretch mode is already disabled")
         }

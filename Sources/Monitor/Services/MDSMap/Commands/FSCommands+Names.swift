@@ -39,7 +39,7 @@ extension MDSMapService {
         }
         // Ceph would take it.
         guard !newName.isEmpty else { throw CommandError(.invalid, "missing required parameter new_fs_name") }
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         if call.level >= .squid { try checkAtRest(filesystem, name) }
         give(newName, to: filesystem)
         osdMaps.proposeNow()
@@ -106,7 +106,7 @@ extension MDSMapService {
             )
         }
         try checkNotMirrored(first, second)
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         try checkAtRest(first, second)
         let swapsNumbers = try call.arguments.string("swap_fscids") == "yes"
         give(names.1, to: first)

@@ -40,7 +40,7 @@ extension MDSMapService {
             if call.level >= .reef, !isForced, !overlays { try checkPoolIsFree(pool, in: osdMap, remarks) }
             try checkPool(pool, for: use, in: osdMap, isForced: isForced, &remarks)
         }
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         let recovers = try call.arguments.bool("recover")
         let created = pending.createFilesystem(
             named: name, metadataPool: metadata.number, dataPool: data.number, fscid: fscid,

@@ -67,7 +67,7 @@ extension MDSMapService {
             remarks += "data pool \(pool) is already on fs \(name)"
             return .propose(CommandReply(status: remarks), now: true)
         }
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustHaveSettledPools()
         osdMaps.tag(pool: pool, as: "data", of: name)
         osdMaps.proposeNow()
         pending.modifyFilesystem(filesystem.fscid) { $0.mdsMap.dataPools.append(pool) }
