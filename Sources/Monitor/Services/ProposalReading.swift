@@ -27,7 +27,10 @@ extension OSDMapService {
     public func read(_ proposal: StoreTransaction) throws {
         guard let incremental = try next(OSDMap.Incremental.self, in: proposal) else { return }
         var next = map
-        if incremental.fullMap.readableBytes == 0 { try next.apply(incremental) }
+        if incremental.fullMap.readableBytes == 0 {
+            try next.apply(incremental)
+            try checkReferences(of: incremental, next: next)
+        }
         // The stored bytes are partly copied from the last map's (`OSDMapWriter`), so now and then all of them are read.
         if incremental.epoch % 64 != 0, readableMap == map.epoch, let made = committedNext?.map,
             made.epoch == incremental.epoch
@@ -53,7 +56,7 @@ extension MonMapService {
 
 extension MDSMapService {
     public func read(_ proposal: StoreTransaction) throws {
-        _ = try next(FSMap.self, in: proposal)
+        if let next = try next(FSMap.self, in: proposal) { try osdMaps.checkPools(of: next, before: map) }
         _ = try proposal.record(MDSMetadata.self, Self.metadataPrefix, Self.metadataKey)
     }
 }
