@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephTypes
+import Dispatch
 import FoundationEssentials
 import Monitor
 import MonitorStore
@@ -38,6 +39,8 @@ public final class DaemonEnvironment: Environment {
     private let dataFolder: String
     private let isSynced: Bool
     private var writer: StoreWriter?
+    /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
+    private let fileWriter = DispatchQueue(label: "file-writer")
     public var transport: (any MessageTransport)?
     /// Connects to managers; nil in a process without a network.
     var managerLink: ManagerLink?
@@ -97,6 +100,7 @@ public final class DaemonEnvironment: Environment {
         writer?.submit(submitted)
         submitted = []
         writer?.close()
+        fileWriter.sync {}
         (writer, logPrefix, managerLink, pendingWrites) = (nil, nil, nil, [:])
     }
 
@@ -263,10 +267,12 @@ public final class DaemonEnvironment: Environment {
     }
 
     public func writeFile(_ name: String, _ text: String) {
-        do {
-            try MonitorFolder.write(text, to: "\(dataFolder)/\(name)")
-        } catch {
-            log(0, .mon, "\(error)")
+        fileWriter.async { [sink, dataFolder] in
+            do {
+                try MonitorFolder.write(text, to: "\(dataFolder)/\(name)")
+            } catch {
+                sink.write(0, .mon, "\(error)", at: SystemTime.now)
+            }
         }
     }
 

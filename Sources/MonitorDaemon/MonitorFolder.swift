@@ -41,7 +41,10 @@ public enum MonitorFolder {
         try MonitorDirectory.sync(path: folder)
     }
 
-    /// A small file for its owner only, from its first byte on.
+    /// Replaces a small file atomically and durably. Only the owner can read it, at any time.
+    ///
+    /// The data is synced before the rename. Otherwise a power loss can leave an empty file, and ceph-mon aborts on an
+    /// empty `external_log_to`.
     static func write(_ text: String, to path: String) throws {
         let new = "\(path).new"
         unlink(new)
@@ -49,13 +52,22 @@ public enum MonitorFolder {
             let file = try FileDescriptor.open(
                 FilePath(new), .writeOnly, options: [.create, .exclusiveCreate, .closeOnExec],
                 permissions: .ownerReadWrite)
-            try file.closeAfter { _ = try file.writeAll(text.utf8) }
+            try file.closeAfter {
+                try file.writeAll(text.utf8)
+                try sync(file)
+            }
+            guard rename(new, path) == 0 else { throw Errno(rawValue: errno) }
+            let parent = FilePath(path).removingLastComponent()
+            let directory = try FileDescriptor.open(
+                parent.isEmpty ? "." : parent, .readOnly, options: [.directory, .closeOnExec])
+            try directory.closeAfter { try sync(directory) }
         } catch {
             throw StoreError(.inputOutput, "\(path) cannot be written: \(error)")
         }
-        guard rename(new, path) == 0 else {
-            throw StoreError(.inputOutput, "\(path) cannot be written: \(String(cString: strerror(errno)))")
-        }
+    }
+
+    private static func sync(_ file: SystemPackage.FileDescriptor) throws {
+        guard fsync(file.rawValue) == 0 else { throw Errno(rawValue: errno) }
     }
 
     /// A folder for its owner only; one that is there stays as it is.

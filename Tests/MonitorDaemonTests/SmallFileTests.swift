@@ -1,0 +1,29 @@
+import Foundation
+import MonitorDaemon
+import MonitorStore
+import NIOCore
+import NIOPosix
+import TestSupport
+import Testing
+
+@Suite struct SmallFileTests {
+    @Test func `Closing the environment waits until the newest text of a small file is written`() async throws
+    {
+        let folder = try TemporaryFolder()
+        let path = folder.path
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let written = try await loop.submit {
+            var options = StoreOptions()
+            options.createIfMissing = true
+            let environment = DaemonEnvironment(
+                loop: loop, store: try StoreEngine.leveldb.open("\(path)/store.db", options: options),
+                dataFolder: path, log: QuietLog())
+            for version in 1...5 { environment.writeFile("external_log_to", "\(version)\n") }
+            environment.close()
+            return try String(contentsOfFile: "\(path)/external_log_to", encoding: .utf8)
+        }.get()
+        #expect(written == "5\n")
+        let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+        #expect(names.sorted() == ["external_log_to", "store.db"])
+    }
+}
