@@ -64,7 +64,8 @@ let package = Package(
                 "DatabaseReader", "LevelDBWriter", nio,
             ]),
         .target(
-            name: "StoreAnalysis", dependencies: ["CephEncoding", "CephTypes", "MonitorStore", nio]),
+            name: "StoreAnalysis",
+            dependencies: ["CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", nio]),
         .target(
             name: "ClusterArchive",
             dependencies: [

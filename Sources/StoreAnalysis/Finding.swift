@@ -17,6 +17,8 @@ public struct Finding: Hashable, Sendable {
         case nothing
         /// The command `repair` corrects it.
         case repair(Remedy)
+        /// The `repair` command changes a metadata file in the data directory.
+        case repairFile(FileRepair)
         /// The command `repair` reads around damaged files.
         case salvage
         /// The reason why `repair` leaves it, and advice for the operator.
@@ -42,8 +44,13 @@ public struct Finding: Hashable, Sendable {
         if case .repair(let remedy) = mend { remedy } else { nil }
     }
 
+    /// The change to a metadata file that corrects the finding, if there is one.
+    public var fileRepair: FileRepair? {
+        if case .repairFile(let repair) = mend { repair } else { nil }
+    }
+
     /// Whether the command `repair` does something about it.
-    public var isRepairable: Bool { remedy != nil || mend == .salvage }
+    public var isRepairable: Bool { remedy != nil || fileRepair != nil || mend == .salvage }
 
     /// The text after "mend:", for a store at `path`; nil if there is nothing to do.
     /// - Parameter isBackup: whether the store is a backup in one file.
@@ -52,7 +59,7 @@ public struct Finding: Hashable, Sendable {
         case .nothing: nil
         case .repair where isBackup, .salvage where isBackup:
             "monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
-        case .repair, .salvage: "monstore-tool \(ShellWord.quoted(path)) repair"
+        case .repair, .repairFile, .salvage: "monstore-tool \(ShellWord.quoted(path)) repair"
         case .advice(let text): text
         }
     }
@@ -121,11 +128,15 @@ struct FindingList {
         _ severity: Finding.Severity, _ place: some CustomStringConvertible, _ sentence: String,
         mend: Finding.Mend = .nothing
     ) {
+        add(Finding(severity, place.description, sentence, mend: mend))
+    }
+
+    mutating func add(_ finding: Finding) {
         guard findings.count < Self.limit else {
             dropped += 1
             return
         }
-        findings.append(Finding(severity, place.description, sentence, mend: mend))
+        findings.append(finding)
     }
 
     /// Errors first. Findings with the same severity and place are joined, because several checks may find

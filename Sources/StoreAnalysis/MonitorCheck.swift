@@ -5,24 +5,8 @@ import MonitorStore
 // A monitor's own data (src/mon/Monitor.cc, `preinit`, `sync_start`; src/ceph_mon.cc).
 
 extension StoreChecker {
-    mutating func checkFiles() {
-        guard let files else { return }
-        if files.backend == nil {
-            list.add(.info, "kv_backend", "no such file: a monitor takes the store for LevelDB")
-        }
-        guard let release = files.minMonRelease else { return }
-        // Before 15, the file contains the release's number.
-        if CephRelease(name: release) == nil, UInt8(release) == nil {
-            list.add(
-                .warning, "min_mon_release",
-                "names no release that this tool knows: \(release.debugDescription)",
-                mend: .advice("a monitor writes it anew when it starts"))
-        }
-    }
-
     mutating func checkMonitor() throws {
         try checkIdentity()
-        try checkFeatures()
         try checkFSIDs()
         try checkSynchronization()
     }
@@ -35,24 +19,13 @@ extension StoreChecker {
         }
         let key = StoreKey("monitor", "magic")
         let magic = try value("monitor", "magic", as: StoredText.self)
-        if magic?.line != StoredText.monitorMagic.line {
+        if magic != StoredText.monitorMagic {
             list.add(
                 .error, key,
-                magic.map { "is \($0.line.debugDescription): a monitor refuses to start" }
+                magic.map { "is \($0.text.debugDescription): a monitor refuses to start" }
                     ?? "missing: a monitor refuses to start",
                 mend: .repair(.putMagic))
         }
-    }
-
-    private mutating func checkFeatures() throws {
-        guard let features = try value("monitor", "feature_set", as: CompatSet.self) else { return }
-        let supported = CompatSet.monitorSupported(by: .tentacle).incompat
-        let unknown = features.incompat.names.elements.filter { !supported.contains($0.key) }
-        guard !unknown.isEmpty else { return }
-        let names = unknown.map { "\($0.key) (\($0.value))" }.joined(separator: ", ")
-        list.add(
-            .warning, "monitor/feature_set", "needs what monitors up to 20.2 do not have: \(names)",
-            mend: .advice("run a newer monitor on it"))
     }
 
     /// Checks that all maps belong to one cluster.

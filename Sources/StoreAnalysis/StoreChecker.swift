@@ -18,21 +18,6 @@ public struct StoreChecker {
     /// The release whose forms the cluster's monitors write.
     private(set) var level: CephRelease = .pacific
 
-    /// The files beside the store.
-    public struct SmallFiles: Sendable {
-        public var backend: String?
-        public var minMonRelease: String?
-
-        public init(backend: String?, minMonRelease: String?) {
-            self.backend = backend
-            self.minMonRelease = minMonRelease
-        }
-
-        public init(_ directory: MonitorDirectory) {
-            self.init(backend: directory.backend, minMonRelease: directory.minMonRelease)
-        }
-    }
-
     /// Reads a store as a monitor does at its start, and throws the reason why that one would not go on.
     public typealias Start = (any KeyValueReader) throws -> Void
 
@@ -64,9 +49,14 @@ public struct StoreChecker {
     }
 
     private mutating func run() throws {
-        checkFiles()
         do {
-            level = max(.pacific, try reader.minMonRelease())
+            if let newer = try NewerRelease.finding(in: reader, files: files) {
+                list.add(newer)
+                return try verifyChecksums()
+            }
+            let release = try reader.minMonRelease()
+            level = max(.pacific, release)
+            for finding in files?.findings(release: release) ?? [] { list.add(finding) }
             try scanValues()
             let replay = try checkPaxos()
             try checkMonitor()
@@ -77,6 +67,16 @@ public struct StoreChecker {
             tryStart()
         } catch let error as StoreError where error.kind == .corruption {
             list.add(.error, "database", "\(error.description); \(Self.unreadable)", mend: .salvage)
+        }
+    }
+
+    /// Reads every block of the database without interpreting any value.
+    private mutating func verifyChecksums() throws {
+        let cursor = try reader.makeCursor()
+        try cursor.seekToFirst()
+        while cursor.isValid {
+            scan.keys += 1
+            try cursor.next()
         }
     }
 

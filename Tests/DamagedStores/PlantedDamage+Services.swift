@@ -176,7 +176,7 @@ extension PlantedDamage {
             PlantedDamage("No magic", "monitor/magic", "a monitor refuses to start", .mended) {
                 $0.erase("monitor", "magic")
             },
-            PlantedDamage("Another magic", "monitor/magic", "is \"abracadabra\"", .mended) {
+            PlantedDamage("Another magic", "monitor/magic", "is \"abracadabra\\n\"", .mended) {
                 $0["monitor", "magic"] = ByteBuffer(string: "abracadabra\n")
             },
             PlantedDamage("Another cluster's id", "monitor/cluster_uuid", "the monmap's is", .left) {
@@ -195,7 +195,8 @@ extension PlantedDamage {
             PlantedDamage("Interrupted copying", .warning, "mon_sync/in_sync", "was interrupted", .left) {
                 $0.set("mon_sync", "in_sync", 1)
             },
-            PlantedDamage("Release without a name", .warning, "min_mon_release", "names no release", .left) {
+            PlantedDamage("Release without a name", .warning, "min_mon_release", "an unknown release", .left)
+            {
                 $0.files.minMonRelease = "atlantic"
             },
             PlantedDamage("Key without a prefix", "nonsense", "no zero byte", .left) {

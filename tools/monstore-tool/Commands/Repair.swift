@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephTypes
+import Glibc
 import Monitor
 import MonitorStore
 import StoreAnalysis
@@ -32,13 +33,14 @@ struct Repair: ParsableCommand {
             try output.finish()
             return try before.leave()
         }
+        try noteSkippedFiles(of: directory, before)
         let path =
             store.path.count > 1 && store.path.hasSuffix("/") ? String(store.path.dropLast()) : store.path
         let target = into ?? path + ".repaired"
         try output.line("copying \(path) to \(target)")
         try output.flush()
         let salvaged = try copy(directory, to: target, before, &output)
-        let (report, lost) = try mend(target, salvaged, &output)
+        let (report, lost) = try mend(target, of: directory, salvaged, &output)
         for line in lost { try output.line("lost: \(line)") }
         try report.write(path: target, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
         try output.flush()
@@ -48,24 +50,44 @@ struct Repair: ParsableCommand {
         try report.leave()
     }
 
+    /// A copy of `store.db` alone cannot fix the other files of the data directory.
+    private func noteSkippedFiles(of directory: MonitorDirectory, _ report: CheckReport) throws {
+        let names = report.findings.compactMap(\.fileRepair?.name)
+        guard let path = directory.path, !store.isDataFolder(directory), !names.isEmpty else { return }
+        let message =
+            "cannot repair \(names.joined(separator: ", ")): not part of store.db; "
+            + "run `monstore-tool \(ShellWord.quoted(path)) repair`"
+        guard report.findings.count(where: \.isRepairable) > names.count else {
+            throw ToolError(status: 64, description: message)
+        }
+        Terminal.note(message)
+    }
+
     /// - Returns: what is known of the damage, if there is any in the files.
     private func copy(
         _ directory: MonitorDirectory, to target: String, _ report: CheckReport, _ output: inout Output
     ) throws -> SalvagedStore? {
         let salvaged = try report.needsSalvage ? SalvagedStore.whileClosed(directory.database) : nil
         let cursor = try salvaged?.makeCursor() ?? SnapshotStore(path: directory.database).makeCursor()
+        let engine = StoreChecker.SmallFiles(directory).detectedEngine ?? directory.engine
         try StoreCopy.copy(
-            directory, cursor, isFolder: store.isDataFolder(directory), to: target, directory.engine,
+            directory, cursor, isFolder: store.isDataFolder(directory), to: target, engine,
             reportsProgress: false, output: &output)
         for part in salvaged?.lostParts ?? [] { try output.line("damaged: \(part)") }
         return salvaged
     }
 
     private func mend(
-        _ target: String, _ salvaged: SalvagedStore?, _ output: inout Output
+        _ target: String, of original: MonitorDirectory, _ salvaged: SalvagedStore?, _ output: inout Output
     ) throws -> (CheckReport, lost: [String]) {
         let copy = try MonitorDirectory(path: target)
         let database = try copy.open(options: StoreSettings.shared.options)
+        if store.isDataFolder(original) {
+            for repair in try StoreChecker.SmallFiles(original).repairs(for: database) {
+                try output.line(repair.description)
+                try repair.apply(in: target)
+            }
+        }
         var repairer = StoreRepairer(
             database, files: StoreChecker.SmallFiles(copy), start: { try Monitor.tryStart(on: $0) },
             mayBeOld: { salvaged?.mayBeOld($0) ?? false })
@@ -103,6 +125,21 @@ struct Repair: ParsableCommand {
         try output.line(
             "to use the copy, with the monitor stopped: mv -T \(old) \(damaged) && mv -T \(new) \(old) && "
                 + "chown -R --reference=\(damaged) \(old)")
+    }
+}
+
+extension FileRepair {
+    /// Applies the change durably to a copy of a data directory.
+    fileprivate func apply(in directory: String) throws {
+        let path = "\(directory)/\(name)"
+        if let line {
+            var file = try Output(path: path)
+            try file.line(line)
+            try file.finish()
+        } else if unlink(path) != 0 {
+            throw ToolError.file(path)
+        }
+        try MonitorDirectory.sync(path: directory)
     }
 }
 

@@ -1,0 +1,137 @@
+import CephEncoding
+import CephTypes
+import DatabaseReader
+import MonitorStore
+import NIOCore
+
+/// A change to one of the metadata files in a data directory.
+public struct FileRepair: Hashable, Sendable, CustomStringConvertible {
+    /// The name of the file in the data directory.
+    public let name: String
+    /// The new contents of the file, a single line; nil removes the file.
+    public let line: String?
+
+    public var description: String { line.map { "set \(name) to \($0)" } ?? "remove \(name)" }
+}
+
+extension StoreChecker {
+    /// The metadata files that ceph-mon reads from its data directory at startup.
+    public struct SmallFiles: Sendable {
+        /// The first line of `kv_backend`.
+        public var backend: String?
+        /// The first line of `min_mon_release`.
+        public var minMonRelease: String?
+        /// The engine that wrote the database, if its files show that.
+        public private(set) var detectedEngine: StoreEngine?
+        private var isDataDirectory = false
+        private var externalLogTo: [UInt8]?
+        private var keyring: [UInt8]?
+
+        public init(backend: String?, minMonRelease: String?) {
+            self.backend = backend
+            self.minMonRelease = minMonRelease
+        }
+
+        public init(_ directory: MonitorDirectory) {
+            self.init(backend: directory.backend, minMonRelease: directory.minMonRelease)
+            guard let path = directory.path else { return }
+            isDataDirectory = true
+            detectedEngine = Self.engine(of: directory.database)
+            externalLogTo = contentsIfReadable(of: "\(path)/external_log_to", limit: 4096)
+            keyring = contentsIfReadable(of: "\(path)/keyring", limit: 1 << 20)
+        }
+
+        /// Returns the changes to these files that ceph-mon needs in order to start on `store`.
+        public func repairs(for store: any KeyValueReader) throws -> [FileRepair] {
+            guard try NewerRelease.finding(in: store, files: self) == nil else { return [] }
+            return findings(release: try store.minMonRelease()).compactMap(\.fileRepair)
+        }
+
+        /// - Parameter release: `min_mon_release` of the newest monmap.
+        func findings(release: CephRelease) -> [Finding] {
+            [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring()].compactMap(\.self)
+        }
+
+        /// The release in `min_mon_release`. Before Ceph 15, the file contains a number instead of a name.
+        var release: CephRelease? {
+            minMonRelease.flatMap { CephRelease(name: $0) ?? UInt8($0).map(CephRelease.init(rawValue:)) }
+        }
+
+        /// Only a file that is present counts as evidence, because a corrupt database may have lost any file.
+        private static func engine(of database: String) -> StoreEngine? {
+            let names = (try? namesOfFiles(in: database)) ?? []
+            if names.contains(where: { $0 == "IDENTITY" || $0.hasPrefix("OPTIONS-") }) { return .rocksdb }
+            return names.contains { $0.hasSuffix(".ldb") } ? .leveldb : nil
+        }
+
+        /// If `kv_backend` is missing or empty, ceph-mon 18.2 writes "leveldb" to it, and then aborts at every start.
+        private func checkBackend() -> Finding? {
+            let assumed = backend ?? StoreEngine.leveldb.rawValue
+            if let engine = detectedEngine, engine.rawValue != assumed {
+                let state = backend.map { "names \($0)" } ?? "is missing or empty"
+                return Finding(
+                    .error, "kv_backend",
+                    "\(state), but store.db is a \(engine.name) database, so ceph-mon may fail to open it",
+                    mend: .repairFile(FileRepair(name: "kv_backend", line: engine.rawValue)))
+            }
+            guard backend == nil else { return nil }
+            return Finding(.info, "kv_backend", "is missing or empty; ceph-mon up to 18.2 assumes LevelDB")
+        }
+
+        /// ceph-mon refuses to start if it is more than two releases newer than this file says.
+        private func checkRelease(_ current: CephRelease) -> Finding? {
+            guard let minMonRelease else { return nil }
+            guard let release else {
+                return Finding(
+                    .warning, "min_mon_release",
+                    "names an unknown release: \(minMonRelease.debugDescription)",
+                    mend: .advice("start the monitor, which rewrites the file"))
+            }
+            guard release != .unknown, current <= .newest, Int(release.rawValue) + 2 < Int(current.rawValue)
+            else { return nil }
+            return Finding(
+                .error, "min_mon_release",
+                "names \(release), but the monmap requires \(current), whose ceph-mon refuses to upgrade "
+                    + "across more than two releases",
+                mend: .repairFile(FileRepair(name: "min_mon_release", line: current.name)))
+        }
+
+        /// Without the file, ceph-mon assumes that its cluster log file is up to date, so removing it is safe.
+        private func checkLogPosition() -> Finding? {
+            guard let externalLogTo, !Self.startsWithNumber(externalLogTo) else { return nil }
+            let state = externalLogTo.isEmpty ? "is empty" : "does not contain a version number"
+            return Finding(
+                .error, "external_log_to", "\(state), so ceph-mon 17 and later abort at startup",
+                mend: .repairFile(FileRepair(name: "external_log_to", line: nil)))
+        }
+
+        /// Whether `std::stoull`, with which ceph-mon parses the file, accepts the bytes.
+        private static func startsWithNumber(_ bytes: [UInt8]) -> Bool {
+            var rest = bytes.drop { $0 == UInt8(ascii: " ") || (9...13).contains($0) }
+            if rest.first == UInt8(ascii: "+") || rest.first == UInt8(ascii: "-") { rest = rest.dropFirst() }
+            let digits = rest.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+            return UInt64(String(decoding: digits, as: UTF8.self)) != nil
+        }
+
+        private func checkKeyring() -> Finding? {
+            guard isDataDirectory else { return nil }
+            let advice = "copy the keyring file from another monitor's data directory"
+            guard let keyring else {
+                // A cluster without cephx has no keyring, and the store does not record whether cephx is enabled.
+                return Finding(
+                    .info, "keyring", "is missing or unreadable; with cephx, ceph-mon needs its mon. key",
+                    mend: .advice(advice))
+            }
+            // The parser's error is not shown, because it may quote a key.
+            guard let parsed = try? KeyRing(bytes: ByteBuffer(bytes: keyring)) else {
+                return Finding(
+                    .error, "keyring", "cannot be parsed; with cephx, ceph-mon needs its mon. key to start",
+                    mend: .advice(advice))
+            }
+            guard parsed.keys[AuthEntityName(.mon)] == nil else { return nil }
+            return Finding(
+                .warning, "keyring", "has no mon. key, with which monitors authenticate to each other",
+                mend: .advice(advice))
+        }
+    }
+}
