@@ -29,7 +29,7 @@ public struct CrushRewrite {
         }
         let back = goodEpoch.magnitude
         guard goodEpoch > 0 || back <= last else {
-            throw Failure(description: "there is no epoch \(goodEpoch): the last one is \(last)")
+            throw Failure(description: "cannot go back \(back) epochs: the last osdmap is e\(last)")
         }
         self.store = store
         self.goodEpoch = goodEpoch > 0 ? back : last - back
@@ -84,7 +84,10 @@ public struct CrushRewrite {
     private var nextPaxosVersion: UInt64 {
         get throws {
             let last = try store.version("paxos", "last_committed") ?? 0
-            guard last < .max else { throw Failure(description: "paxos/last_committed is at its end") }
+            guard last < .max else {
+                throw Failure(
+                    description: "cannot add a Paxos version: paxos/last_committed is at its maximum")
+            }
             return last + 1
         }
     }
@@ -94,7 +97,7 @@ public struct CrushRewrite {
         map.crush = crush
         let crc = putFull(map, in: &content)
         guard let value = try store.value(of: StoreKey("osdmap", "\(epoch)")) else {
-            throw Failure(description: "the store has no osdmap/\(epoch)")
+            throw Failure(description: "cannot rewrite the CRUSH map: osdmap/\(epoch) is missing")
         }
         var incremental = try OSDMap.Incremental.decode(from: value)
         if incremental.crush.readableBytes > 0 {
@@ -110,7 +113,7 @@ public struct CrushRewrite {
     private func addEpoch(to content: inout StoreTransaction) throws {
         var map = try Self.fullMap(lastEpoch, in: store)
         guard map.epoch < .max else {
-            throw Failure(description: "the epoch after \(map.epoch) cannot be counted")
+            throw Failure(description: "cannot add an osdmap epoch: e\(map.epoch) is the maximum")
         }
         map.crush = crush
         map.epoch += 1
@@ -131,7 +134,7 @@ public struct CrushRewrite {
 
     private static func fullMap(_ epoch: UInt64, in store: any KeyValueReader) throws -> OSDMap {
         guard let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)")) else {
-            throw Failure(description: "the store has no osdmap/full_\(epoch)")
+            throw Failure(description: "cannot rewrite the CRUSH map: osdmap/full_\(epoch) is missing")
         }
         return try OSDMap.decode(from: value)
     }

@@ -106,12 +106,12 @@ extension Remedy: CustomStringConvertible {
         case .eraseVersions(let prefix, let infix, let from, let through):
             let end = from == through ? "" : " to \(prefix)/\(infix)\(through)"
             return "erase \(prefix)/\(infix)\(from)\(end)"
-        case .replay(let key, let version): return "bring \(key) to what paxos/\(version) made of it"
+        case .replay(let key, let version): return "restore \(key) from paxos/\(version)"
         case .restartLog(let version):
-            return "begin the Paxos log anew with an empty paxos/\(version)"
+            return "restart the Paxos log with an empty paxos/\(version)"
         case .restartOSDMaps(let epoch): return "begin the OSD maps and their manifest at epoch \(epoch)"
         case .rebuildFullMap(let epoch):
-            return "make osdmap/full_\(epoch) of the map before and osdmap/\(epoch)"
+            return "rebuild osdmap/full_\(epoch) from the previous map and incremental osdmap/\(epoch)"
         }
     }
 }

@@ -27,13 +27,14 @@ public struct MonMapChange: Sendable {
         // They say which ranks the last change took away.
         new.removedRanks = []
         for name in (only ?? []) + removed + moved.map(\.name) where !map.contains(name) {
-            throw Failure(description: "there is no monitor '\(name)': the members are \(map.nameList)")
+            throw Failure(
+                description: "monitor '\(name)' is not in the monmap; the monitors are \(map.nameList)")
         }
         let leaving = removed + map.ranks.filter { only?.contains($0) == false }
         for name in leaving { new.remove(name) }
         for (name, address) in moved {
             guard let old = new.monitors[name] else {
-                throw Failure(description: "'\(name)' is to be removed and to be moved")
+                throw Failure(description: "cannot both remove and move monitor '\(name)'")
             }
             let addresses = try Self.addresses(address, replacing: old.publicAddresses)
             try Self.refuse(addresses, of: name, takenIn: new)
@@ -44,10 +45,13 @@ public struct MonMapChange: Sendable {
             try Self.refuse(addresses, of: name, takenIn: new)
             guard new.add(MonInfo(name: name, publicAddresses: addresses)) else {
                 throw Failure(
-                    description: "there is a monitor '\(name)' already: --move gives it another address")
+                    description:
+                        "cannot add monitor '\(name)': it already exists; use --move to change its address")
             }
         }
-        guard new.count > 0 else { throw Failure(description: "no monitor would be left") }
+        guard new.count > 0 else {
+            throw Failure(description: "cannot remove all monitors: at least one must remain")
+        }
         new.epoch = map.epoch &+ 1
         return new
     }
@@ -56,7 +60,9 @@ public struct MonMapChange: Sendable {
     {
         for address in addresses.addresses {
             guard let other = map.name(of: address), other != name else { continue }
-            throw Failure(description: "\(address) is the address of '\(other)' already")
+            throw Failure(
+                description: "cannot use \(address) for monitor '\(name)': already used by monitor '\(other)'"
+            )
         }
     }
 
@@ -67,12 +73,15 @@ public struct MonMapChange: Sendable {
         guard let first = found.first, found.count == 1 || found.allSatisfy({ $0 == first }) else {
             throw Failure(
                 description: found.isEmpty
-                    ? "'\(text)' is no address"
-                    : "'\(text)' is \(found.count) addresses: give one, or [v2:IP:3300,v1:IP:6789] for both protocols"
+                    ? "'\(text)' is not a valid address"
+                    : "'\(text)' resolves to \(found.count) addresses; give one, or "
+                        + "[v2:IP:3300,v1:IP:6789] for both protocols"
             )
         }
         guard !first.addresses.contains(where: \.socket.isBlank) else {
-            throw Failure(description: "nobody can reach a monitor at \(text): give the address of its host")
+            throw Failure(
+                description:
+                    "cannot use the wildcard address \(text) for a monitor; give the IP address of its host")
         }
         let parsed = EntityAddress(text)
         let isHostAlone =
@@ -114,7 +123,8 @@ public struct StoredMonMap: Sendable {
             guard let value = try store.value(of: StoreKey("monmap", "\(last)")) else {
                 throw MonMapChange.Failure(
                     description:
-                        "monmap/\(last), the last version, is missing: `monstore-tool PATH repair` may find it"
+                        "cannot read the monmap: monmap/\(last), the last committed version, is "
+                        + "missing; try `monstore-tool PATH repair`"
                 )
             }
             (map, version) = (try MonMap.decode(from: value), last)

@@ -14,7 +14,7 @@ extension StoreChecker {
     private mutating func checkIdentity() throws {
         // mkfs writes this before anything else.
         guard scan.keys > 0 else {
-            list.add(.error, "database", "there is no key in it", mend: .advice(Self.elsewhere))
+            list.add(.error, "database", "contains no keys", mend: .advice(Self.elsewhere))
             return
         }
         let key = StoreKey("monitor", "magic")
@@ -22,8 +22,8 @@ extension StoreChecker {
         if magic != StoredText.monitorMagic {
             list.add(
                 .error, key,
-                magic.map { "is \($0.text.debugDescription): a monitor refuses to start" }
-                    ?? "missing: a monitor refuses to start",
+                magic.map { "is \($0.text.debugDescription), so a monitor refuses to start" }
+                    ?? "is missing, so a monitor refuses to start",
                 mend: .repair(.putMagic))
         }
     }
@@ -37,16 +37,17 @@ extension StoreChecker {
         }
         if let own, let newest, own != newest.description {
             list.add(
-                .error, "monitor/cluster_uuid", "is \(own), the monmap's is \(newest)",
-                mend: .advice("see whose store this is before it is used"))
+                .error, "monitor/cluster_uuid", "is \(own), but the monmap has fsid \(newest)",
+                mend: .advice("find out which cluster this store belongs to before you use it"))
         }
         guard let expected = newest ?? own.flatMap({ CephUUID($0) }) else { return }
         for (fsid, found) in scan.fsids.sorted(by: { $0.value.first < $1.value.first })
         where fsid != expected && fsid != .zero {
             list.add(
                 .error, found.first,
-                "is of another cluster, \(fsid)\(andOthers(found.count)); this one is \(expected)",
-                mend: .advice("see whose store this is before it is used"))
+                "is from another cluster (fsid \(fsid))\(andOthers(found.count)); this cluster's "
+                    + "fsid is \(expected)",
+                mend: .advice("find out which cluster this store belongs to before you use it"))
         }
     }
 
@@ -56,11 +57,11 @@ extension StoreChecker {
             list.add(
                 .warning, "mon_sync/\(mark)",
                 mark == "in_sync"
-                    ? "copying from another monitor was interrupted: what the services hold may be of two moments"
-                    : "the monitor was told to copy everything anew",
+                    ? "a sync from another monitor was interrupted, so the store may be inconsistent"
+                    : "a full sync from another monitor was requested",
                 mend: .advice(
-                    "start the monitor: it clears the services' keys and copies them from the others "
-                        + "(a cluster's only monitor has nobody to copy from: restore a backup)"))
+                    "start the monitor, which clears its store and syncs from the other "
+                        + "monitors; if it is the only monitor, restore a backup instead"))
         }
     }
 }

@@ -26,7 +26,7 @@ extension StoreChecker {
             // The state after mkfs, before the first start.
             if scan.prefixes["mkfs"] == nil, scan.keys > 0 {
                 list.add(
-                    .warning, "paxos", "no key at all: the store of a monitor that never was in a quorum")
+                    .warning, "paxos", "has no keys: this monitor has never joined a quorum")
             }
             return nil
         }
@@ -51,7 +51,7 @@ extension StoreChecker {
         guard let last = state.last else {
             guard let newest = state.versions.last else { return }
             list.add(
-                .error, key, "missing or damaged, but there are versions up to \(newest)",
+                .error, key, "is missing or corrupt, but versions exist up to \(newest)",
                 mend: try realLast(state, above: 0).map { .repair(.put(key, number: $0.version)) }
                     ?? .advice(Self.elsewhere))
             return
@@ -71,14 +71,14 @@ extension StoreChecker {
     private func realLast(
         _ state: PaxosState, above last: UInt64
     ) throws -> (version: UInt64, proof: String)? {
-        if let version = try lastFromPending(state, above: last) { return (version, "pending_v shows it") }
+        if let version = try lastFromPending(state, above: last) { return (version, "pending_v proves it") }
         guard let newest = state.versions.last, newest > last else { return nil }
         // The next one may be pending, and one that lies apart may be a stray.
         if let run = state.versions.run(containing: last) {
             guard newest - last > 1, run.contains(newest) else { return nil }
         }
         guard try isApplied(newest) else { return nil }
-        return (newest, "the services have what it changed")
+        return (newest, "its changes are in the store")
     }
 
     /// The newest value, if those between it and `last_committed` are lost and `pending_v` names none that is there. It was
@@ -117,14 +117,14 @@ extension StoreChecker {
     }
 
     private static let notSafeToTurnBack =
-        "not safe to turn back in a cluster of several monitors, where the lost values may stand "
-        + "with this one's vote: give the cluster a new monitor in this one's place"
+        "replace this monitor; rolling it back is unsafe, because the other monitors may have "
+        + "committed the lost values with its vote"
 
     private mutating func reportMissingLast(_ last: UInt64, _ state: PaxosState) throws {
         let key = StoreKey("paxos", "last_committed")
         guard let newest = state.versions.newest(upTo: last) else {
             list.add(
-                .error, key, "is \(last), but neither it nor any version before can be read",
+                .error, key, "is \(last), but neither that version nor any earlier one is readable",
                 mend: .advice(Self.elsewhere))
             return
         }
@@ -135,7 +135,7 @@ extension StoreChecker {
                 .advice(Self.notSafeToTurnBack)
             }
         list.add(
-            .error, key, "is \(last), but version \(last) can't be read; the newest is \(newest)", mend: mend)
+            .error, key, "is \(last), but version \(last) is unreadable; the newest is \(newest)", mend: mend)
     }
 
     /// Corrects a chain that ends before `last_committed`, if no other monitor knows more. The counter is wrong where the
@@ -156,7 +156,7 @@ extension StoreChecker {
         guard let first = state.first else {
             if let run {
                 list.add(
-                    .error, key, "missing or damaged",
+                    .error, key, "is missing or corrupt",
                     mend: .repair(.put(key, number: run.lowerBound)))
             }
             return
@@ -171,12 +171,12 @@ extension StoreChecker {
         guard first > 0, let run, run.contains(first) else { return }
         if run.lowerBound < first {
             list.add(
-                .warning, key, "is \(first), but the versions before it are there from \(run.lowerBound) on",
+                .warning, key, "is \(first), but versions exist from \(run.lowerBound)",
                 mend: .repair(.put(key, number: run.lowerBound)))
         }
         guard run.lowerBound > 0 else { return }
         for part in VersionRuns(scan.versions["paxos"] ?? []).parts(of: 0...run.lowerBound - 1) {
-            outside("paxos", "", part, "below first_committed \(first): nobody reads it")
+            outside("paxos", "", part, "below first_committed \(first) and unused")
         }
     }
 
@@ -189,7 +189,8 @@ extension StoreChecker {
         let mend: Finding.Mend =
             run.map { .repair(.put(firstKey, number: $0.lowerBound)) } ?? .advice(Self.elsewhere)
         for hole in versions.holes(in: range) {
-            list.add(.error, "paxos/\(hole.lowerBound)", "version \(hole.text) can't be read", mend: mend)
+            list.add(
+                .error, "paxos/\(hole.lowerBound)", "version \(hole.text) is missing or corrupt", mend: mend)
         }
         if let oldest = versions.parts(of: range).first?.lowerBound, oldest > range.lowerBound,
             range.lowerBound > 0
@@ -208,16 +209,16 @@ extension StoreChecker {
             guard !state.versions.contains(pending) else {
                 return list.add(
                     .error, "paxos/\(next)",
-                    "version \((next...pending - 1).text) was committed, for \(pending) was being agreed on, "
-                        + "but it can't be read",
+                    "version \((next...pending - 1).text) is unreadable, but must have been "
+                        + "committed because \(pending) was proposed",
                     mend: .advice(Self.notSafeToTurnBack))
             }
             list.add(
-                .error, key, "is \(pending), but nothing above \(next) can be pending",
+                .error, key, "is \(pending), but no version above \(next) can be pending",
                 mend: .repair(.put(key, number: last)))
         } else if state.pending == next, !state.versions.contains(next), next > last {
             list.add(
-                .warning, key, "says that version \(next) was being agreed on, but it is not there",
+                .warning, key, "marks version \(next) as pending, but that version is unreadable",
                 mend: .repair(.put(key, number: last)))
         }
         guard next > last, !explains else { return }
@@ -230,19 +231,22 @@ extension StoreChecker {
         _ run: ClosedRange<UInt64>, _ next: UInt64, _ state: PaxosState
     ) {
         if run.lowerBound > next || !state.versions.contains(next) {
-            outside("paxos", "", run, "above the version that may be pending, \(next)", .error)
+            outside("paxos", "", run, "above \(next), the only version that can be pending", .error)
         } else if run.upperBound > next {
             list.add(
-                .error, "paxos/\(run.upperBound)", "versions \(run.text) lie above last_committed",
-                mend: .advice("either they or last_committed are wrong, and nothing here tells which"))
+                .error, "paxos/\(run.upperBound)", "versions \(run.text) are above last_committed",
+                mend: .advice(
+                    "compare with another monitor; this store does not show whether these versions "
+                        + "or last_committed are wrong"))
         } else if state.pending == next {
             list.add(
-                .info, "paxos/\(next)", "a value that was not yet agreed on: a monitor takes it up again")
+                .info, "paxos/\(next)",
+                "is an uncommitted value; the monitors propose it again after the next election")
         } else {
             // Paxos::collect takes it for a pending value, whatever pending_v says.
             list.add(
-                .warning, "paxos/\(next)", "lies above last_committed, but pending_v does not name it",
-                mend: .advice("a monitor takes it for a value that was not yet agreed on, and proposes it"))
+                .warning, "paxos/\(next)", "is above last_committed, but pending_v does not refer to it",
+                mend: .advice("start the monitor, which treats it as an uncommitted value and proposes it"))
         }
     }
 
@@ -251,7 +255,7 @@ extension StoreChecker {
         _ prefix: String, _ infix: String, _ run: ClosedRange<UInt64>, _ why: String,
         _ severity: Finding.Severity = .warning
     ) {
-        let many = run.isOne ? "lies" : "and all to \(infix)\(run.upperBound) lie"
+        let many = run.isOne ? "is" : "and all versions up to \(infix)\(run.upperBound) are"
         list.add(
             severity, "\(prefix)/\(infix)\(run.lowerBound)", "\(many) \(why)",
             mend: .repair(

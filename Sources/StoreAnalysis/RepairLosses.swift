@@ -11,7 +11,7 @@ extension StoreRepairer {
         let keys = try names.filter { try isLost($0, replay) }
             .map { key in
                 try store.value(of: key) == nil
-                    ? "\(key)" : "\(key): the store has an older value, or the same"
+                    ? "\(key)" : "\(key): the value in the store may be outdated"
             }
         let told = Set(report.findings.map(\.place))
         let findings = losses.values.filter { !told.contains($0.place) && $0.place != "start" }

@@ -29,7 +29,7 @@ extension StoreChecker {
         let isMissing = try reader.value(of: key) == nil
         guard outcome.value != nil, isMissing || scan.damaged.contains(key) else { return }
         let version = outcome.paxosVersion
-        let sentence = "\(isMissing ? "is not there" : "is damaged"), but paxos/\(version) wrote it"
+        let sentence = "\(isMissing ? "is missing" : "is corrupt"), but paxos/\(version) wrote it"
         // A version of a service is written once, and erased only below first_committed.
         if let number = versionNumber(of: key) {
             guard try versionRange(key.prefix)?.contains(number) == true else { return }
@@ -37,8 +37,8 @@ extension StoreChecker {
         } else {
             list.add(
                 .warning, key,
-                "\(sentence), and a later version is missing that may have changed or erased it",
-                mend: .advice("compare with another monitor, or a backup"))
+                "\(sentence); a later version, which is lost, may have changed or erased it",
+                mend: .advice("compare with another monitor or a backup"))
         }
     }
 
@@ -60,29 +60,30 @@ extension StoreChecker {
         guard let stored else {
             let length = outcome.value?.length ?? 0
             return list.add(
-                .error, key, "is not there, but paxos/\(version) wrote it (\(length) bytes)",
+                .error, key, "is missing, but paxos/\(version) wrote it (\(length) bytes)",
                 mend: .repair(remedy))
         }
         if isAhead(key, stored, outcome) {
             let number = PaxosReplay.Fingerprint(stored).number ?? 0
             return list.add(
                 .warning, key,
-                "is \(number), \(outcome.value?.number ?? 0) in paxos/\(version): a later Paxos value is lost, and what "
-                    + "it changed is here")
+                "is \(number), but paxos/\(version) set it to \(outcome.value?.number ?? 0): a "
+                    + "later Paxos version was applied and is now lost")
         }
         let sentence =
             outcome.value.map {
-                "differs from what paxos/\(version) wrote (\(stored.readableBytes) bytes for \($0.length))"
-            } ?? "is there, but paxos/\(version) erased it"
+                "differs from what paxos/\(version) wrote (\(stored.readableBytes) bytes, "
+                    + "expected \($0.length))"
+            } ?? "exists, but paxos/\(version) erased it"
         if try replayedIsDamaged(key, version) {
             list.add(
-                .error, "paxos/\(version)", "its value for \(key) is damaged, the store's is not",
-                mend: .advice("the monitor does not need it any more; it is trimmed in time"))
+                .error, "paxos/\(version)", "contains a corrupt value for \(key); the key itself is intact",
+                mend: .advice("none needed; this version is already applied and will be trimmed"))
         } else if isOutdated(key, stored, outcome, replay) {
             list.add(.error, key, sentence, mend: .repair(remedy))
         } else {
             list.add(
-                .error, key, "\(sentence), and nothing tells which is right", mend: .advice(Self.undecided))
+                .error, key, "\(sentence); cannot determine which is correct", mend: .advice(Self.undecided))
         }
     }
 
@@ -101,8 +102,9 @@ extension StoreChecker {
     }
 
     private static let undecided =
-        "one of the two is damaged, or a tool changed the store. A monitor goes by the store; compare it with another "
-        + "monitor, a backup, or the daemon's own keyring"
+        "compare the key with another monitor, a backup or the daemon's keyring. Either the key "
+        + "or the Paxos log is corrupt, or a tool changed the store; a monitor uses the key as it "
+        + "is stored"
 
     /// Whether something proves that the store's value is not the newest.
     private func isOutdated(
@@ -136,7 +138,7 @@ extension StoreChecker {
         // `ceph-mon --inject-monmap` and `ceph-monstore-tool` add versions in this way.
         list.add(
             key.prefix == "monmap" ? .info : .warning, key,
-            "is \(number), Paxos agreed on \(agreed): a tool added \(number - agreed) of them")
+            "is \(number), but Paxos committed \(agreed): an offline tool added the later versions")
         return true
     }
 
@@ -160,7 +162,7 @@ extension StoreChecker {
             let key = StoreKey(combined: cursor.rawKey)
             if replay.outcomes[key] == nil {
                 list.add(
-                    .error, key, "is there, but paxos/\(range.paxosVersion) erased it",
+                    .error, key, "exists, but paxos/\(range.paxosVersion) erased it",
                     mend: mayBeOld(key)
                         ? .repair(.replay(key, paxosVersion: range.paxosVersion)) : .advice(Self.undecided))
             }

@@ -49,21 +49,21 @@ extension StoreChecker {
         guard let last = state.last else {
             guard let newest = state.versions.last else { return }
             list.add(
-                .error, key, "missing or damaged, but there are versions up to \(newest)",
+                .error, key, "is missing or corrupt, but versions exist up to \(newest)",
                 mend: .repair(.put(key, number: newest)))
             return
         }
         guard last > 0, !state.versions.contains(last) else { return }
         guard let newest = state.versions.newest(upTo: last) else {
             list.add(
-                .error, key, "is \(last), but neither it nor any version before can be read",
+                .error, key, "is \(last), but neither that version nor any earlier one is readable",
                 mend: .advice(Self.elsewhere))
             return
         }
         let isAgreed = replay?.confirms(state.prefix, "last_committed", last) == true
         let isDamaged = scan.versions[state.prefix]?.contains(last) == true
         list.add(
-            .error, key, "is \(last), but the newest version that can be read is \(newest)",
+            .error, key, "is \(last), but the newest readable version is \(newest)",
             mend: isAgreed || isDamaged
                 ? .advice("version \(last) was committed and is lost; " + Self.elsewhere)
                 : .repair(.put(key, number: newest)))
@@ -76,19 +76,19 @@ extension StoreChecker {
         else { return }
         guard let first = state.first, first > 0 else {
             list.add(
-                .error, key, "missing or damaged, but there are versions from \(run.lowerBound)",
+                .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
                 mend: .repair(.put(key, number: run.lowerBound)))
             return
         }
         if first > last {
             list.add(
-                .error, key, "is \(first), above last_committed \(last): nothing would ever be trimmed",
+                .error, key, "is \(first), above last_committed \(last), which prevents trimming",
                 mend: .repair(.put(key, number: run.lowerBound)))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {
             list.add(
-                .error, key, "is \(first), but the oldest version that can be read is \(oldest)",
+                .error, key, "is \(first), but the oldest readable version is \(oldest)",
                 mend: firstMend(key, oldest, state))
         }
     }
@@ -98,7 +98,7 @@ extension StoreChecker {
         guard state.prefix == "osdmap", !state.fulls.contains(oldest) else {
             return .repair(.put(key, number: oldest))
         }
-        return .advice("osdmap/full_\(oldest) can't be read either; " + Self.elsewhere)
+        return .advice("osdmap/full_\(oldest) is unreadable too; " + Self.elsewhere)
     }
 
     private mutating func checkRange(_ state: ServiceState, _ replay: PaxosReplay?) {
@@ -106,7 +106,7 @@ extension StoreChecker {
         for hole in state.versions.holes(in: range) {
             list.add(
                 .error, "\(state.prefix)/\(hole.lowerBound)",
-                "version \(hole.text) can't be read, though those before and after it can",
+                "version \(hole.text) is missing or corrupt, which leaves a gap",
                 mend: .advice(Self.elsewhere))
         }
         let all = VersionRuns(scan.versions[state.prefix] ?? [])
@@ -119,8 +119,8 @@ extension StoreChecker {
                     .error, "\(state.prefix)/\(run.lowerBound)",
                     "version \(run.text) follows last_committed \(range.upperBound)",
                     mend: .advice(
-                        "either it or last_committed is wrong, and the Paxos log does not tell which; "
-                            + "the next versions will be written over it"))
+                        "compare with another monitor; the Paxos log does not show whether this "
+                            + "version or last_committed is wrong. The next commits overwrite it"))
             } else {
                 stray("", run, state, replay)
             }
@@ -133,7 +133,7 @@ extension StoreChecker {
         guard first > 1, let run = state.versions.run(containing: first) else { return }
         let key = StoreKey(state.prefix, "first_committed")
         if run.lowerBound < first {
-            let sentence = "is \(first), but the versions before it are there from \(run.lowerBound) on"
+            let sentence = "is \(first), but versions exist from \(run.lowerBound)"
             list.add(.warning, key, sentence, mend: firstMend(key, run.lowerBound, state))
         }
         for part in all.parts(of: 0...run.lowerBound &- 1) where run.lowerBound > 0 {
@@ -149,12 +149,12 @@ extension StoreChecker {
             guard let number = infix.isEmpty ? versionNumber(key.key) : fullNumber(key.key),
                 run.contains(number)
             else { continue }
-            outside(state.prefix, infix, number...number, "below first_committed \(first), and is damaged")
+            outside(state.prefix, infix, number...number, "below first_committed \(first) and corrupt")
         }
-        let others = run.isOne ? "" : ", as do all versions to \(infix)\(run.upperBound)"
+        let others = run.isOne ? "" : ", as are all versions up to \(infix)\(run.upperBound)"
         list.add(
             .info, "\(state.prefix)/\(infix)\(run.lowerBound)",
-            "lies below first_committed \(first)\(others): nobody reads \(run.isOne ? "it" : "them")")
+            "is below first_committed \(first) and unused\(others)")
     }
 
     /// A version after the last one. It goes only if Paxos confirms that counter, and has surely lost no later value: the
@@ -169,8 +169,10 @@ extension StoreChecker {
             return outside(state.prefix, infix, run, "above last_committed \(last)", .error)
         }
         list.add(
-            .error, "\(state.prefix)/\(infix)\(run.lowerBound)", "lies above last_committed \(last)",
-            mend: .advice("either it or last_committed is wrong, and the Paxos log does not tell which"))
+            .error, "\(state.prefix)/\(infix)\(run.lowerBound)", "is above last_committed \(last)",
+            mend: .advice(
+                "compare with another monitor; the Paxos log does not show whether this version or "
+                    + "last_committed is wrong"))
     }
 
     private mutating func checkFulls(_ state: ServiceState, _ replay: PaxosReplay?) throws {
@@ -199,7 +201,7 @@ extension StoreChecker {
         guard let latest = try counter(state.prefix, "full_latest") else {
             if let newest {
                 list.add(
-                    .error, key, "missing or damaged, but there are full maps up to \(newest)",
+                    .error, key, "is missing or corrupt, but full maps exist up to \(newest)",
                     mend: .repair(.put(key, number: newest)))
             }
             return
@@ -210,14 +212,14 @@ extension StoreChecker {
         if latest > range.upperBound {
             list.add(.error, key, "is \(latest), above last_committed \(range.upperBound)", mend: mend)
         } else if !state.fulls.contains(latest), state.prefix != "osdmap" || latest < range.lowerBound {
-            list.add(.error, key, "is \(latest), but full_\(latest) can't be read", mend: mend)
+            list.add(.error, key, "is \(latest), but full_\(latest) is unreadable", mend: mend)
         } else if state.prefix != "osdmap", let newest, newest > latest {
-            list.add(.warning, key, "is \(latest), but there are full maps up to \(newest)", mend: mend)
+            list.add(.warning, key, "is \(latest), but full maps exist up to \(newest)", mend: mend)
         }
         // At its start, a monitor reads that full map and every version after it.
         if latest < range.lowerBound - 1, state.fulls.contains(latest), state.prefix != "osdmap" {
             list.add(
-                .error, key, "is \(latest), but the versions after it begin at \(range.lowerBound)",
+                .error, key, "is \(latest), but the incrementals only start at \(range.lowerBound)",
                 mend: (newest ?? 0) > latest ? mend : .advice(Self.elsewhere))
         }
     }

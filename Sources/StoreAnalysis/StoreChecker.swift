@@ -86,11 +86,11 @@ public struct StoreChecker {
         do {
             try start(reader)
         } catch {
-            list.add(.error, "start", "a monitor ends at its start: \(error)", mend: .advice(Self.elsewhere))
+            list.add(.error, "start", "a monitor fails to start: \(error)", mend: .advice(Self.elsewhere))
         }
     }
 
-    static let unreadable = "nothing after this place was checked"
+    static let unreadable = "the rest of the store was not checked"
 
     private var findings: CheckReport {
         CheckReport(

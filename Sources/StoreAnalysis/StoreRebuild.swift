@@ -28,8 +28,8 @@ public struct StoreRebuild: Sendable {
             let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
         else {
             throw Failure(
-                description: "the store has no OSD maps: collect them from the OSDs first "
-                    + "(ceph-objectstore-tool --data-path OSD --op update-mon-db --mon-store-path PATH)")
+                description: "cannot rebuild the store: it has no OSD maps; collect them first with "
+                    + "`ceph-objectstore-tool --data-path OSD --op update-mon-db --mon-store-path PATH`")
         }
         let osdMap = try OSDMap.decode(from: value)
         if let keyring { try apply(auth(keyring, in: store)) }

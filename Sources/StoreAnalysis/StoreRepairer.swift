@@ -66,7 +66,7 @@ public struct StoreRepairer {
             try tell(remedy.description)
             try apply(transaction)
         } else {
-            try tell("\(remedy): not done, what it is made of can't be read")
+            try tell("cannot \(remedy): the source data is unreadable")
             return
         }
         count += 1

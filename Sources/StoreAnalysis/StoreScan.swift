@@ -64,8 +64,8 @@ extension StoreChecker {
             } else {
                 list.add(
                     .error, String(cephBytes: cursor.rawKey),
-                    "the key has no zero byte between prefix and key: no monitor wrote it",
-                    mend: .advice("ceph-kvstore-tool can remove it once its origin is known"))
+                    "has no zero byte between prefix and key, so it was not written by a monitor",
+                    mend: .advice("find out what wrote the key, then remove it with ceph-kvstore-tool"))
             }
             try cursor.next()
         }
@@ -106,12 +106,12 @@ extension StoreChecker {
 
     mutating func damaged(_ key: StoreKey, _ reason: String) {
         scan.damaged.insert(key)
-        list.add(.error, key, "the value is damaged: \(reason)", mend: .advice(Self.elsewhere))
+        list.add(.error, key, "the value is corrupt: \(reason)", mend: .advice(Self.elsewhere))
     }
 
     static let elsewhere =
-        "nothing in this store says what it was: restore it from a backup, or give the cluster a new monitor "
-        + "in this one's place, which copies from the others"
+        "replace this monitor, so that it syncs from the others, or restore it from a backup; "
+        + "this store has no other copy of the data"
 
     static func type(of key: StoreKey) -> (any CephRecord.Type)? {
         if key.prefix == "paxos", versionNumber(key.key) != nil { return StoreTransaction.self }
@@ -132,7 +132,7 @@ extension StoreChecker {
     private mutating func checkContents(_ key: StoreKey, _ record: any CephRecord) -> Bool {
         let facts = RecordFacts(record)
         if facts.checksumIsWrong {
-            damaged(key, "its checksum is not that of its bytes")
+            damaged(key, "checksum mismatch")
             return false
         }
         if let fsid = facts.fsid {
@@ -141,7 +141,7 @@ extension StoreChecker {
         }
         let number = versionNumber(of: key)
         if let number, let epoch = facts.epoch, number != epoch {
-            damaged(key, "it is of epoch \(epoch), not \(number)")
+            damaged(key, "it contains epoch \(epoch), not \(number)")
             return false
         }
         return true
@@ -150,18 +150,18 @@ extension StoreChecker {
     private mutating func reportPrefixes() {
         let known = StoreScan.versionedPrefixes.union(StoreScan.otherPrefixes)
         for (prefix, count) in scan.prefixes.sorted(by: { $0.key < $1.key }) where !known.contains(prefix) {
-            list.add(.info, prefix, "a prefix that this tool does not know, with \(count) keys")
+            list.add(.info, prefix, "unknown prefix with \(count) keys")
         }
         for (prefix, found) in scan.strangers.sorted(by: { $0.key < $1.key }) {
             list.add(
                 .info, found.first,
-                "a key that this tool does not know" + andOthers(found.count, " of \(prefix)"))
+                "is unknown to this tool" + andOthers(found.count, " in \(prefix)"))
         }
         for (prefix, found) in scan.rewritten.sorted(by: { $0.key < $1.key }) {
             list.add(
                 .info, found.first,
-                "written in another form than \(level.rawValue).2 writes it"
-                    + andOthers(found.count, " of \(prefix)"))
+                "is not in the encoding of Ceph \(level.rawValue).2"
+                    + andOthers(found.count, " in \(prefix)"))
         }
     }
 }

@@ -21,8 +21,8 @@ extension StoreChecker {
             if try reader.value(of: StoreKey("logm", "full_\(version)")) != bytes, bytes != stored.encoded() {
                 list.add(
                     .warning, "logm/full_\(version)",
-                    "is not the summary before it with logm/\(version) added",
-                    mend: .advice("log lines may be missing in 'log last'; nothing depends on them"))
+                    "does not match the previous summary with logm/\(version) applied",
+                    mend: .advice("none needed; `ceph log last` may omit some entries"))
             }
         }
     }
@@ -44,15 +44,16 @@ extension StoreChecker {
                 try made.apply(change)
             } catch {
                 list.add(
-                    .error, "auth/\(version)", "can't be applied to the keys before it: \(error)",
+                    .error, "auth/\(version)", "cannot be applied to the previous auth database: \(error)",
                     mend: .advice(Self.elsewhere))
                 table = stored.map { (version, $0) }
                 continue
             }
             if let stored, stored.encoded(level: level) != made.encoded(level: level) {
                 list.add(
-                    .warning, "auth/full_\(version)", "is not the key table before it with the changes since",
-                    mend: .advice("compare 'ceph auth ls' with another monitor's"))
+                    .warning, "auth/full_\(version)",
+                    "does not match the previous auth database with the incrementals applied",
+                    mend: .advice("compare the output of `ceph auth ls` with that of another monitor"))
             }
             table = (version, stored ?? made)
         }

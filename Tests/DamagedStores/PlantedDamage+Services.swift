@@ -8,32 +8,32 @@ extension PlantedDamage {
     static func services(_ store: SmallStore) -> [PlantedDamage] {
         [
             PlantedDamage(
-                "Counter beyond the versions", "osdmap/last_committed", "the newest version that can"
+                "Counter beyond the versions", "osdmap/last_committed", "the newest readable version"
             ) {
                 $0.forgetLog()
                 $0.set("osdmap", "last_committed", .max)
             },
             PlantedDamage(
-                "First version beyond the last", "osdmap/first_committed", "nothing would ever be trimmed"
+                "First version beyond the last", "osdmap/first_committed", "prevents trimming"
             ) {
                 $0.forgetLog()
                 $0.set("osdmap", "first_committed", 500)
             },
             PlantedDamage(
-                "First version gone", "kv/first_committed", "the oldest version that can be read is 4"
+                "First version gone", "kv/first_committed", "the oldest readable version is 4"
             ) {
                 $0.forgetLog()
                 $0.erase("kv", "1", "2", "3")
             },
-            PlantedDamage("First counter gone", "mgr/first_committed", "missing or damaged") {
+            PlantedDamage("First counter gone", "mgr/first_committed", "missing or corrupt") {
                 $0.forgetLog()
                 $0.erase("mgr", "first_committed")
             },
-            PlantedDamage("Last counter gone", "kv/last_committed", "versions up to 7") {
+            PlantedDamage("Last counter gone", "kv/last_committed", "versions exist up to 7") {
                 $0.forgetLog()
                 $0.erase("kv", "last_committed")
             },
-            PlantedDamage("First version too high", .warning, "kv/first_committed", "are there from 1 on") {
+            PlantedDamage("First version too high", .warning, "kv/first_committed", "versions exist from 1") {
                 $0.forgetLog()
                 $0.set("kv", "first_committed", 5)
             },
@@ -44,11 +44,11 @@ extension PlantedDamage {
             PlantedDamage("Version that follows the last", "kv/8", "follows last_committed 7", .left) {
                 $0["kv", "8"] = $0["kv", "7"]
             },
-            PlantedDamage("Version gone that nobody knows", "kv/4", "can't be read, though", .left) {
+            PlantedDamage("Version gone that nobody knows", "kv/4", "leaves a gap", .left) {
                 $0.forgetLog()
                 $0.erase("kv", "4")
             },
-            PlantedDamage("Last version lost", "kv/last_committed", "can be read is 6", .left) {
+            PlantedDamage("Last version lost", "kv/last_committed", "readable version is 6", .left) {
                 $0.forgetLog()
                 $0.truncate("kv", "7")
             },
@@ -58,15 +58,15 @@ extension PlantedDamage {
                 $0.forgetLog()
                 $0.set("config", "first_committed", 50)
             },
-            PlantedDamage("Map of another epoch", "osdmap/5", "it is of epoch 6, not 5", .left) {
+            PlantedDamage("Map of another epoch", "osdmap/5", "it contains epoch 6, not 5", .left) {
                 $0.forgetLog()
                 $0["osdmap", "5"] = $0["osdmap", "6"]
             },
-            PlantedDamage("First map of another epoch", "monmap/first_committed", "that can be read is 2") {
+            PlantedDamage("First map of another epoch", "monmap/first_committed", "readable version is 2") {
                 $0.forgetLog()
                 $0["monmap", "1"] = $0["monmap", "2"]
             },
-            PlantedDamage("Map of another epoch, in the log", "mdsmap/1", "it is of epoch 2, not 1") {
+            PlantedDamage("Map of another epoch, in the log", "mdsmap/1", "it contains epoch 2, not 1") {
                 $0["mdsmap", "1"] = $0["mdsmap", "2"]
             },
         ]
@@ -83,12 +83,12 @@ extension PlantedDamage {
 
                 for epoch in 1...store.lastOSDMap { $0.erase("osdmap", "full_\(epoch)") }
             },
-            PlantedDamage("Full map with a bit turned", "osdmap/full_7", "damaged") {
+            PlantedDamage("Full map with a bit turned", "osdmap/full_7", "corrupt") {
                 $0.forgetLog()
 
                 $0.flip("osdmap", "full_7", at: 60)
             },
-            PlantedDamage("Full map of another epoch", "osdmap/full_7", "it is of epoch 8, not 7") {
+            PlantedDamage("Full map of another epoch", "osdmap/full_7", "it contains epoch 8, not 7") {
                 $0.forgetLog()
 
                 $0["osdmap", "full_7"] = $0["osdmap", "full_8"]
@@ -110,7 +110,7 @@ extension PlantedDamage {
                 $0.erase("osdmap", "full_\(store.lastOSDMap)")
                 $0.set("osdmap", "full_latest", store.lastOSDMap - 1)
             },
-            PlantedDamage("Newest full map is long gone", "osdmap/full_latest", "full_0 can't be read") {
+            PlantedDamage("Newest full map is long gone", "osdmap/full_latest", "full_0 is unreadable") {
                 $0.set("osdmap", "full_latest", 0)
             },
             PlantedDamage(
@@ -119,7 +119,7 @@ extension PlantedDamage {
             ) {
                 $0.set("osdmap", "full_latest", 99)
             },
-            PlantedDamage("Newest full map is gone and unnamed", "osdmap/full_latest", "missing or damaged") {
+            PlantedDamage("Newest full map is gone and unnamed", "osdmap/full_latest", "missing or corrupt") {
                 $0.erase("osdmap", "full_latest")
             },
             PlantedDamage(
@@ -133,7 +133,7 @@ extension PlantedDamage {
                 $0.forgetLog()
                 $0.erase("osdmap", "7", "full_7")
             },
-            PlantedDamage("Incremental with a bit turned", "osdmap/7", "damaged") {
+            PlantedDamage("Incremental with a bit turned", "osdmap/7", "corrupt") {
                 $0.flip("osdmap", "7", at: 40)
             },
         ]
@@ -143,24 +143,27 @@ extension PlantedDamage {
 extension PlantedDamage {
     static func auth(_ store: SmallStore) -> [PlantedDamage] {
         [
-            PlantedDamage("Newest key table points nowhere", "auth/full_latest", "full_4 can't be read") {
+            PlantedDamage("Newest key table points nowhere", "auth/full_latest", "full_4 is unreadable") {
                 $0.forgetLog()
                 $0.set("auth", "full_latest", 4)
             },
-            PlantedDamage("Key change cut off", "auth/3", "the value is damaged", .left) {
+            PlantedDamage("Key change cut off", "auth/3", "the value is corrupt", .left) {
                 $0.forgetLog()
                 $0.truncate("auth", "3")
             },
-            PlantedDamage("Key change that can't be applied", "auth/4", "can't be applied to the keys", .left)
-            {
+            PlantedDamage(
+                "Key change that can't be applied", "auth/4", "cannot be applied to the previous", .left
+            ) {
                 $0.forgetLog()
                 try $0.edit("auth", "4", as: AuthVersion.self) {
                     $0.changes.append(
                         .authData(type: AuthMonitorIncremental.cephx, data: ByteBuffer(string: "?")))
                 }
             },
-            PlantedDamage("Key table of another mind", .warning, "auth/full_3", "is not the key table", .left)
-            {
+            PlantedDamage(
+                "Key table of another mind", .warning, "auth/full_3", "does not match the previous auth",
+                .left
+            ) {
                 $0.forgetLog()
                 // Two whole tables with a change between that is not in the second.
                 var full = try AuthFull.decode(from: $0["auth", "full_1"])
@@ -179,10 +182,10 @@ extension PlantedDamage {
             PlantedDamage("Another magic", "monitor/magic", "is \"abracadabra\\n\"", .mended) {
                 $0["monitor", "magic"] = ByteBuffer(string: "abracadabra\n")
             },
-            PlantedDamage("Another cluster's id", "monitor/cluster_uuid", "the monmap's is", .left) {
+            PlantedDamage("Another cluster's id", "monitor/cluster_uuid", "the monmap has fsid", .left) {
                 $0["monitor", "cluster_uuid"] = ByteBuffer(string: "00000000-0000-0000-0000-000000000001\n")
             },
-            PlantedDamage("A map of another cluster", "monmap/1", "is of another cluster", .left) {
+            PlantedDamage("A map of another cluster", "monmap/1", "is from another cluster", .left) {
                 $0.forgetLog()
                 try $0.edit("monmap", "1", as: MonMap.self) { $0.fsid = CephUUID(high: 1, low: 2) }
             },
@@ -213,19 +216,19 @@ extension PlantedDamage {
             return [
                 PlantedDamage(
                     "Log summary that the lines don't make", .warning, "logm/full_10",
-                    "is not the summary before",
+                    "does not match the previous summary",
                     .left
                 ) {
                     $0.forgetLog()
                     try $0.edit("logm", "full_10", as: LogSummary.self) { $0.sequence += 1 }
                 },
-                PlantedDamage("Log summary cut off", "logm/full_10", "the value is damaged") {
+                PlantedDamage("Log summary cut off", "logm/full_10", "the value is corrupt") {
                     $0.truncate("logm", "full_10")
                 },
             ]
         }
         return [
-            PlantedDamage("Line of the audit log gone", "logm/audit/00000003", "is not there, but paxos/") {
+            PlantedDamage("Line of the audit log gone", "logm/audit/00000003", "is missing, but paxos/") {
                 $0.erase("logm", "audit/00000003")
             },
             PlantedDamage(
@@ -234,7 +237,7 @@ extension PlantedDamage {
                 $0.truncate("logm", "cluster/00000003")
             },
             PlantedDamage(
-                "Line of the cluster log cut off, its origin gone", "logm/cluster/00000003", "damaged", .left
+                "Line of the cluster log cut off, its origin gone", "logm/cluster/00000003", "corrupt", .left
             ) {
                 $0.forgetLog()
                 $0.truncate("logm", "cluster/00000003")
@@ -245,14 +248,15 @@ extension PlantedDamage {
     static func gateways(_ store: SmallStore) -> [PlantedDamage] {
         guard store == .tentacle else { return [] }
         return [
-            PlantedDamage("Map of the gateways gone", "nvmeofgw/2", "is not there, but paxos/") {
+            PlantedDamage("Map of the gateways gone", "nvmeofgw/2", "is missing, but paxos/") {
                 $0.erase("nvmeofgw", "2")
             },
-            PlantedDamage("Map of the gateways of another epoch", "nvmeofgw/2", "it is of epoch 3, not 2") {
+            PlantedDamage("Map of the gateways of another epoch", "nvmeofgw/2", "it contains epoch 3, not 2")
+            {
                 $0["nvmeofgw", "2"] = $0["nvmeofgw", "3"]
             },
             PlantedDamage(
-                "Newest map of the gateways lost", "nvmeofgw/last_committed", "can be read is 2", .left
+                "Newest map of the gateways lost", "nvmeofgw/last_committed", "readable version is 2", .left
             ) {
                 $0.forgetLog()
                 $0.truncate("nvmeofgw", "3")

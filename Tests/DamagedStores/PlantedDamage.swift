@@ -49,18 +49,18 @@ package struct PlantedDamage: Sendable, CustomStringConvertible {
 extension PlantedDamage {
     static func paxos(_ store: SmallStore) -> [PlantedDamage] {
         [
-            PlantedDamage("A hole in the Paxos log", "paxos/30", "version 30…31 can't be read") {
+            PlantedDamage("A hole in the Paxos log", "paxos/30", "version 30…31 is missing or corrupt") {
                 $0.erase("paxos", "30", "31")
             },
             PlantedDamage("Oldest Paxos versions gone", "paxos/first_committed", "the oldest version is 6") {
                 $0.erase("paxos", "1", "2", "3", "4", "5")
             },
             PlantedDamage(
-                "Paxos counter beyond its chain", "paxos/last_committed", "version 999 can't be read"
+                "Paxos counter beyond its chain", "paxos/last_committed", "version 999 is unreadable"
             ) {
                 $0.set("paxos", "last_committed", 999)
             },
-            PlantedDamage("Paxos counter at its limit", "paxos/last_committed", "can't be read") {
+            PlantedDamage("Paxos counter at its limit", "paxos/last_committed", "is unreadable") {
                 $0.set("paxos", "last_committed", .max)
             },
             PlantedDamage(
@@ -70,7 +70,7 @@ extension PlantedDamage {
                 $0.set("paxos", "last_committed", 40)
             },
             PlantedDamage(
-                "All Paxos counters turned back", "paxos/last_committed", "the services have what it"
+                "All Paxos counters turned back", "paxos/last_committed", "its changes are in the store"
             ) {
                 $0.set("paxos", "last_committed", 1)
                 $0.set("paxos", "pending_v", 1)
@@ -84,7 +84,9 @@ extension PlantedDamage {
                 $0.set("paxos", "last_committed", 1)
                 $0.set("paxos", "pending_v", 1)
             },
-            PlantedDamage("Paxos counter gone", "paxos/last_committed", "versions up to \(store.lastPaxos)") {
+            PlantedDamage(
+                "Paxos counter gone", "paxos/last_committed", "versions exist up to \(store.lastPaxos)"
+            ) {
                 $0.erase("paxos", "last_committed")
             },
             PlantedDamage(
@@ -94,23 +96,23 @@ extension PlantedDamage {
                 $0.set("paxos", "first_committed", .max)
             },
             PlantedDamage(
-                "First Paxos version too high", .warning, "paxos/first_committed", "are there from 1 on"
+                "First Paxos version too high", .warning, "paxos/first_committed", "versions exist from 1"
             ) {
                 $0.set("paxos", "first_committed", 20)
             },
-            PlantedDamage("Stray Paxos version", "paxos/500", "above the version that may be pending") {
+            PlantedDamage("Stray Paxos version", "paxos/500", "the only version that can be pending") {
                 $0["paxos", "500"] = $0["paxos", "\(store.lastPaxos)"]
             },
             PlantedDamage("Pending version far ahead", "paxos/pending_v", "is 500") {
                 $0.set("paxos", "pending_v", 500)
             },
-            PlantedDamage("Pending version without its value", .warning, "paxos/pending_v", "it is not there")
+            PlantedDamage("Pending version without its value", .warning, "paxos/pending_v", "as pending, but")
             {
                 $0.set("paxos", "pending_v", store.lastPaxos + 1)
             },
             PlantedDamage(
                 "Value that pending_v hides", .warning, "paxos/\(store.lastPaxos + 1)",
-                "pending_v does not name", .left
+                "pending_v does not refer", .left
             ) {
                 $0["paxos", "\(store.lastPaxos + 1)"] = $0["paxos", "\(store.lastPaxos)"]
             },
@@ -123,7 +125,7 @@ extension PlantedDamage {
             },
             PlantedDamage(
                 "Several monitors, last Paxos value but one lost", "paxos/\(store.lastPaxos + 1)",
-                "\(store.lastPaxos + 2) was being agreed on", .left
+                "\(store.lastPaxos + 2) was proposed", .left
             ) {
                 try $0.edit("monmap", "2", as: MonMap.self) { map in _ = map.add(MonInfo(name: "b")) }
                 $0.forgetLog()
@@ -136,13 +138,13 @@ extension PlantedDamage {
             ) { $0.loseLastButOne() },
             PlantedDamage(
                 "Several monitors, last Paxos value but one lost, and pending_v wrong",
-                "paxos/\(store.lastPaxos + 1)", "\(store.lastPaxos + 2) was being agreed on", .left
+                "paxos/\(store.lastPaxos + 1)", "\(store.lastPaxos + 2) was proposed", .left
             ) {
                 try $0.edit("monmap", "2", as: MonMap.self) { map in _ = map.add(MonInfo(name: "b")) }
                 $0.forgetLog()
                 $0.loseLastButOne()
             },
-            PlantedDamage("Paxos value cut off", "paxos/20", "the value is damaged") {
+            PlantedDamage("Paxos value cut off", "paxos/20", "the value is corrupt") {
                 $0.truncate("paxos", "20")
             },
             PlantedDamage(
@@ -174,7 +176,7 @@ extension PlantedDamage {
 
     static func replayed(_ store: SmallStore) -> [PlantedDamage] {
         [
-            PlantedDamage("Agreed value gone", "osdmap/5", "is not there, but paxos/") {
+            PlantedDamage("Agreed value gone", "osdmap/5", "is missing, but paxos/") {
                 $0.erase("osdmap", "5")
             },
             PlantedDamage(
@@ -186,7 +188,7 @@ extension PlantedDamage {
                 $0["mon_config_key", "notes"] = ByteBuffer(string: "old")
             },
             PlantedDamage(
-                "Two values, and no proof for either", "mon_config_key/notes", "nothing tells which", .left
+                "Two values, and no proof for either", "mon_config_key/notes", "cannot determine which", .left
             ) {
                 $0.commit { $0.put("mon_config_key", "notes", ByteBuffer(string: "new")) }
                 $0["mon_config_key", "notes"] = ByteBuffer(string: "nEw")
@@ -203,7 +205,7 @@ extension PlantedDamage {
             ) {
                 $0["osd_snap", "removed_snap_1"] = ByteBuffer(string: "boo")
             },
-            PlantedDamage("Service counter of three bytes", "logm/last_committed", "the value is damaged") {
+            PlantedDamage("Service counter of three bytes", "logm/last_committed", "the value is corrupt") {
                 $0.truncate("logm", "last_committed", by: 5)
             },
             PlantedDamage("Service counter turned back", "kv/last_committed", "differs from what paxos/") {

@@ -27,10 +27,10 @@ import Testing
         let result = try Tool.run(store, "check")
         #expect(result.status == 65)
         #expect(
-            result.text.hasPrefix("ERROR osdmap/full_7: is not there, but paxos/14 wrote it"),
+            result.text.hasPrefix("ERROR osdmap/full_7: is missing, but paxos/14 wrote it"),
             "\(result.text)")
         #expect(
-            result.text.contains("; can't be read — mend: monstore-tool \(store) repair\nchecked 226 keys"))
+            result.text.contains("; can't be read — fix: monstore-tool \(store) repair\nchecked 226 keys"))
         #expect(result.text.hasSuffix(": 1 error\n"))
         let json = try JSONSerialization.jsonObject(with: Tool.run(store, "check", "-f", "json").output)
         let findings = (json as? [String: Any])?["findings"] as? [[String: Any]]
@@ -50,7 +50,7 @@ import Testing
         let before = try FileState.all(below: store)
         let result = try Tool.run(store, "repair")
         #expect(result.status == 0, "\(result.text)\(result.errorText)")
-        #expect(result.text.contains("\nbring osdmap/full_7 to what paxos/14 made of it\n"))
+        #expect(result.text.contains("\nrestore osdmap/full_7 from paxos/14\n"))
         #expect(try FileState.all(below: store) == before)
         #expect(try keys(of: store + ".repaired") == whole)
         #expect(try Tool.run(store + ".repaired", "get", "monitor", "magic").status == 0)
@@ -62,7 +62,7 @@ import Testing
         let before = try FileState.all(below: store)
         let result = try Tool.run(store, "repair")
         #expect(result.status == 0)
-        #expect(result.text.hasPrefix("nothing that can be mended here\n"))
+        #expect(result.text.hasPrefix("no repairable problems found\n"))
         #expect(try FileState.all(below: store) == before)
         #expect(!FileManager.default.fileExists(atPath: store + ".repaired"))
     }
@@ -82,7 +82,7 @@ import Testing
         #expect(check.text.contains("ERROR database: store.db/000009.log: at byte "), "\(check.text)")
 
         let repair = try Tool.run(store, "repair")
-        #expect(repair.text.contains("damaged: store.db/000009.log: at byte "), "\(repair.text)")
+        #expect(repair.text.contains("corrupt: store.db/000009.log: at byte "), "\(repair.text)")
         #expect(repair.text.contains("to use the copy"))
         let changed = Set(try keys(of: store + ".repaired").split(separator: "\n")).subtracting(whole)
         #expect(changed.allSatisfy { $0.hasPrefix("paxos\t") }, "\(changed)")
@@ -101,7 +101,7 @@ import Testing
         #expect(check.status == 65)
         #expect(check.text.contains("ERROR database: ") && check.text.contains(table), "\(check.text)")
         let repair = try Tool.run(store, "repair")
-        #expect(repair.text.contains("damaged: store.db/\(table): at byte "), "\(repair.text)")
+        #expect(repair.text.contains("corrupt: store.db/\(table): at byte "), "\(repair.text)")
         #expect(try keys(of: store + ".repaired").split(separator: "\n").count > whole.count * 3 / 4)
     }
 }

@@ -26,18 +26,19 @@ import Testing
         let before = try checksums(store)
         let there = try Tool.run(store, "convert", "--to", "rocksdb")
         #expect(there.status == 0, "\(there.errorText)")
-        #expect(there.text.contains("\(store) is a RocksDB store now"))
+        #expect(there.text.contains("\(store) is now a RocksDB store"))
         #expect(
-            there.text.contains("next: ceph-mon of pacific (16), quincy (17), reef (18) may start on it\n"))
+            there.text.contains(
+                "next: ceph-mon of pacific (16), quincy (17), reef (18) can open this store\n"))
         #expect(try backend(store) == "rocksdb\n")
         #expect(try checksums(store) == before)
 
         let again = try Tool.run(store, "convert", "--to", "rocksdb")
-        #expect(again.status == 64 && again.errorText.contains("is a RocksDB store already"))
+        #expect(again.status == 64 && again.errorText.contains("is already a RocksDB store"))
 
         let back = try Tool.run(store, "convert", "--to", "leveldb")
         #expect(back.status == 0, "\(back.errorText)")
-        #expect(back.text.contains("next: ceph-mon of pacific (16) may start on it\n"))
+        #expect(back.text.contains("next: ceph-mon of pacific (16) can open this store\n"))
         #expect(try backend(store) == "leveldb\n")
         #expect(try checksums(store) == before)
         for number in 1...2 {
@@ -62,7 +63,7 @@ import Testing
         try "reef\n".write(toFile: "\(store)/min_mon_release", atomically: false, encoding: .utf8)
         #expect(
             try Tool.run(store, "convert", "--to", "rocksdb").text.contains("ceph-mon of reef (18), squid"))
-        #expect(try Tool.run(store, "convert", "--to", "leveldb").text.contains("next: no ceph-mon opens it"))
+        #expect(try Tool.run(store, "convert", "--to", "leveldb").text.contains("next: no ceph-mon can open"))
     }
 
     @Test func `A compacted RocksDB store has the same contents, and nothing else is left`() throws {
@@ -118,7 +119,7 @@ import Testing
 
         let repaired = try Tool.run(store, "destructive-repair")
         #expect(
-            repaired.status == 0 && repaired.errorText.contains("damaged: store.db/"), "\(repaired.errorText)"
+            repaired.status == 0 && repaired.errorText.contains("corrupt: store.db/"), "\(repaired.errorText)"
         )
         let after = Set(try checksums(store).split(separator: "\n"))
         #expect(after.count < before.count && after.count > before.count * 9 / 10)

@@ -39,7 +39,7 @@ import Testing
         try text.write(toFile: conf, atomically: true, encoding: .utf8)
         let key = "key = AQB8QgFrsJLpMBAAJq/m/4C3rO5K5CdGgxfFXA=="
         try "[mon.]\n\(key)\n[client.admin]\n\(key)".write(toFile: keyring, atomically: true, encoding: .utf8)
-        for (option, reason) in [("--monmap", "is no monmap"), ("--keyring", "has no keys")] {
+        for (option, reason) in [("--monmap", "is not a valid monmap"), ("--keyring", "has no keys")] {
             let refused = try Tool.run(store, "rebuild", "-c", conf, "--", option, conf)
             #expect(refused.status == 65 && refused.errorText.contains("\(conf) \(reason)"))
         }
@@ -79,7 +79,7 @@ import Testing
                 result.output == (try Program.run(Tool.path, [Self.store] + command)).output, "\(command)")
         }
         #expect(try Tool.run(path, "check").text.hasSuffix(": clean\n"))
-        #expect(try Tool.run(path, "summary").text.contains("go on      monstore-tool '\(path)' check\n"))
+        #expect(try Tool.run(path, "summary").text.contains("next       monstore-tool '\(path)' check\n"))
         #expect(try Tool.run(path, "report", "--html", "-").status == 0)
         let refused = try Tool.run(path, "compact")
         #expect(refused.status == 64 && refused.errorText.contains("NEW rescue --old '\(path)'"))

@@ -62,7 +62,7 @@ import Testing
         try Tool.run(store, "set", "osdmap", "last_committed", "ver", "\(last + 1)", "--no-undo")
         let refused = try Tool.run(store, "monmap", "--undo")
         #expect(refused.status == 1, "\(refused.text)")
-        #expect(refused.errorText.contains("has made OSD map \(last + 1) since"), "\(refused.errorText)")
+        #expect(refused.errorText.contains("has since committed osdmap e\(last + 1)"), "\(refused.errorText)")
         #expect(try members(store).count == 2)
         #expect(try Tool.run(store, "monmap", "--undo", "--yes").status == 0)
         #expect(try members(store).count == 1)
@@ -71,11 +71,11 @@ import Testing
     @Test func `A change that makes no sense is refused and changes nothing`() throws {
         let before = try contents()
         for (words, reason) in [
-            (["--only", "b"], "the members are a"), (["--remove", "a"], "no monitor would be left"),
-            (["--add", "a=10.0.0.1"], "there is a monitor 'a' already"),
-            (["--add", "b=[v2:127.0.0.1:7690]"], "is the address of 'a' already"),
-            (["--move", "a"], "NAME=ADDRESS is wanted"),
-            (["--move", "a=0.0.0.0"], "nobody can reach a monitor at 0.0.0.0"),
+            (["--only", "b"], "the monitors are a"), (["--remove", "a"], "at least one must remain"),
+            (["--add", "a=10.0.0.1"], "monitor 'a': it already exists"),
+            (["--add", "b=[v2:127.0.0.1:7690]"], "already used by monitor 'a'"),
+            (["--move", "a"], "expected NAME=ADDRESS"),
+            (["--move", "a=0.0.0.0"], "cannot use the wildcard address 0.0.0.0"),
         ] {
             let result = try Program.run(Tool.path, [store, "monmap"] + words)
             #expect(result.status == 64)

@@ -96,7 +96,7 @@ import Testing
 
     @Test func `Help is there for the tool and for each command`() throws {
         let all = try Tool.run("--help")
-        #expect(all.status == 0 && all.text.contains("COPY AND MEND"))
+        #expect(all.status == 0 && all.text.contains("COPY AND REPAIR"))
         let one = try Tool.run("help", "repair")
         #expect(one.status == 0 && one.text.contains("--into"))
     }

@@ -12,7 +12,7 @@ import Testing
         #expect(page.status == 0, "\(page.errorText)")
         #expect(try FileState.all(below: store) == before)
         #expect(page.text.contains("\"live\":false"))
-        #expect(page.text.contains("osdmap/full_7: is not there"))
+        #expect(page.text.contains("osdmap/full_7: is missing"))
         #expect(!page.text.contains("\"DATA\""))
         let keys = try Tool.run(store, "ask", "auth", "ls").text.matches(of: /key: (\S+)/).map(\.output.1)
         #expect(!keys.isEmpty)

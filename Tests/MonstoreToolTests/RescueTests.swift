@@ -82,12 +82,12 @@ import Testing
         let text = try Tool.run(old, "summary").text
         #expect(text.contains("cluster    062ada58-4365-4029-9b20-10746b4db03b, pacific"))
         #expect(text.contains("Paxos version 59"))
-        #expect(!text.contains("is dead"))
+        #expect(!text.contains("is reclaimable"))
         let options = ["--num-keys", "100", "--size", "100000", "--ntrans", "2", "--seed", "1", "--no-undo"]
         #expect(try Program.run(Tool.path, [old, "random-gen"] + options).status == 0)
         for prefix in ["a", "b"] { #expect(try Tool.run(old, "rm-prefix", prefix, "--no-undo").status == 0) }
-        #expect(try Tool.run(old, "summary").text.contains("is dead: overwritten and erased values"))
+        #expect(try Tool.run(old, "summary").text.contains("is reclaimable: overwritten and deleted"))
         #expect(try Tool.run(old, "compact").status == 0)
-        #expect(!(try Tool.run(old, "summary").text.contains("is dead")))
+        #expect(!(try Tool.run(old, "summary").text.contains("is reclaimable")))
     }
 }

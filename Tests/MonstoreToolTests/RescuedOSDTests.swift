@@ -149,7 +149,7 @@ import Testing
         // No OSD here proves that it is old, so a script goes on.
         let alone = try Tool.run(old, "monmap", "--only", "a")
         #expect(alone.status == 0, "\(alone.errorText)")
-        #expect(alone.text.hasPrefix("the last change in this store: 2026-11-21T09:21:"), "\(alone.text)")
+        #expect(alone.text.hasPrefix("last change in this store: 2026-11-21T09:21:"), "\(alone.text)")
         #expect(alone.text.contains("monstore-tool recover"))
     }
 
@@ -157,7 +157,7 @@ import Testing
         let empty = "\(folder.path)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
         let result = try Tool.run(old, "compare", empty)
-        #expect(result.status == 0 && result.errorText.contains("left out: \(empty)"), "\(result.errorText)")
+        #expect(result.status == 0 && result.errorText.contains("skipped: \(empty)"), "\(result.errorText)")
         #expect(try Tool.run(empty, "compare").status == 66)
 
         let ruin = try folder.copy(of: "\(Fixtures.folder)/stores/small-reef", as: "ruin")

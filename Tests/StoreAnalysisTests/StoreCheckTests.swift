@@ -96,7 +96,7 @@ import Testing
         var formatter = CephFormatter(.json)
         let report = try store.report()
         formatter.object("check") { report.dump(path: "mon.a", seconds: 0, to: &$0) }
-        #expect(formatter.text.contains(#""key":"osdmap/full_7","message":"is not there, but paxos/14"#))
+        #expect(formatter.text.contains(#""key":"osdmap/full_7","message":"is missing, but paxos/14"#))
         #expect(formatter.text.contains(#""mend":"monstore-tool mon.a repair","repairable":true"#))
         #expect(formatter.text.contains(#""errors":1,"warnings":0"#))
     }

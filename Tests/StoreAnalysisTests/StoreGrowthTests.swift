@@ -16,9 +16,9 @@ import Testing
         let reasons = StoreGrowth(world.store, sizes: sizes, onDisk: 41 << 20).reasons
         #expect(
             reasons.map(\.sentence) == [
-                "the last 40 changes take 40 MiB, most of it of 'mon_config_key/mgr/devicehealth' (40 MiB)"
+                "the last 40 Paxos versions use 40 MiB; the largest share is for 'mon_config_key/mgr/devicehealth' (40 MiB)"
             ])
-        #expect(reasons.first?.advice.contains("writes large values there again and again") == true)
+        #expect(reasons.first?.advice.contains("repeatedly writes large values") == true)
         #expect(StoreGrowth(world.store, sizes: ["paxos": 1 << 20], onDisk: 1 << 20).reasons.isEmpty)
     }
 }

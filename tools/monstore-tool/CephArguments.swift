@@ -68,7 +68,7 @@ struct CephArguments {
         let given = pair.count == 2 ? String(pair[1]) : nil
         func value() throws -> String {
             if let given { return given }
-            guard let next = rest.popFirst() else { throw ValidationError("\(word) needs a value after it") }
+            guard let next = rest.popFirst() else { throw ValidationError("\(word) requires a value") }
             return next
         }
         switch name {
@@ -80,14 +80,14 @@ struct CephArguments {
         case "archive_key": store.archiveKey = try value()
         case "mon_keyvaluedb" where given != nil:
             guard let engine = StoreEngine(rawValue: try value()) else {
-                throw ValidationError("\(word): a store can be leveldb or rocksdb")
+                throw ValidationError("\(word): expected leveldb or rocksdb")
             }
             store.engineOfNew = engine
         default:
             if let given, StoreOptions.mayHave(name) {
                 guard store.options.set(name, to: given) else {
                     throw ValidationError(
-                        "\(word): LevelDB and RocksDB have no such option here, or no value for it")
+                        "\(word): unsupported LevelDB or RocksDB option, or invalid value")
                 }
                 return true
             }

@@ -20,6 +20,6 @@ enum Interruption {
     static func check() throws {
         guard isRequested.load(ordering: .relaxed) else { return }
         throw ToolError(
-            status: 130, description: "interrupted: the unfinished copy was removed, the store is as it was")
+            status: 130, description: "interrupted; the partial copy was removed and the store is unchanged")
     }
 }

@@ -25,7 +25,7 @@ extension MonMap {
         let hosts = try MonHost.resolve(options.string("mon_host"), forNewCluster: true)
         guard !hosts.isEmpty else { throw unusable("no mon_host in [global]") }
         guard names.isEmpty || names.count == hosts.count else {
-            throw unusable("mon_host has \(hosts.count) monitors, but there are \(names.count) names")
+            throw unusable("mon_host lists \(hosts.count) monitors, but \(names.count) names were given")
         }
         created = UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970)))
         lastChanged = created
@@ -33,7 +33,7 @@ extension MonMap {
             let letter = String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index % 26)))
             let name = names.isEmpty ? letter : names[index]
             guard add(MonInfo(name: name, publicAddresses: host)) else {
-                throw unusable("the monitor \(name) is there twice, or its address \(host)")
+                throw unusable("duplicate monitor name \(name) or address \(host)")
             }
         }
         calculateLegacyRanks()

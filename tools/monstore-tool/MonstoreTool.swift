@@ -9,27 +9,30 @@ struct MonstoreTool: ParsableCommand {
         abstract: "Reads, copies, converts, compacts and repairs the store of a Ceph monitor.",
         usage: "monstore-tool PATH COMMAND [ARGUMENTS] [OPTIONS]",
         discussion: """
-              monstore-tool PATH check        what is wrong, and what mends it
-              monstore-tool PATH ask status   any 'ceph' command that only reads
-              monstore-tool PATH history --since 1h
+            monstore-tool PATH check        find corruption and show how to fix it
+            monstore-tool PATH ask status   run any read-only 'ceph' command offline
+            monstore-tool PATH history --since 1h
 
-            PATH is a monitor's data folder (/var/lib/ceph/mon/ceph-a), the store.db in it, or, for commands that read, \
-            a backup that 'monctl backup' has written, or an archive of 'monctl follow' (--at TIME: its state of then). The commands are those of ceph-monstore-tool and \
-            ceph-kvstore-tool, and a few more. Their command lines work too: with options after a '--', and with the \
-            engine's name before the path (monstore-tool rocksdb PATH list). Prefixes and keys are URL-escaped where they hold odd characters, as \
-            in ceph-kvstore-tool. Stores can be LevelDB's or RocksDB's. Options of these libraries are \
-            given as --leveldb_NAME=VALUE and --rocksdb_NAME=VALUE. --quiet leaves out progress and remarks.
+            PATH is a monitor's data directory (/var/lib/ceph/mon/ceph-a) or the store.db in it, with \
+            LevelDB or RocksDB. Read-only commands also accept a backup from 'monctl backup' or an \
+            archive from 'monctl follow'; --at TIME selects a point in time in an archive.
 
-            Commands that read change nothing at all in the folder, and work while a monitor runs on it. \
-            Commands that write refuse a store that is in use, and say how to get the old state back.
+            The commands and command lines of ceph-monstore-tool and ceph-kvstore-tool work too, \
+            including options after '--' and a backend before the path (monstore-tool rocksdb PATH \
+            list). Special characters in prefixes and keys are URL-escaped, as in ceph-kvstore-tool. \
+            Pass database options as --leveldb_NAME=VALUE or --rocksdb_NAME=VALUE. --quiet suppresses \
+            progress and hints.
 
-            Exit status: 0 done, 1 not found, 64 bad usage, 65 damaged store, 66 no store there, \
-            69 a store of another kind, 74 read or write failed, 75 store in use.
+            Read-only commands change nothing in the directory, and work while the monitor is running. \
+            Commands that write refuse a store that is in use, and print how to undo the change.
+
+            Exit status: 0 success, 1 not found, 64 usage error, 65 corrupt store, 66 not a store, 69 \
+            unsupported store, 74 I/O error, 75 store in use.
             """,
         version: "monstore-tool \(MonitorVersion.own), for stores of Ceph 10.2 to 20.2",
         groupedSubcommands: [
             CommandGroup(
-                name: "Look",
+                name: "Inspection",
                 subcommands: [
                     Summary.self, DumpKeys.self, DumpPaxos.self, DumpTrace.self, ShowVersions.self, Get.self,
                     Decode.self,
@@ -38,18 +41,18 @@ struct MonstoreTool: ParsableCommand {
                     Ask.self, Report.self,
                 ]),
             CommandGroup(
-                name: "Change",
+                name: "Editing",
                 subcommands: [
                     SetKey.self, Remove.self, RemovePrefix.self, ReplayTrace.self, RandomGen.self,
                 ]),
             CommandGroup(
-                name: "Copy and mend",
+                name: "Copy and repair",
                 subcommands: [
                     StoreCopy.self, Convert.self, Compact.self, CompactPrefix.self, CompactRange.self,
                     Repair.self, DestructiveRepair.self, Rebuild.self, RewriteCrush.self,
                 ]),
             CommandGroup(
-                name: "When monitors are lost",
+                name: "Disaster recovery",
                 subcommands: [Recover.self, Gather.self, Compare.self, Monmap.self, RescueStore.self]),
             CommandGroup(name: "Shell", subcommands: [Completion.self, Complete.self]),
         ])

@@ -8,9 +8,9 @@ import StoreAnalysis
 
 /// The option for the file in which a command records how to undo its changes.
 struct UndoOption: ParsableArguments {
-    @Flag(inversion: .prefixedNo, help: "keep a trace file that restores the old state")
+    @Flag(inversion: .prefixedNo, help: "write a trace file that undoes the change")
     var undo = true
-    @Option(help: ArgumentHelp("that file", valueName: "file"))
+    @Option(help: ArgumentHelp("path of the undo trace", valueName: "file"))
     var undoFile: String?
 
     func open(for directory: MonitorDirectory) throws -> UndoLog {
@@ -110,7 +110,8 @@ struct UndoLog: ~Copyable {
         try output.finish()
         unlink("\(path).part")
         Terminal.note(
-            "the old state: monstore-tool \(ShellWord.quoted(storePath)) replay-trace \(ShellWord.quoted(path))"
+            "to undo: monstore-tool \(ShellWord.quoted(storePath)) replay-trace "
+                + "\(ShellWord.quoted(path))"
         )
     }
 }

@@ -33,9 +33,11 @@ public struct StoreGrowth {
         reasons.append(
             Reason(
                 sentence:
-                    "\(CephUnits.bytes(dead)) of \(CephUnits.bytes(onDisk)) is dead: overwritten and erased values",
+                    "\(CephUnits.bytes(dead)) of \(CephUnits.bytes(onDisk)) is reclaimable: "
+                    + "overwritten and deleted values",
                 advice:
-                    "with the monitor stopped: monstore-tool PATH compact; while it runs: ceph tell mon.NAME compact"
+                    "stop the monitor and run `monstore-tool PATH compact`, or run `ceph tell "
+                    + "mon.NAME compact`"
             ))
     }
 
@@ -66,9 +68,10 @@ public struct StoreGrowth {
                     "\(last - first &+ 1) OSD maps\(since ?? ""), where a healthy cluster keeps 500 to 750"
                     + (why.map { ": \($0)" } ?? ""),
                 advice: why == nil
-                    ? "a placement group is not clean, or an OSD has not taken in new maps for long: ceph health detail, ceph pg dump_stuck"
-                    : "once all its placement groups are active+clean, the monitors drop the old maps by themselves "
-                        + "(ceph pg dump_stuck shows which hold it up); then compact"))
+                    ? "a PG may not be clean, or an OSD may be stuck on an old osdmap; see `ceph "
+                        + "health detail` and `ceph pg dump_stuck`"
+                    : "the monitors trim old osdmaps once all PGs are active+clean; see `ceph pg "
+                        + "dump_stuck`, and compact the store afterwards"))
     }
 
     private func name(_ pool: Int64, _ map: OSDMap?) -> String { "'\(map?.poolNames[pool] ?? "\(pool)")'" }
@@ -80,7 +83,7 @@ public struct StoreGrowth {
             return nil
         }
         let pools = Set(creating.pgs.keys.map(\.pool)).sorted().map { name($0, map) }
-        return "placement groups of pool \(pools.joined(separator: ", ")) are still to be created"
+        return "PGs of pool \(pools.joined(separator: ", ")) are still being created"
     }
 
     private func uncleanPools(_ map: OSDMap?) -> String? {
@@ -124,12 +127,14 @@ public struct StoreGrowth {
         reasons.append(
             Reason(
                 sentence:
-                    "the cluster's log takes \(CephUnits.bytes(bytes)), and \(loudest.key) \(isCommands ? "are" : "wrote") "
-                    + "\(loudest.value.bytes * 100 / total) % of it: \"\(line)\"",
+                    "the cluster log uses \(CephUnits.bytes(bytes)); "
+                    + "\(loudest.value.bytes * 100 / total)% of it comes from \(loudest.key): "
+                    + "\"\(line)\"",
                 advice: (isCommands
-                    ? "find the program that sends them, by the address in the line, and let it ask less often; "
-                    : "mend what it complains of, or silence it (ceph config set \(loudest.key) clog_to_monitors false); ")
-                    + "old lines go by themselves, then compact"))
+                    ? "find the client by the address in that entry, and make it send fewer commands; "
+                    : "fix the problem that it reports, or run `ceph config set \(loudest.key) "
+                        + "clog_to_monitors false`; ")
+                    + "compact the store after the old entries are trimmed"))
     }
 
     private static let commandsOf = "commands of "
@@ -155,10 +160,11 @@ public struct StoreGrowth {
         guard let largest = sizes.max(by: { $0.value < $1.value }) else { return }
         reasons.append(
             Reason(
-                sentence: "config-keys take \(CephUnits.bytes(bytes)), most of it below '\(largest.key)' "
-                    + "(\(CephUnits.bytes(UInt64(largest.value))))",
+                sentence: "config-keys use \(CephUnits.bytes(bytes)); the largest share is under "
+                    + "'\(largest.key)' (\(CephUnits.bytes(UInt64(largest.value))))",
                 advice:
-                    "a manager's module keeps its data there: look at what it is for, then ceph config-key rm"
+                    "find out what uses these keys (usually a manager module), then remove "
+                    + "unneeded ones with `ceph config-key rm`"
             ))
     }
 
@@ -183,12 +189,14 @@ public struct StoreGrowth {
         reasons.append(
             Reason(
                 sentence:
-                    "the last \(changes) changes take \(CephUnits.bytes(bytes)), most of it of '\(largest.key)' "
+                    "the last \(changes) Paxos versions use \(CephUnits.bytes(bytes)); the "
+                    + "largest share is for '\(largest.key)' "
                     + "(\(CephUnits.bytes(UInt64(largest.value))))",
                 advice: (isKeys
-                    ? "a program writes large values there again and again: find it, and let it write less; "
-                    : "they are needed for monitors that come back; ")
-                    + "each new change takes an old one away"))
+                    ? "a client repeatedly writes large values to these keys: find it and reduce "
+                        + "its writes; "
+                    : "monitors that rejoin the quorum need these versions to catch up; ")
+                    + "old versions are trimmed as new ones are committed"))
     }
 
     /// The prefix. Of a config-key also the beginning of its name, which says whose it is.

@@ -96,33 +96,35 @@ public struct StoreRanking {
     public var advice: String {
         guard let best = entries.first else { return "no store was given" }
         guard !best.isUnusable else {
-            return "no monitor can go on from any of these (\(best.faults.joined(separator: ", "))): "
-                + "monstore-tool NEW rescue --old \(entries.map(\.source.name).joined(separator: " ")) --osd-maps …"
+            return "no monitor can start from any of these stores "
+                + "(\(best.faults.joined(separator: ", "))); rebuild one with: monstore-tool NEW "
+                + "rescue --old \(entries.map(\.source.name).joined(separator: " ")) --osd-maps …"
         }
         guard clusters.count < 2 else {
-            return "these belong to different clusters, so compare those of each alone"
+            return "these stores belong to different clusters; compare the stores of one cluster at a time"
         }
         var reason: String
         let others = entries.dropFirst().filter { !$0.isUnusable }
         let equals = others.filter { $0.profile.lastCommitted == best.profile.lastCommitted }
         if entries.count == 1 {
-            reason = "the only one"
+            reason = "it is the only store"
         } else if others.isEmpty {
-            reason = "no monitor can go on from the others"
+            reason = "the other stores are unusable"
         } else if equals.isEmpty {
             let next = others[0].profile.lastCommitted
             reason =
                 "it has \(best.profile.lastCommitted > next ? best.profile.lastCommitted - next : 0) commits more than the next"
         } else {
-            reason = "nothing is newer" + (best.source.isDamaged ? "" : ", and it is whole")
+            reason = "no other store is newer" + (best.source.isDamaged ? "" : ", and it is intact")
         }
         if let split = entries.compactMap(\.differsAt).min() {
             reason +=
-                "; but there were two clusters since version \(split), and what the other one committed is lost"
+                "; but the stores have diverged at version \(split), and the commits of the "
+                + "other side will be lost"
         }
         let mend =
             best.source.isDamaged
-            ? " Mend it first: monstore-tool \(ShellWord.quoted(best.source.name)) repair" : ""
+            ? " Repair it first: monstore-tool \(ShellWord.quoted(best.source.name)) repair" : ""
         return "start from \(best.source.name): \(reason).\(mend)"
     }
 }

@@ -9,7 +9,7 @@ import SeededRandom
 /// `set`
 struct SetKey: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "set", abstract: "Gives a key a value: a version number, or a file's bytes.",
+        commandName: "set", abstract: "Sets a key to a version number or to the contents of a file.",
         usage: "monstore-tool PATH set PREFIX KEY ver N | in FILE")
 
     enum Kind: String, ExpressibleByArgument {
@@ -20,8 +20,8 @@ struct SetKey: ParsableCommand {
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String
     @Argument var key: String
-    @Argument(help: "ver or in") var kind: Kind
-    @Argument(help: "the number, or the file") var value: String
+    @Argument(help: "'ver' for a version number, 'in' for a file") var kind: Kind
+    @Argument(help: "the version number or the path of the file") var value: String
     @OptionGroup var undo: UndoOption
 
     func run() throws {
@@ -37,7 +37,8 @@ struct SetKey: ParsableCommand {
             guard stat(value, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
                 let contents = FileManager.default.contents(atPath: value)
             else {
-                throw ToolError(status: 74, description: "error reading file: \(value): no readable file")
+                throw ToolError(
+                    status: 74, description: "error reading file: \(value): not a readable regular file")
             }
             bytes = ByteBuffer(bytes: contents)
         }
@@ -60,7 +61,7 @@ struct Remove: ParsableCommand {
         let (prefix, key) = (try URLEscape.unescape(prefix), try URLEscape.unescape(key))
         // Ceph's tool counts this as success, and scripts may rely on it.
         guard try store.openForReading().value(of: StoreKey(prefix, key)) != nil else {
-            return Terminal.note("there is no \(prefix) / \(key): nothing was changed")
+            return Terminal.note("key \(prefix) / \(key) does not exist; nothing was changed")
         }
         var transaction = StoreTransaction()
         transaction.erase(prefix, key)
@@ -71,7 +72,7 @@ struct Remove: ParsableCommand {
 /// `rm-prefix`
 struct RemovePrefix: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "rm-prefix", abstract: "Removes every key of a prefix.")
+        commandName: "rm-prefix", abstract: "Removes all keys with a prefix.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String
@@ -109,20 +110,20 @@ extension StoreArgument {
 struct RandomGen: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "random-gen",
-        abstract: "Adds random values: for tests, never for a store that is needed.",
-        discussion: "Keys are numbered, and go to the prefixes a to z in turn.")
+        abstract: "Writes random keys for testing. Never use it on a production store.",
+        discussion: "Keys are numbered. Transactions use the prefixes a to z in turn.")
 
     @OptionGroup var store: StoreArgument
-    @Option(name: [.customShort("k"), .long], help: "keys to write in each transaction") var numKeys: Int =
+    @Option(name: [.customShort("k"), .long], help: "keys per transaction") var numKeys: Int =
         200
-    @Option(name: .shortAndLong, help: "bytes of each value") var size: Int = 1024
-    @Option(name: .shortAndLong, help: "transactions") var ntrans: Int = 100
-    @Option(help: "start of the random sequence, for the same values again") var seed: UInt64?
+    @Option(name: .shortAndLong, help: "size of each value in bytes") var size: Int = 1024
+    @Option(name: .shortAndLong, help: "number of transactions") var ntrans: Int = 100
+    @Option(help: "random seed, for reproducible values") var seed: UInt64?
     @OptionGroup var undo: UndoOption
 
     func validate() throws {
         guard numKeys >= 0, size >= 0, size <= 1 << 30, ntrans >= 0 else {
-            throw ValidationError("counts and sizes must not be negative, a value at most 1 GiB")
+            throw ValidationError("counts and sizes must not be negative, and --size must not exceed 1 GiB")
         }
     }
 

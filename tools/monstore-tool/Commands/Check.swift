@@ -9,13 +9,14 @@ import StoreAnalysis
 /// `check`
 struct Check: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Checks everything that a store holds, and changes nothing.",
+        abstract: "Checks a store for corruption, without changing it.",
         discussion: """
-            Reads every key and block, decodes every value, and sees that they fit each other: the chain of \
-            Paxos versions, what replaying it gives, the versions of every service, full maps and the \
-            changes that made them, log and keys, the cluster's id. Then reads it as a monitor does at its start.
+            Verifies every database block, decodes every value, and checks consistency: the Paxos log and \
+            the result of replaying it, the versions of each service, full maps against incrementals, the \
+            cluster log, the auth database and the fsid. Also checks the files that ceph-mon reads from \
+            the data directory, and loads the store as a monitor does at startup.
 
-            Exit status: 0 clean, 1 warnings, 65 errors.
+            Exit status: 0 clean, 1 warnings only, 65 errors.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -69,13 +70,13 @@ extension CheckReport {
     /// Writes one line for each finding, and a last one with the result.
     func write(path: String, isBackup: Bool = false, seconds: Double, to output: inout Output) throws {
         for finding in findings {
-            let mend = finding.mendText(path: path, isBackup: isBackup).map { " — mend: \($0)" } ?? ""
+            let mend = finding.mendText(path: path, isBackup: isBackup).map { " — fix: \($0)" } ?? ""
             let line =
                 "\(finding.severity.rawValue.uppercased()) \(URLEscape.escape(finding.place)): "
                 + finding.sentence + mend
             try output.line(line.split(whereSeparator: \.isNewline).joined(separator: " "))
         }
-        if dropped > 0 { try output.line("and \(dropped) more that are not listed") }
+        if dropped > 0 { try output.line("\(dropped) more findings are not listed") }
         try output.line("\(extent) in \(CephNumber.fixed(seconds, precision: 1)) s: \(verdict)")
     }
 

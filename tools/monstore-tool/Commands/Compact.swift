@@ -8,7 +8,7 @@ import MonitorStore
 /// `compact`
 struct Compact: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Frees the space of overwritten and removed values. No key or value changes.")
+        abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.")
 
     @OptionGroup var store: StoreArgument
     @OptionGroup var format: FormatOption
@@ -27,7 +27,7 @@ struct Compact: ParsableCommand {
 /// `compact-prefix`
 struct CompactPrefix: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "compact-prefix", abstract: "The same for the keys of one prefix.")
+        commandName: "compact-prefix", abstract: "Compacts the keys with one prefix.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String
@@ -44,7 +44,7 @@ struct CompactPrefix: ParsableCommand {
 /// `compact-range`
 struct CompactRange: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "compact-range", abstract: "The same for the keys from START to END of a prefix.")
+        commandName: "compact-range", abstract: "Compacts the keys of a prefix from START to END.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String

@@ -9,14 +9,15 @@ import StoreAnalysis
 /// `compare`
 struct Compare: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Says which of several stores is the newest, which agree, and from which to go on.",
+        abstract: "Compares stores and recommends the best one to recover from.",
         usage: "monstore-tool STORE compare STORE …",
         discussion: """
-            For the stores of a cluster whose monitors are stopped or lost, copies and backups among them. A value that \
-            is accepted but not committed may have been agreed on: a monitor that starts alone commits it.
+            Use it on the stores, copies and backups of a cluster whose monitors are stopped or lost. The \
+            ACCEPTED column shows a Paxos version that the monitor accepted but did not commit. Other \
+            monitors may have committed it, and a monitor that starts alone commits it.
             """)
 
-    @Argument(help: "data folders of monitors, or backups", completion: .directory) var stores: [String]
+    @Argument(help: "monitor data directories or backups", completion: .directory) var stores: [String]
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -29,7 +30,7 @@ struct Compare: ParsableCommand {
                 sources.append(try StoreArgument.source(at: path, scratch: scratch.newPath()))
             } catch let error as StoreError {
                 // Among ruins, one without a store leaves the others.
-                Terminal.note("left out: \(error)")
+                Terminal.note("skipped: \(error)")
                 failure = failure ?? error
             }
         }
@@ -71,8 +72,8 @@ struct Compare: ParsableCommand {
         for entry in ranking.entries {
             let profile = entry.profile
             var state = entry.faults
-            if let version = entry.differsAt { state.append("another history since version \(version)") }
-            if state.isEmpty { state = ["whole"] }
+            if let version = entry.differsAt { state.append("diverged at version \(version)") }
+            if state.isEmpty { state = ["intact"] }
             rows.append([
                 entry.source.name, "\(profile.lastCommitted)", profile.uncommitted.map { "\($0)" } ?? "",
                 profile.lastChange?.toTheSecond ?? "?", profile.osdMap.map { "\($0.epoch)" } ?? "?",

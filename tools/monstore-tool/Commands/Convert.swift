@@ -8,26 +8,26 @@ import MonitorStore
 /// `convert`
 struct Convert: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Converts a store from LevelDB to RocksDB, which Ceph 17 and later need, or back.",
+        abstract: "Converts a store between LevelDB and RocksDB. Ceph 17 and later require RocksDB.",
         discussion: """
-            Every key and value is compared before the new store replaces the old one. The monitor must be \
-            stopped, and the old store is kept as store.db.before-conversion-N. With --into, the store may be in \
-            use: the copy shows one moment.
+            Stop the monitor first. Every key and value is verified before the new store replaces the old \
+            one, which is kept as store.db.before-conversion-N. With --into, the monitor may be running: \
+            the copy is a consistent snapshot.
 
-            If a conversion is interrupted, the store is complete all the same. Run the command again.
+            An interrupted conversion leaves a complete store. Run the command again.
             """)
 
     @OptionGroup var store: StoreArgument
     @Option(help: "rocksdb or leveldb") var to: String
     @Option(
-        help: ArgumentHelp("make a new data folder, and leave the store unchanged", valueName: "dir"))
+        help: ArgumentHelp("write a new data directory and leave the store unchanged", valueName: "dir"))
     var into: String?
-    @Flag(help: "with --into: also where this host's OSDs have seen later maps, and would delete pools")
+    @Flag(help: "with --into: continue even if local OSDs have newer osdmaps and would delete pools")
     var yes = false
 
     func validate() throws {
         guard StoreEngine(rawValue: to) != nil else {
-            throw ValidationError("--to takes rocksdb or leveldb, not \(to)")
+            throw ValidationError("invalid --to '\(to)': expected rocksdb or leveldb")
         }
     }
 
@@ -35,7 +35,7 @@ struct Convert: ParsableCommand {
         let directory = try store.directory
         let engine = StoreEngine(rawValue: to) ?? .rocksdb
         guard directory.engine != engine || into != nil else {
-            throw ToolError(status: 64, description: "\(store.path) is a \(engine.name) store already")
+            throw ToolError(status: 64, description: "\(store.path) is already a \(engine.name) store")
         }
         var output = Output()
         if let into {
@@ -58,10 +58,11 @@ struct Convert: ParsableCommand {
             directory, reader.makeCursor(), isFolder: isFolder, to: target, engine, reportsProgress: false,
             output: &output)
         try StoreComparison.run(reader, SnapshotStore(path: isFolder ? "\(target)/store.db" : target))
-        try output.line("\(copier.extent) converted and compared: \(target) is a \(engine.name) store")
+        try output.line("\(copier.extent) converted and verified: \(target) is a \(engine.name) store")
         try output.line(
-            "if the cluster goes on meanwhile, this copy must not run alone later: OSDs delete the pools that it lacks. "
-                + "`monstore-tool recover` takes their maps along")
+            "warning: if the cluster keeps running, do not start this copy as its only monitor "
+                + "later: OSDs would delete pools created after the copy. Use `monstore-tool recover`, "
+                + "which imports the OSDs' newer maps")
     }
 
     private func convertInPlace(
@@ -76,11 +77,11 @@ struct Convert: ParsableCommand {
         try StoreComparison.run(reader, SnapshotStore(path: exchange.newDatabase))
         try exchange.run()
         try output.line(
-            "\(copier.extent) converted and compared: \(store.path) is a \(engine.name) store now")
+            "\(copier.extent) converted and verified: \(store.path) is now a \(engine.name) store")
         let size = try StoreArgument.size(of: exchange.oldDatabase)
         try output.line(
-            "the old store: \(exchange.oldDatabase) (\(CephUnits.bytes(size))); remove it after a monitor has run "
-                + "on the new one")
+            "old store kept at \(exchange.oldDatabase) (\(CephUnits.bytes(size))); remove it "
+                + "after a monitor has run on the new one")
     }
 }
 
@@ -93,13 +94,16 @@ enum StoreComparison {
         while left.isValid, right.isValid {
             guard left.rawKey.elementsEqual(right.rawKey), isEqual(left.rawValue, right.rawValue) else {
                 let key = URLEscape.escape(String(cephBytes: left.rawKey))
-                throw ToolError.damaged("the new store differs from the old one at \(key); the old one stays")
+                throw ToolError.damaged(
+                    "verification failed: the new store differs at key \(key); the old store is unchanged")
             }
             try left.next()
             try right.next()
         }
         guard !left.isValid, !right.isValid else {
-            throw ToolError.damaged("the new store has other keys than the old one, which stays")
+            throw ToolError.damaged(
+                "verification failed: the new store has a different number of keys; the old store is "
+                    + "unchanged")
         }
     }
 
@@ -157,19 +161,21 @@ struct NextSteps {
         let names = releases.map { "\($0.name) (\($0.rawValue))" }
         if let minMonRelease, oldest != nil, names.isEmpty {
             return try output.line(
-                "next: no ceph-mon opens it, because the store belongs to \(minMonRelease), and pacific (16) was the "
-                    + "last release with LevelDB")
+                "next: no ceph-mon can open this store: it requires \(minMonRelease), and "
+                    + "pacific (16) was the last release with LevelDB")
         }
         if names.isEmpty {
             try output.line(
-                "next: start a monitor on it (min_mon_release, which names its release, is missing)")
+                "next: start a monitor on the store (its release is unknown: min_mon_release is "
+                    + "missing or invalid)")
         } else {
-            try output.line("next: ceph-mon of \(names.joined(separator: ", ")) may start on it")
+            try output.line("next: ceph-mon of \(names.joined(separator: ", ")) can open this store")
         }
         if engine == .rocksdb, let newest = releases.last, newest < .quincy {
-            try output.line("before 17 or later, all monitors must have run \(newest.name)")
+            try output.line("upgrade all monitors to \(newest.name) before you upgrade to 17 or later")
         }
         try output.line(
-            "upgrade one monitor at a time, and wait for the quorum after each; then managers, OSDs and MDSs")
+            "upgrade one monitor at a time and wait for quorum after each; then upgrade "
+                + "managers, OSDs and MDSs")
     }
 }

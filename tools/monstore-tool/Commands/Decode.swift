@@ -9,21 +9,21 @@ import NIOCore
 /// `decode`: the counterpart to `ceph-dencoder`, which needs no store.
 struct Decode: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Decodes a record from a file, and encodes it again, like ceph-dencoder.",
+        abstract: "Decodes or re-encodes a record from a file, like ceph-dencoder.",
         usage: """
             monstore-tool decode TYPE FILE [-f json] [--skip N] [--reencode OUT]
             monstore-tool decode --list
             monstore-tool decode --corpus DIR
             """)
 
-    @Argument(help: "Ceph's name of the record: OSDMap::Incremental") var type: String?
-    @Argument(help: "a file with the record's bytes; - for standard input") var file: String?
-    @Flag(help: "name the records that are known") var list = false
-    @Option(help: "decode and re-encode every object of a folder in the layout of Ceph's object corpus")
+    @Argument(help: "Ceph's name of the type, such as OSDMap::Incremental") var type: String?
+    @Argument(help: "file with the encoded record, or - for stdin") var file: String?
+    @Flag(help: "list the supported types") var list = false
+    @Option(help: "decode and re-encode every object in a ceph-object-corpus directory")
     var corpus: String?
-    @Option(help: "bytes to leave out at the beginning") var skip = 0
-    @Option(help: "write the record to this file, as 16.2 writes it") var reencode: String?
-    @Option(help: "feature bits to encode with, as 0x3f01cfbdfffdffff") var features: String?
+    @Option(help: "number of bytes to skip at the start of the file") var skip = 0
+    @Option(help: "write the record to this file, in the encoding of Ceph 16.2") var reencode: String?
+    @Option(help: "feature bits to encode with, such as 0x3f01cfbdfffdffff") var features: String?
     @OptionGroup var format: FormatOption
 
     static let types: [any CephRecord.Type] =
@@ -32,7 +32,7 @@ struct Decode: ParsableCommand {
 
     func validate() throws {
         guard list || corpus != nil || (type != nil && file != nil) else {
-            throw ValidationError("a TYPE and a FILE are needed, or --list, or --corpus DIR")
+            throw ValidationError("expected TYPE and FILE, --list, or --corpus DIR")
         }
         if skip < 0 { throw ValidationError("--skip must not be negative") }
     }
@@ -49,7 +49,8 @@ struct Decode: ParsableCommand {
 
     private func decodeFile(_ name: String, _ path: String) throws {
         guard let type = Self.types.first(where: { $0.cephTypeName == name }) else {
-            throw ValidationError("no record is called '\(name)': decode --list names them")
+            throw ValidationError(
+                "unknown type '\(name)'; `monstore-tool decode --list` shows the supported types")
         }
         let bytes = ByteBuffer(bytes: try Self.contents(of: path).dropFirst(skip))
         let record = try type.decode(from: bytes)
@@ -68,7 +69,7 @@ struct Decode: ParsableCommand {
             guard let features else { return .all }
             let digits = features.hasPrefix("0x") ? String(features.dropFirst(2)) : features
             guard let bits = UInt64(digits, radix: 16) else {
-                throw ValidationError("'\(features)' is not a hexadecimal number")
+                throw ValidationError("invalid --features '\(features)': expected a hexadecimal number")
             }
             return CephFeatures(rawValue: bits)
         }
@@ -79,7 +80,8 @@ struct Decode: ParsableCommand {
         do {
             return try Data(contentsOf: URL(fileURLWithPath: path))
         } catch {
-            throw ToolError(status: 74, description: "\(path): cannot be read")
+            throw ToolError(
+                status: 74, description: "cannot read \(path): missing, unreadable or not a regular file")
         }
     }
 
@@ -123,7 +125,8 @@ private struct CorpusReport {
         let rows = try collect()
         guard !rows.isEmpty else {
             throw ToolError(
-                status: 66, description: "\(folder): no VERSION/objects/TYPE folders of known types")
+                status: 66,
+                description: "\(folder) has no VERSION/objects/TYPE directories of supported types")
         }
         var output = Output()
         if let style = format.style {
@@ -149,7 +152,8 @@ private struct CorpusReport {
         let files = FileManager.default
         let root = files.fileExists(atPath: "\(folder)/archive") ? "\(folder)/archive" : folder
         guard let versions = try? files.contentsOfDirectory(atPath: root) else {
-            throw ToolError(status: 66, description: "\(root): no folder that can be read")
+            throw ToolError(
+                status: 66, description: "cannot read \(root): missing, unreadable or not a directory")
         }
         var rows: [Row] = []
         for type in Decode.types {

@@ -6,10 +6,11 @@ import MonitorStore
 struct DestructiveRepair: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "destructive-repair",
-        abstract: "Rewrites a damaged database with what can be read; 'repair' does more, in a copy.",
+        abstract: "Rewrites a corrupt database with the data that is still readable. Prefer 'repair'.",
         discussion: """
-            Keys in damaged parts of the files are lost, or have older values. The old files are kept beside the \
-            store, in store.db.before-repair-N. To go back, put that folder in store.db's place.
+            Keys in corrupt parts of the files are lost or revert to older values. The old database is \
+            kept as store.db.before-repair-N. To undo the command, replace store.db with that directory. \
+            'repair' recovers more, and writes to a copy.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -26,9 +27,9 @@ struct DestructiveRepair: ParsableCommand {
         try copier.run(
             from: salvaged.makeCursor(), to: exchange.newDatabase, directory.engine, output: &output)
         try exchange.run()
-        for part in salvaged.lostParts { Terminal.note("damaged: \(part)") }
-        for key in salvaged.lostKeys { Terminal.note("lost, or older than it was: \(key)") }
-        Terminal.note("the old state: \(exchange.oldDatabase)")
+        for part in salvaged.lostParts { Terminal.note("corrupt: \(part)") }
+        for key in salvaged.lostKeys { Terminal.note("lost or outdated: \(key)") }
+        Terminal.note("old database kept at \(exchange.oldDatabase)")
         let report = SizeReport(
             command: "destructive-repair", before: before, after: try store.sizeOnDisk(), seconds: 0,
             path: directory.database)

@@ -7,13 +7,14 @@ import NIOCore
 /// `dump-paxos`: the transactions that the monitors agreed on.
 struct DumpPaxos: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "dump-paxos", abstract: "The transactions of the Paxos log.",
+        commandName: "dump-paxos", abstract: "Prints the transactions in the Paxos log.",
         discussion: """
-            It begins with the first version that the log still has, and ends before the first one that is absent.
+            Starts at the oldest version in the log, or at --start, and stops at the first missing \
+            version.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(name: .shortAndLong, help: "first version (default: the first one in the log)") var start: UInt64?
+    @Option(name: .shortAndLong, help: "first version (default: first_committed)") var start: UInt64?
     @Option(name: .shortAndLong, help: "last version") var end: UInt64 = .max
     @Flag(help: "show each value as a decoded record") var decode = false
     @OptionGroup var format: FormatOption

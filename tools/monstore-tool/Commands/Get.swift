@@ -9,20 +9,20 @@ import NIOCore
 /// `get MAP` as ceph-monstore-tool has it, and `get PREFIX KEY [out FILE]` as ceph-kvstore-tool has it.
 struct Get: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "A map (monmap, osdmap, mdsmap, mgr, crushmap), or the value of a key.",
+        abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap) or the value of a key.",
         usage: """
             monstore-tool PATH get MAP [--version N] [--out FILE] [--readable | -f json]
             monstore-tool PATH get PREFIX KEY [out FILE]
             """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "a map's name; or a prefix, a key, and 'out FILE' to keep the value in a file")
+    @Argument(help: "a map name; or a prefix and a key, optionally with 'out FILE' to save the value")
     var words: [String]
-    @Option(name: .shortAndLong, help: "the map's version (default: last committed)")
+    @Option(name: .shortAndLong, help: "version of the map (default: last committed)")
     var version: UInt64?
     @Option(name: .shortAndLong, help: "file to write to (default: standard output)")
     var out: String?
-    @Flag(name: .shortAndLong, help: "print the map for people, as Ceph's own tools do")
+    @Flag(name: .shortAndLong, help: "print the map as text, as Ceph's tools do")
     var readable = false
     @OptionGroup var format: FormatOption
 
@@ -33,7 +33,9 @@ struct Get: ParsableCommand {
         case 3 where words[2] == "out": throw ValidationError("output path not specified")
         default: throw ValidationError("unrecognized subcmd '\(words.dropFirst(2).first ?? "")'")
         }
-        if words.count == 1 && words[0].isEmpty { throw ValidationError("which map?") }
+        if words.count == 1 && words[0].isEmpty {
+            throw ValidationError("missing map name: expected monmap, osdmap, crushmap, mdsmap or mgr")
+        }
     }
 
     func run() throws {
@@ -51,18 +53,18 @@ struct Get: ParsableCommand {
         let service = name == "crushmap" ? "osdmap" : name
         guard let version = try version ?? reader.version(service, "last_committed") else {
             throw ToolError.notFound(
-                "there is no \(name) in the store: maps are monmap, osdmap, crushmap, mdsmap and mgr; a key takes its prefix "
-                    + "too (get PREFIX KEY)")
+                "no map named \(name) in the store; expected monmap, osdmap, crushmap, mdsmap or "
+                    + "mgr. To read a key, use `get PREFIX KEY`")
         }
         let key = service == "osdmap" ? "full_\(version)" : "\(version)"
         guard let value = try reader.value(of: StoreKey(service, key)) else {
             throw ToolError.notFound(
-                "there is no \(name) of version \(version) in the store (\(service)/\(key))")
+                "\(name) version \(version) not found: key \(service)/\(key) does not exist")
         }
         guard out != nil || readable || format.style != nil || isatty(1) == 0 else {
             throw ToolError(
                 status: 64,
-                description: "\(name) is binary: --readable shows it, --out FILE keeps it in a file")
+                description: "will not write the binary \(name) to a terminal; use --readable or --out FILE")
         }
         var output = try Output(path: out)
         if readable || format.style != nil {

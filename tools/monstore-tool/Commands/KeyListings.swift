@@ -6,7 +6,7 @@ import MonitorStore
 /// `dump-keys`: every key, `prefix / key` a line.
 struct DumpKeys: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "dump-keys", abstract: "Every key of the store, 'prefix / key' on each line.")
+        commandName: "dump-keys", abstract: "Lists all keys as 'prefix / key'.")
 
     @OptionGroup var store: StoreArgument
     @OptionGroup var format: FormatOption
@@ -32,10 +32,10 @@ struct DumpKeys: ParsableCommand {
 /// `list`: prefix and key, a tab between, URL-escaped.
 struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The keys, or those of one prefix, URL-escaped.")
+        abstract: "Lists all keys, or those with one prefix, URL-escaped.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "only this prefix") var prefix: String?
+    @Argument(help: "list only the keys with this prefix") var prefix: String?
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -46,10 +46,10 @@ struct List: ParsableCommand {
 /// `list-crc`: as `list`, with a checksum of prefix, key and value.
 struct ListCRC: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "list-crc", abstract: "The keys with a checksum of prefix, key and value.")
+        commandName: "list-crc", abstract: "Lists keys with a checksum of prefix, key and value.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "only this prefix") var prefix: String?
+    @Argument(help: "list only the keys with this prefix") var prefix: String?
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -59,10 +59,10 @@ struct ListCRC: ParsableCommand {
 
 /// `dump`: as `list`, with each value in hexadecimal after its key.
 struct Dump: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "The keys with their values in hexadecimal.")
+    static let configuration = CommandConfiguration(abstract: "Lists keys with a hex dump of each value.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "only this prefix") var prefix: String?
+    @Argument(help: "list only the keys with this prefix") var prefix: String?
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -73,10 +73,11 @@ struct Dump: ParsableCommand {
 /// `store-crc`: one checksum over everything, and a file with the listing and each key's checksum.
 struct StoreCRC: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "store-crc", abstract: "One checksum over the store; each key's goes to a file.")
+        commandName: "store-crc",
+        abstract: "Prints a checksum of the store, and writes each key's checksum to a file.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "file for the list of keys and their checksums") var out: String
+    @Argument(help: "output file for the keys and their checksums") var out: String
     @OptionGroup var format: FormatOption
 
     func run() throws {

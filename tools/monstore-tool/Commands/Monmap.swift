@@ -10,42 +10,47 @@ import StoreAnalysis
 /// `monmap`
 struct Monmap: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Shows the members that a store knows, or changes them while its monitor is stopped.",
+        abstract: "Shows the monmap of a store, or edits it while the monitor is stopped.",
         discussion: """
-            When a quorum is lost for good, --only NAME makes one survivor a cluster of one. It then serves \
-            clients, and new monitors can join it. Members that stay need the same change in each of their stores.
+            After a permanent loss of quorum, --only NAME turns one surviving monitor into a \
+            single-monitor cluster. It then serves clients, and new monitors can join. If several \
+            monitors remain, make the same change in each of their stores.
 
-            If the cluster went on after this store, its OSDs would delete the pools made since. Where an OSD of this host \
-            proves that it did, this wants a yes, or --yes. Where nothing is proven, it asks on a terminal.
+            If the cluster kept running after this store was last written, OSDs will delete the pools \
+            created since. If an OSD on this host has a newer osdmap, the command requires confirmation \
+            or --yes. If the local OSDs give no evidence either way, it asks only on a terminal.
 
-            The old database is kept beside the new one, and --undo puts it back, byte for byte.
+            The old database is kept next to the new one, and --undo restores it byte for byte.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: ArgumentHelp("these members stay, all others go", valueName: "a,b"))
+    @Option(help: ArgumentHelp("keep only these monitors", valueName: "a,b"))
     var only: String?
-    @Option(help: ArgumentHelp("these members go", valueName: "a,b"))
+    @Option(help: ArgumentHelp("remove these monitors", valueName: "a,b"))
     var remove: String?
     @Option(
         help: ArgumentHelp(
-            "a new member: an address, with ports if they aren't the usual ones", valueName: "name=addr"))
+            "add a monitor; ports are optional", valueName: "name=addr"))
     var add: [String] = []
     @Option(
         help: ArgumentHelp(
-            "a new address for a member; it keeps its ports if none are given", valueName: "name=addr")
+            "change a monitor's address; it keeps its ports unless you give new ones", valueName: "name=addr")
     )
     var move: [String] = []
-    @Flag(help: "put back the database from before the last change") var undo = false
-    @Flag(help: "only say what would change") var dryRun = false
-    @Flag(help: "this store was the last to change, or what came after it may be lost") var yes = false
+    @Flag(help: "restore the database from before the last change") var undo = false
+    @Flag(help: "show the change without making it") var dryRun = false
+    @Flag(help: "continue even if this store is outdated and later changes are lost") var yes = false
     @Option(
-        name: .customLong("for"), help: "next steps for systemd, cephadm, rook or proxmox (default: by PATH)")
+        name: .customLong("for"),
+        help: "print steps for systemd, cephadm, rook or proxmox (default: from PATH)")
     var deployment: Deployment?
     @OptionGroup var format: FormatOption
 
     func validate() throws {
         let hasChange = only != nil || remove != nil || !add.isEmpty || !move.isEmpty
-        if undo, hasChange || dryRun { throw ValidationError("--undo stands alone") }
+        if undo, hasChange || dryRun {
+            throw ValidationError("--undo cannot be combined with a change or with --dry-run")
+        }
     }
 
     func run() throws {
@@ -59,8 +64,8 @@ struct Monmap: ParsableCommand {
         if change.isEmpty { return try show(stored) }
         guard !stored.isHalfCopied else {
             throw ToolError.damaged(
-                "\(store.path) is an unfinished copy of another monitor's store, and a monitor empties it when it "
-                    + "starts: take the store of another member")
+                "cannot edit the monmap of \(store.path): its sync from another monitor did not "
+                    + "finish, so a monitor clears the store at startup; use another monitor's store")
         }
         let new = try change.apply(to: stored.map)
         // Members that go can have committed more than this store has.
@@ -71,8 +76,8 @@ struct Monmap: ParsableCommand {
         guard !dryRun else { return print("nothing changed (--dry-run)") }
         try age.stop(unless: yes, asksInDoubt: true)
         let kept = try write(new, over: stored, directory)
-        print("done. The old database: \(kept)")
-        print("to undo this: monstore-tool \(ShellWord.quoted(store.path)) monmap --undo")
+        print("monmap updated; old database kept at \(kept)")
+        print("to undo: monstore-tool \(ShellWord.quoted(store.path)) monmap --undo")
         printSteps(stored.map, new, directory)
     }
 
@@ -103,14 +108,16 @@ struct Monmap: ParsableCommand {
         let age = StoreAge(of: profile.osdMap)
         let meaning =
             switch age {
-            case .newest: "An OSD that runs here has seen no later one"
-            case .old(let proof): "It is OLD: \(proof). OSDs will DELETE the pools made since"
+            case .newest: "No active OSD on this host has a newer osdmap"
+            case .old(let proof): "The store is OUTDATED: \(proof). OSDs will DELETE the pools created since"
             case .unknown:
-                "If the cluster went on after that, OSDs will DELETE the pools made since: then use `monstore-tool recover`"
+                "If the cluster kept running after that, OSDs will DELETE the pools created "
+                    + "since; in that case use `monstore-tool recover`"
             }
         var output = Output()
         try output.line(
-            "the last change in this store: \(last ?? "unknown"), with OSD map \(profile.osdMap?.epoch ?? 0). \(meaning)"
+            "last change in this store: \(last ?? "unknown"), osdmap "
+                + "e\(profile.osdMap?.epoch ?? 0). \(meaning)"
         )
         try output.finish()
         return age
@@ -121,7 +128,8 @@ struct Monmap: ParsableCommand {
         func pairs(_ option: String, _ words: [String]) throws -> [(name: String, address: String)] {
             try words.map { word in
                 guard let equals = word.firstIndex(of: "="), equals != word.startIndex else {
-                    throw ValidationError("--\(option) \(word): NAME=ADDRESS is wanted, like b=10.0.0.7")
+                    throw ValidationError(
+                        "invalid --\(option) '\(word)': expected NAME=ADDRESS, such as b=10.0.0.7")
                 }
                 return (String(word[..<equals]), String(word[word.index(after: equals)...]))
             }
@@ -143,7 +151,7 @@ struct Monmap: ParsableCommand {
         } else {
             try output.write(stored.map.text(at: max(stored.map.minMonRelease, .pacific)))
             if stored.isHalfCopied {
-                try output.line("(the store is an unfinished copy of another monitor's)")
+                try output.line("(the store's sync from another monitor did not finish)")
             }
         }
         try output.finish()
@@ -154,7 +162,7 @@ struct Monmap: ParsableCommand {
         var rows: [[String]] = []
         for name in old.ranks + new.ranks.filter({ !old.contains($0) }) {
             let (before, after) = (old.monitors[name]?.publicAddresses, new.monitors[name]?.publicAddresses)
-            let what = after == nil ? "goes" : before == nil ? "is new" : before == after ? "stays" : "moves"
+            let what = after == nil ? "remove" : before == nil ? "add" : before == after ? "keep" : "move"
             let places =
                 before == after || before == nil || after == nil
                 ? "\(after ?? before ?? EntityAddressVector())"
@@ -164,10 +172,11 @@ struct Monmap: ParsableCommand {
         var output = Output()
         try TextColumns(rows: rows).write(to: &output, alignment: [])
         try output.line(
-            "a quorum is \(new.majority) of \(new.count) (before: \(old.majority) of \(old.count))")
+            "quorum requires \(new.majority) of \(new.count) monitors (was \(old.majority) of "
+                + "\(old.count))")
         if new.stretchModeEnabled, !new.contains(new.tiebreakerMonitor) {
             try output.line(
-                "stretch mode has lost its tiebreaker: set another with `ceph mon set_new_tiebreaker NAME`")
+                "stretch mode has no tiebreaker now; set one with `ceph mon set_new_tiebreaker NAME`")
         }
         try output.finish()
     }
@@ -177,7 +186,11 @@ struct Monmap: ParsableCommand {
     ) throws -> String {
         let exchange = try StoreExchange(directory, by: directory.engine, reason: "monmap")
         guard try StoredMonMap(in: SnapshotStore(path: directory.database)).map == stored.map else {
-            throw ToolError(status: 75, description: "\(store.path) has changed meanwhile: run this again")
+            throw ToolError(
+                status: 75,
+                description:
+                    "cannot edit the monmap of \(store.path): another process changed it; run the command again"
+            )
         }
         try exchange.linkTables()
         do {
@@ -204,20 +217,23 @@ struct Monmap: ParsableCommand {
             .steps(startOf: member ?? "NAME", new, isMoved: isMoved)
         if !others.isEmpty {
             steps.insert(
-                "make the same change in the stores of \(others.joined(separator: " and ")), all monitors stopped",
+                "with all monitors stopped, make the same change in the stores of "
+                    + "\(others.joined(separator: " and "))",
                 at: 0)
         }
         for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
         let gone = old.ranks.filter { !new.contains($0) }
         if !gone.isEmpty {
             print(
-                "Never start \(gone.joined(separator: " or ")) again on the old store: "
+                "Never start \(gone.joined(separator: " or ")) again with the old store: "
                     + (gone.count >= old.majority
-                        ? "together they would be a second cluster with the same OSDs."
-                        : "it would look for the old members.")
-                    + " A new monitor with an empty folder is fine.")
+                        ? "the removed monitors could form a second quorum for the same OSDs."
+                        : "it still has the old monmap.")
+                    + " Redeploying with an empty data directory is safe.")
         }
-        if deployment == nil { print("(for cephadm, Rook or Proxmox: --for cephadm, rook or proxmox)") }
+        if deployment == nil {
+            print("(for other deployments, pass --for cephadm, --for rook or --for proxmox)")
+        }
     }
 
     /// A monitor that ran on the changed store has given its OSDs later maps.
@@ -226,13 +242,15 @@ struct Monmap: ParsableCommand {
             try? SnapshotStore(path: path).version("osdmap", "last_committed")
         }
         guard let old = newest(kept), let new = newest(directory.database), old < new else { return }
-        let proof = "the monitor has made OSD map \(new) since, the kept store ends with \(old)"
+        let proof = "the monitor has since committed osdmap e\(new), and the old database ends at e\(old)"
         try StoreAge.old(proof).stop(unless: yes, asksInDoubt: false)
     }
 
     private func putBack(_ directory: MonitorDirectory) throws {
         guard let kept = StoreExchange.kept(of: directory, reason: "monmap").last else {
-            throw ToolError.notFound("no change of the monmap is kept beside \(directory.database)")
+            throw ToolError.notFound(
+                "nothing to undo: no database from before a monmap change exists next to "
+                    + "\(directory.database)")
         }
         try refuseOlderMaps(kept, directory)
         let isOnlyTheChange =
@@ -240,11 +258,11 @@ struct Monmap: ParsableCommand {
                 SnapshotStore(path: directory.database), SnapshotStore(path: kept),
                 outside: ["monmap", "mkfs"])) ?? false
         let replaced = try StoreExchange.putBack(kept, in: directory)
-        print("\(directory.database) is as it was before the last change of the monmap")
+        print("restored \(directory.database) to its state before the last monmap change")
         if isOnlyTheChange {
             StoreExchange.discard(replaced)
         } else {
-            print("the changed one has been written to since, so it is kept: \(replaced)")
+            print("the replaced database has later writes, so it is kept at \(replaced)")
         }
     }
 }

@@ -10,20 +10,22 @@ import StoreAnalysis
 /// `rebuild`
 struct Rebuild: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Ceph's command for OSD maps alone; 'rescue' saves more.",
+        abstract: "Rebuilds a store from OSD maps, like ceph-monstore-tool. Prefer 'rescue'.",
         discussion: """
-            Makes a store that monitors start on, from the maps that ceph-objectstore-tool --op update-mon-db has \
-            collected in it. Logins, configuration and file systems are lost, so use 'rescue' instead. The monitors that will be come from --monmap, \
-            or from mon_host and fsid of ceph.conf (-c, CEPH_CONF, /etc/ceph/ceph.conf) and the names in --mon-ids.
+            Turns the maps collected by 'ceph-objectstore-tool --op update-mon-db' into a store that a \
+            monitor can start on. Client keys that are not in --keyring, the configuration database and \
+            file systems are lost; 'rescue' recovers more. The new monmap comes from --monmap, or from \
+            mon_host and fsid in ceph.conf (-c, CEPH_CONF or /etc/ceph/ceph.conf) with the names in \
+            --mon-ids.
             """, shouldDisplay: false)
 
     @OptionGroup var store: StoreArgument
     @Option(help: "a keyring with the keys of mon. and client.admin") var keyring: String?
-    @Option(parsing: .upToNextOption, help: "names of the monitors, in mon_host's order (default: a b c …)")
+    @Option(parsing: .upToNextOption, help: "monitor names, in the order of mon_host (default: a b c …)")
     var monIds: [String] = []
-    @Option(help: "a monmap file, as monmaptool makes it") var monmap: String?
-    @Option(name: .shortAndLong, help: "ceph.conf") var conf: String?
-    @Flag(help: "also where this host's OSDs have seen later maps, and would delete pools") var yes = false
+    @Option(help: "a monmap file, as created by monmaptool") var monmap: String?
+    @Option(name: .shortAndLong, help: "path of ceph.conf") var conf: String?
+    @Flag(help: "continue even if local OSDs have newer osdmaps and would delete pools") var yes = false
     @OptionGroup var undo: UndoOption
 
     func run() throws {
@@ -46,7 +48,7 @@ struct Rebuild: ParsableCommand {
         do {
             ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.damaged("\(keyring): no keyring: \(error)")
+            throw ToolError.damaged("\(keyring) is not a valid keyring: \(error)")
         }
         guard !ring.keys.isEmpty else { throw ToolError.damaged("\(keyring) has no keys") }
         return ring
@@ -61,7 +63,8 @@ struct Rebuild: ParsableCommand {
                 return try MonMap.decode(from: ByteBuffer(bytes: bytes))
             } catch {
                 throw ToolError.damaged(
-                    "\(monmap) is no monmap: 'monmaptool --create' and 'ceph mon getmap -o FILE' make one (\(error))"
+                    "\(monmap) is not a valid monmap: \(error); create one with `monmaptool "
+                        + "--create` or `ceph mon getmap -o FILE`"
                 )
             }
         }
@@ -71,7 +74,8 @@ struct Rebuild: ParsableCommand {
                 ?? (access(standard, F_OK) == 0 ? standard : nil)
         else {
             throw ValidationError(
-                "which monitors? There is no \(standard): --monmap FILE, or -c ceph.conf with fsid and mon_host"
+                "cannot determine the monitors: \(standard) does not exist; pass --monmap FILE, "
+                    + "or -c with a ceph.conf that sets fsid and mon_host"
             )
         }
         return try MonMap(configurationFile: path, names: monIds)
@@ -84,14 +88,14 @@ struct RewriteCrush: ParsableCommand {
         commandName: "rewrite-crush",
         abstract: "Replaces a bad CRUSH map in all OSD maps after a good epoch.",
         discussion: """
-            The change is left as a proposal, which the monitors of a quorum agree on when they start. A \
-            monitor that is alone takes up none: use --commit there.
+            The change is stored as a Paxos proposal, which the monitors commit when they form a quorum. \
+            A single monitor ignores such proposals, so use --commit in a single-monitor cluster.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: "file with the good map (default: the good epoch's own)") var crush: String?
-    @Option(help: "the good epoch; -N counts back from the last one") var goodEpoch: Int64 = -1
-    @Flag(help: "apply the change at once, for a cluster of one monitor") var commit = false
+    @Option(help: "file with the good CRUSH map (default: that of the good epoch)") var crush: String?
+    @Option(help: "last good epoch; -N counts back from the newest") var goodEpoch: Int64 = -1
+    @Flag(help: "commit the change immediately, for a single-monitor cluster") var commit = false
     @OptionGroup var undo: UndoOption
 
     func run() throws {
@@ -125,7 +129,7 @@ struct RewriteCrush: ParsableCommand {
         do {
             return try CrushMap.decode(from: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.damaged("\(crush) is no CRUSH map, neither compiled nor as text (\(error))")
+            throw ToolError.damaged("\(crush) is not a compiled or decompiled CRUSH map: \(error)")
         }
     }
 }

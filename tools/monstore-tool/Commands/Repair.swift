@@ -8,18 +8,20 @@ import StoreAnalysis
 /// `repair`
 struct Repair: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Makes a copy in which all damage is mended that needs no guessing.",
+        abstract: "Writes a repaired copy of a store. The original is never changed.",
         discussion: """
-            Reads around damaged files, and takes nothing without its checksum. Then it restores what Paxos, the \
-            changes of maps and the whole maps know of each other. Where two values contradict each other and \
-            nothing proves which one is right, both stay, and the report names them. The store itself is never \
-            changed. Exit status as that of 'check' on the result.
+            Copies all data whose checksum is valid, and skips corrupt blocks. Then restores missing or \
+            corrupt values from the Paxos log, incrementals and full maps, and fixes the files in the \
+            data directory that would stop ceph-mon. If two values conflict and the store does not prove \
+            which is correct, both are kept and reported.
+
+            Exit status: as for 'check' on the copy.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: ArgumentHelp("where the mended copy goes (default: PATH.repaired)", valueName: "dir"))
+    @Option(help: ArgumentHelp("directory for the repaired copy (default: PATH.repaired)", valueName: "dir"))
     var into: String?
-    @Flag(help: "also where this host's OSDs have seen later maps, and would delete pools") var yes = false
+    @Flag(help: "continue even if local OSDs have newer osdmaps and would delete pools") var yes = false
 
     func run() throws {
         let began = ContinuousClock.now
@@ -27,7 +29,7 @@ struct Repair: ParsableCommand {
         let before = try CheckReport(of: directory)
         var output = Output()
         guard before.findings.contains(where: \.isRepairable) else {
-            try output.line("nothing that can be mended here")
+            try output.line("no repairable problems found")
             try before.write(
                 path: store.path, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
             try output.finish()
@@ -73,7 +75,7 @@ struct Repair: ParsableCommand {
         try StoreCopy.copy(
             directory, cursor, isFolder: store.isDataFolder(directory), to: target, engine,
             reportsProgress: false, output: &output)
-        for part in salvaged?.lostParts ?? [] { try output.line("damaged: \(part)") }
+        for part in salvaged?.lostParts ?? [] { try output.line("corrupt: \(part)") }
         return salvaged
     }
 
@@ -105,26 +107,28 @@ struct Repair: ParsableCommand {
     ) throws {
         guard report.isStartable else {
             return try output.line(
-                "next: no monitor starts on the copy. Give the cluster a new monitor in this one's place, or look for an "
-                    + "older store or a backup")
+                "next: a monitor cannot start on the copy. Replace this monitor, or recover from "
+                    + "an older store or a backup")
         }
         let monitors = (try? MonMap.stored(in: SnapshotStore(path: MonitorDirectory(path: target).database)))?
             .monitors.count
         if !isWhole, let monitors, monitors > 1 {
             try output.line(
-                "next: if others of the \(monitors) monitors work, remove this one ('ceph mon remove') and make it anew: it "
-                    + "copies everything from them. This copy is for a cluster that has no better store")
+                "next: if the other monitors have quorum, remove this one (`ceph mon remove`) "
+                    + "and redeploy it, so that it syncs from them. Use this copy only if no better "
+                    + "store exists")
         }
         if !isWhole {
             try output.line(
-                "where it is to run alone, its OSDs may know newer maps, and would DELETE the pools that it lacks: "
-                    + "`monstore-tool recover` takes their maps along")
+                "warning: if this copy runs as the only monitor, OSDs with newer osdmaps will "
+                    + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
+                    + "maps")
         }
         let (old, new) = (ShellWord.quoted(path), ShellWord.quoted(target))
         let damaged = ShellWord.quoted("\(path).damaged")
         try output.line(
-            "to use the copy, with the monitor stopped: mv -T \(old) \(damaged) && mv -T \(new) \(old) && "
-                + "chown -R --reference=\(damaged) \(old)")
+            "to use the copy, stop the monitor and run: mv -T \(old) \(damaged) && mv -T \(new) "
+                + "\(old) && chown -R --reference=\(damaged) \(old)")
     }
 }
 

@@ -4,15 +4,15 @@ import MonitorStore
 /// `show-versions`
 struct ShowVersions: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "show-versions", abstract: "The first and last committed version of a service.")
+        commandName: "show-versions", abstract: "Prints the first and last committed version of a service.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "monmap, osdmap, mdsmap, auth, logm, …") var service: String?
-    @Option(help: "the same, as ceph-monstore-tool has it") var mapType: String?
+    @Option(help: "the service, in the syntax of ceph-monstore-tool") var mapType: String?
     @OptionGroup var format: FormatOption
 
     func validate() throws {
-        if service == nil && mapType == nil { throw ValidationError("versions of what? (--map-type osdmap)") }
+        if service == nil && mapType == nil { throw ValidationError("missing service name, such as osdmap") }
     }
 
     func run() throws {

@@ -9,7 +9,7 @@ import NIOCore
 /// `exists`
 struct Exists: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Whether a key, or any key of a prefix, exists.")
+        abstract: "Tests whether a key, or any key with a prefix, exists.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String
@@ -50,7 +50,7 @@ struct KeyName: CustomStringConvertible {
 
 /// `crc`: a value's checksum.
 struct CRC: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "The checksum of a value.")
+    static let configuration = CommandConfiguration(abstract: "Prints the checksum of a value.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String
@@ -83,7 +83,8 @@ struct CRC: ParsableCommand {
 /// `get-size`: the size of the database, and of a value.
 struct GetSize: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "get-size", abstract: "The size of the database's files, or of a value too.")
+        commandName: "get-size",
+        abstract: "Prints the size of the database files, and optionally of one value.")
 
     @OptionGroup var store: StoreArgument
     @Argument var prefix: String?
@@ -91,7 +92,7 @@ struct GetSize: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func validate() throws {
-        if prefix != nil && key == nil { throw ValidationError("a key is needed beside the prefix") }
+        if prefix != nil && key == nil { throw ValidationError("missing key after the prefix") }
     }
 
     func run() throws {

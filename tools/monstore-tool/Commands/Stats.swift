@@ -4,10 +4,10 @@ import CephTypes
 /// `stats`
 struct Stats: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The statistics of the database itself.",
+        abstract: "Prints database statistics.",
         discussion: """
-            Plain, this is ceph-kvstore-tool's output, which for LevelDB is a heading and nothing else; \
-            -f json tells levels, tables, logs and sizes. 'summary' shows them to people.
+            The plain output is only a heading, like that of ceph-kvstore-tool for LevelDB. Use -f json \
+            for levels, tables, logs and sizes, or 'summary' for an overview.
             """)
 
     @OptionGroup var store: StoreArgument

@@ -10,21 +10,22 @@ import NIOCore
 /// `store-copy`: of a data folder as ceph-monstore-tool does it, of a database as ceph-kvstore-tool does it.
 struct StoreCopy: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "store-copy", abstract: "Copies every key to a new store.",
+        commandName: "store-copy", abstract: "Copies all keys to a new store.",
         discussion: """
-            Given a data folder, the copy is a data folder, with the small files beside the store. Given a \
-            store.db, the copy is a database alone. The store may be in use: the copy is of one moment.
+            If PATH is a data directory, the copy is a data directory with the keyring and the other \
+            metadata files. If PATH is a store.db, only the database is copied. The monitor may be \
+            running: the copy is a consistent snapshot.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "a path that does not exist yet, or an empty folder") var target: String
-    @Argument(help: "keys in each transaction") var keysPerTransaction: Int = 128
-    @Argument(help: "leveldb or rocksdb (default: the store's own engine)") var backend: String?
+    @Argument(help: "a new path or an empty directory") var target: String
+    @Argument(help: "keys per transaction") var keysPerTransaction: Int = 128
+    @Argument(help: "leveldb or rocksdb (default: same as the source)") var backend: String?
 
     func validate() throws {
         if keysPerTransaction < 1 { throw ValidationError("invalid num_keys_per_tx: \(keysPerTransaction)") }
         if let backend, StoreEngine(rawValue: backend) == nil {
-            throw ValidationError("a copy can be leveldb or rocksdb, not \(backend)")
+            throw ValidationError("invalid backend '\(backend)': expected leveldb or rocksdb")
         }
     }
 

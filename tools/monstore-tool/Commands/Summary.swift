@@ -8,7 +8,7 @@ import StoreAnalysis
 /// `summary`: the contents of a store, a row for each prefix.
 struct Summary: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Whose store it is, when it was last written, what takes its space, and why.")
+        abstract: "Shows a store's cluster, last write and space usage.")
 
     @OptionGroup var store: StoreArgument
     @OptionGroup var format: FormatOption
@@ -60,14 +60,14 @@ struct Summary: ParsableCommand {
         let bytes = prefixes.reduce(0) { $0 + $1.bytes }
         try writeIdentity(StoreProfile(reader), path: path, to: &output)
         if let release = files.directory?.minMonRelease {
-            try output.line("made for   monitors of \(release) or newer")
+            try output.line("requires   \(release) or later")
         }
         try output.line("on disk    \(CephUnits.bytes(files.bytes)), \(files.kind)")
         try output.line("live       \(prefixes.reduce(0) { $0 + $1.keys }) keys, \(CephUnits.bytes(bytes))")
         if let directory = files.directory, let holder = try StoreHolder.find(of: directory.database) {
             try output.line("in use by  \(holder)")
         }
-        try output.line("go on      monstore-tool \(ShellWord.quoted(path)) check")
+        try output.line("next       monstore-tool \(ShellWord.quoted(path)) check")
         try output.line("")
         let growth = growth(files, reader, prefixes)
         for reason in growth.reasons {
@@ -86,15 +86,15 @@ struct Summary: ParsableCommand {
         try output.line("store      \(path)" + (own.map { ", mon.\($0)" } ?? ""))
         if let map = profile.monMap {
             try output.line("cluster    \(map.fsid), \(map.minMonRelease.name)")
-            try output.line("members    \(profile.members.joined(separator: ", "))")
+            try output.line("monitors   \(profile.members.joined(separator: ", "))")
         }
         if profile.isHalfCopied {
-            try output.line("state      an unfinished copy of another monitor's store: it is no use alone")
+            try output.line("state      unusable: its sync from another monitor did not finish")
         }
         var last = "Paxos version \(profile.lastCommitted)"
         if let time = profile.lastChange { last = "\(time.toTheSecond) UTC, " + last }
         if let version = profile.uncommitted {
-            last += " (\(version) is accepted, and perhaps committed elsewhere)"
+            last += " (\(version) is accepted, and other monitors may have committed it)"
         }
         try output.line("last write \(last)")
     }

@@ -18,7 +18,7 @@ struct TraceReader: ~Copyable {
         var status = stat()
         guard stat(path, &status) == 0 else { throw ToolError.file(path) }
         guard status.st_mode & S_IFMT == S_IFREG else {
-            throw ToolError(status: 74, description: "\(path): no regular file")
+            throw ToolError(status: 74, description: "cannot read \(path): not a regular file")
         }
         let file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { throw ToolError.file(path) }
@@ -41,7 +41,7 @@ struct TraceReader: ~Copyable {
         let length = Int(head.getInteger(at: 2, endianness: .little, as: UInt32.self) ?? 0)
         guard length <= size - offset - 6 else {
             throw ToolError.damaged(
-                "\(path): the transaction at byte \(offset) has \(length) bytes, but the file ends before")
+                "\(path) is truncated: the transaction at byte \(offset) needs \(length) bytes")
         }
         let bytes = try read(6 + length, at: offset)
         defer { offset += 6 + length }
@@ -76,12 +76,12 @@ struct TraceReader: ~Copyable {
 /// `dump-trace`
 struct DumpTrace: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "dump-trace", abstract: "The transactions of a trace file.")
+        commandName: "dump-trace", abstract: "Prints the transactions in a trace file.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "the trace file") var file: String
     @Option(name: .shortAndLong, help: "first transaction") var start: UInt64 = 0
-    @Option(name: .shortAndLong, help: "the one after the last") var end: UInt64 = .max
+    @Option(name: .shortAndLong, help: "stop before this transaction") var end: UInt64 = .max
     @OptionGroup var format: FormatOption
 
     func validate() throws {
@@ -126,7 +126,7 @@ struct ReplayTrace: ParsableCommand {
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "the trace file") var file: String
-    @Option(name: .shortAndLong, help: "how many times") var numReplays: Int = 1
+    @Option(name: .shortAndLong, help: "number of times to replay the trace") var numReplays: Int = 1
     @OptionGroup var undo: UndoOption
 
     func run() throws {

@@ -4,7 +4,7 @@ import Monitor
 /// `completion bash|zsh|fish`
 struct Completion: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prints the completion script of a shell.",
+        abstract: "Prints a shell completion script.",
         discussion: """
             bash: source <(monstore-tool completion bash)
             zsh:  source <(monstore-tool completion zsh), after compinit
@@ -59,7 +59,7 @@ struct Completion: ParsableCommand {
 /// `complete WORDS…`, for the scripts
 struct Complete: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prints the words that can stand in the last one's place.", shouldDisplay: false)
+        abstract: "Prints the completions of the last word.", shouldDisplay: false)
 
     @Argument(parsing: .captureForPassthrough) var words: [String] = []
 
