@@ -1,19 +1,19 @@
 import CephTypes
 import MonitorStore
 
-/// The findings of a check, and its extent.
+/// The findings of a check, and how much of the store it covered.
 public struct CheckReport: Sendable {
-    /// Errors first.
+    /// The findings, with errors first.
     public let findings: [Finding]
-    /// The number of findings that were not kept.
+    /// The number of findings that exceeded the limit and were dropped.
     public let dropped: Int
     public let keys: UInt64
-    /// Values of a known type.
+    /// The number of values whose type is known.
     public let values: UInt64
     /// The number of services with keys in the store.
     public let services: Int
 
-    /// The report of a database that can't even be opened.
+    /// Creates the report for a database that cannot be opened.
     public init(unreadable error: StoreError) {
         let sentence = "\(error.description); \(StoreChecker.unreadable)"
         findings = [Finding(.error, "database", sentence, mend: .salvage)]
@@ -25,7 +25,7 @@ public struct CheckReport: Sendable {
         (self.keys, self.values, self.services) = (keys, values, services)
     }
 
-    /// The same without what is told of a monitor's own keys, which no copy of a store has.
+    /// This report without findings about per-monitor keys, which backups do not contain.
     public var ofBackup: CheckReport {
         CheckReport(
             findings: findings.filter { finding in
@@ -33,10 +33,10 @@ public struct CheckReport: Sendable {
             }, dropped: dropped, keys: keys, values: values, services: services)
     }
 
-    /// Whether files are damaged, so that the store must be read around the damage.
+    /// Whether database files are corrupt, so that only their intact parts can be read.
     public var needsSalvage: Bool { findings.contains { $0.mend == .salvage } }
 
-    /// Whether a monitor goes on after it has read the store, if that was tried.
+    /// Whether a monitor can start on the store, as far as the check tested that.
     public var isStartable: Bool {
         !findings.contains { ["start", "database", "monitor/magic"].contains($0.place) }
     }
@@ -45,10 +45,10 @@ public struct CheckReport: Sendable {
         findings.count { $0.severity == severity }
     }
 
-    /// Whether there is nothing but information.
+    /// Whether the report has no errors and no warnings.
     public var isClean: Bool { count(.error) == 0 && count(.warning) == 0 && dropped == 0 }
 
-    /// `clean`, or `2 errors, 1 warning`.
+    /// The overall result, such as `clean` or `2 errors, 1 warning`.
     public var verdict: String {
         if isClean { return "clean" }
         let parts = [(count(.error), "error"), (count(.warning), "warning"), (dropped, "more finding")]
@@ -56,10 +56,10 @@ public struct CheckReport: Sendable {
             .joined(separator: ", ")
     }
 
-    /// `checked 1200 keys, 1100 values of 10 services`
+    /// The coverage of the check, such as `checked 1200 keys, 1100 values of 10 services`.
     public var extent: String { "checked \(keys) keys, \(values) values of \(services) services" }
 
-    /// - Parameter path: as the user gave it, for the commands.
+    /// - Parameter path: the store's path as the user gave it, for the suggested commands.
     public func dump(
         path: String, isBackup: Bool = false, seconds: Double, to formatter: inout CephFormatter
     ) {

@@ -3,11 +3,11 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Puts a good CRUSH map into all OSD maps after a known-good epoch, as `ceph-monstore-tool rewrite-crush`
-/// does, for clusters whose monitors crash on a bad one. The change is written as a proposal, on which the
-/// monitors agree when they start.
+/// Replaces the CRUSH map in all OSD maps after a known-good epoch, like `ceph-monstore-tool rewrite-crush`.
+/// This recovers a cluster whose monitors crash on a bad CRUSH map. The change is stored as a Paxos proposal,
+/// which the monitors commit at startup.
 ///
-/// Ceph's tool stores the incrementals that it rewrites under epoch 0; here each keeps its own.
+/// Ceph's tool stores the rewritten incrementals under epoch 0. This type stores each under its own epoch.
 public struct CrushRewrite {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
@@ -20,7 +20,7 @@ public struct CrushRewrite {
     private let store: any KeyValueReader
 
     /// - Parameters:
-    ///   - store: only read.
+    ///   - store: the store to read. It is not modified.
     ///   - goodEpoch: a negative number counts back from the last committed epoch.
     ///   - crush: the new map; nil takes that of the good epoch.
     public init(_ store: any KeyValueReader, goodEpoch: Int64, crush: CrushMap?) throws {
@@ -57,7 +57,7 @@ public struct CrushRewrite {
         return content
     }
 
-    /// Wraps the content as a value on which the monitors still have to agree.
+    /// Wraps the content as an uncommitted Paxos proposal.
     public func proposal(_ content: StoreTransaction, report: (String) -> Void) throws -> StoreTransaction {
         let version = try nextPaxosVersion
         let bytes = content.encoded()
@@ -65,13 +65,14 @@ public struct CrushRewrite {
         var transaction = StoreTransaction()
         transaction.put("paxos", version, bytes)
         transaction.put("paxos", "pending_v", version: version)
-        // Above every number that a monitor has accepted, and different from any monitor's own.
+        // The proposal number must exceed every accepted one, and differ from those that monitors generate.
         let accepted = try store.version("paxos", "accepted_pn") ?? 0
         transaction.put("paxos", "pending_pn", version: (accepted / 100 &+ 4) &* 100 &+ 1)
         return transaction
     }
 
-    /// Wraps the content as a committed value of this store: a single monitor takes up no proposals.
+    /// Wraps the content as a committed Paxos version, because a single monitor ignores uncommitted
+    /// proposals.
     public func commit(_ content: StoreTransaction) throws -> StoreTransaction {
         let version = try nextPaxosVersion
         var transaction = StoreTransaction()

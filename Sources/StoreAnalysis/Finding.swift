@@ -1,36 +1,36 @@
 import CephTypes
 import MonitorStore
 
-/// A result of a check.
+/// A problem or observation that a check reports.
 public struct Finding: Hashable, Sendable {
     public enum Severity: String, CaseIterable, Sendable {
-        /// A monitor fails on it, or answers with data that was never agreed on.
+        /// A monitor fails, or serves data that was never committed.
         case error
-        /// A monitor works with it, but it takes space or shows an earlier failure.
+        /// A monitor still works, but the store wastes space or needs attention.
         case warning
-        /// Worth knowing, but harmless.
+        /// The finding is informational.
         case info
     }
 
-    /// The way to correct it.
+    /// How a finding can be fixed.
     public enum Mend: Hashable, Sendable {
         case nothing
-        /// The command `repair` corrects it.
+        /// The `repair` command changes keys in the database.
         case repair(Remedy)
         /// The `repair` command changes a metadata file in the data directory.
         case repairFile(FileRepair)
-        /// The command `repair` reads around damaged files.
+        /// The `repair` command copies the intact parts of corrupt database files.
         case salvage
-        /// The reason why `repair` leaves it, and advice for the operator.
+        /// The `repair` command cannot help; the text advises the operator.
         case advice(String)
     }
 
     public let severity: Severity
-    /// The place: `osdmap/full_57`, or a file's name.
+    /// The affected key or file, such as `osdmap/full_57`.
     public let place: String
     public internal(set) var sentence: String
     public internal(set) var mend: Mend
-    /// All remedies that checks have suggested for this place, in case one does not help.
+    /// All remedies that checks suggested for this key, in case the first one fails.
     public internal(set) var remedies: [Remedy] = []
 
     public init(_ severity: Severity, _ place: String, _ sentence: String, mend: Mend = .nothing) {
@@ -49,10 +49,10 @@ public struct Finding: Hashable, Sendable {
         if case .repairFile(let repair) = mend { repair } else { nil }
     }
 
-    /// Whether the command `repair` does something about it.
+    /// Whether the `repair` command acts on this finding.
     public var isRepairable: Bool { remedy != nil || fileRepair != nil || mend == .salvage }
 
-    /// The text after "mend:", for a store at `path`; nil if there is nothing to do.
+    /// Returns the suggested fix for a store at `path`, or nil if no action is needed.
     /// - Parameter isBackup: whether the store is a backup in one file.
     public func mendText(path: String, isBackup: Bool = false) -> String? {
         switch mend {
@@ -65,29 +65,30 @@ public struct Finding: Hashable, Sendable {
     }
 }
 
-/// A change that corrects something without guessing. It contains no values, because the report of a large
-/// store must not hold its maps: they are looked up when it is applied.
+/// A change to the database that the store itself proves correct. Values are looked up when the remedy is
+/// applied, so that the report of a large store does not hold its maps in memory.
 public enum Remedy: Hashable, Sendable {
     case put(StoreKey, number: UInt64)
-    /// Writes the text by which a monitor knows its store. It is the same in all.
+    /// Writes `monitor/magic`, which is the same in every store.
     case putMagic
     /// Erases every existing version from `from` to `through`. `infix` is empty or `full_`.
     case eraseVersions(prefix: String, infix: String, from: UInt64, through: UInt64)
     /// Restores a key's value from this Paxos version.
     case replay(StoreKey, paxosVersion: UInt64)
-    /// Lets the Paxos log of a cluster's only monitor begin anew, empty, at this version. Those before it are erased.
+    /// Restarts the Paxos log with an empty transaction at this version, and erases earlier versions. This is
+    /// safe only in a single-monitor cluster.
     case restartLog(UInt64)
-    /// Makes a full OSD map from the one before it and the increment.
+    /// Rebuilds a full OSD map from the previous map and the incremental.
     case rebuildFullMap(UInt64)
     /// Lets the OSD map history begin at this epoch, and unpins the full maps before it.
     case restartOSDMaps(UInt64)
 
-    /// Remedies of a lower stage come first. A new check follows them, because it may judge the other
-    /// findings differently.
+    /// The order of repairs, lowest first. The store is checked again after each stage, because a repair can
+    /// change the other findings.
     var stage: Int {
         switch self {
         case .put(let key, _) where key.prefix == "paxos": key.key == "first_committed" ? 2 : 0
-        // What Paxos still has is taken before anything of it goes.
+        // Values must be restored from the Paxos log before any of the log is erased.
         case .replay: 1
         case .restartLog: 2
         case .eraseVersions(let prefix, _, _, _): prefix == "paxos" ? 2 : 4
@@ -116,12 +117,12 @@ extension Remedy: CustomStringConvertible {
     }
 }
 
-/// Collects findings. Their number is limited, so that a badly damaged store does not fill the memory.
+/// Collects findings up to a limit, so that a badly corrupt store cannot exhaust memory.
 struct FindingList {
     static let limit = 20_000
 
     private(set) var findings: [Finding] = []
-    /// The number of findings that were not kept.
+    /// The number of findings that exceeded the limit.
     private(set) var dropped = 0
 
     mutating func add(
@@ -139,8 +140,8 @@ struct FindingList {
         findings.append(finding)
     }
 
-    /// Errors first. Findings with the same severity and place are joined, because several checks may find
-    /// the same damage. If any of them has a repair, it applies to all.
+    /// Returns the findings, with errors first. Findings with the same severity and key are merged, because
+    /// several checks may detect the same corruption. A remedy for one of them applies to all.
     func sorted() -> [Finding] {
         var merged: [Finding.Severity: [Finding]] = [:]
         var remedies: [String: [Remedy]] = [:]

@@ -3,17 +3,18 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A change of the members in a store on which no monitor runs: after the loss of a quorum, or a move to other addresses.
-/// The same change makes the same bytes in the store of every member, so the members agree afterwards.
+/// An offline edit of the monmap, after a loss of quorum or a change of addresses. The result is
+/// deterministic, so monitors agree after the same edit is applied to each store.
 public struct MonMapChange: Sendable {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
     }
 
-    /// The members that stay; nil keeps all.
+    /// The monitors to keep; nil keeps all.
     public var only: [String]?
     public var removed: [String] = []
-    /// Names with addresses, as in `mon_host`. A host alone keeps the ports of a member that moves.
+    /// The monitors to move, with addresses in `mon_host` syntax. An address without ports keeps the old
+    /// ports.
     public var moved: [(name: String, address: String)] = []
     public var added: [(name: String, address: String)] = []
 
@@ -21,10 +22,10 @@ public struct MonMapChange: Sendable {
 
     public var isEmpty: Bool { only == nil && removed.isEmpty && moved.isEmpty && added.isEmpty }
 
-    /// The changed map, of the next epoch.
+    /// Returns the edited map, with the next epoch.
     public func apply(to map: MonMap) throws -> MonMap {
         var new = map
-        // They say which ranks the last change took away.
+        // The removed ranks describe only the most recent change.
         new.removedRanks = []
         for name in (only ?? []) + removed + moved.map(\.name) where !map.contains(name) {
             throw Failure(
@@ -100,19 +101,19 @@ public struct MonMapChange: Sendable {
 }
 
 extension MonMap {
-    /// `a, b, c` in the order of the ranks.
+    /// The monitor names in rank order, such as `a, b, c`.
     public var nameList: String { ranks.joined(separator: ", ") }
 }
 
-/// The monmap that a monitor takes from its store when it starts (`obtain_monmap`, src/ceph_mon.cc).
+/// The monmap that a monitor loads from its store at startup (`obtain_monmap`, src/ceph_mon.cc).
 public struct StoredMonMap: Sendable {
     public let map: MonMap
-    /// The version in the store; nil for a new store, which has only the map that it was made with.
+    /// The committed version, or nil if the map comes from mkfs or from an unfinished sync.
     public let version: UInt64?
-    /// Whether the store is an unfinished copy of another. A monitor empties it when it starts.
+    /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
     public let isHalfCopied: Bool
 
-    /// - Throws: ``MonMapChange/Failure`` if the store has none.
+    /// - Throws: ``MonMapChange/Failure`` if the store has no monmap.
     public init(in store: some KeyValueReader) throws {
         isHalfCopied = try store.value(of: StoreKey("mon_sync", "in_sync")) != nil
         if isHalfCopied, let value = try store.value(of: StoreKey("mon_sync", "latest_monmap")) {
@@ -136,7 +137,7 @@ public struct StoredMonMap: Sendable {
         (map, version) = (try MonMap.decode(from: value), nil)
     }
 
-    /// Writes a map in the place of this one, as `ceph-mon --inject-monmap` does.
+    /// Returns a transaction that replaces this map, like `ceph-mon --inject-monmap`.
     public func replacement(by new: MonMap) -> StoreTransaction {
         var transaction = StoreTransaction()
         let level = max(new.minMonRelease, .pacific)

@@ -2,7 +2,8 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-// A monitor's own data (src/mon/Monitor.cc, `preinit`, `sync_start`; src/ceph_mon.cc).
+// Checks of the per-monitor keys, which Paxos does not replicate (src/mon/Monitor.cc, `preinit`,
+// `sync_start`; src/ceph_mon.cc).
 
 extension StoreChecker {
     mutating func checkMonitor() throws {
@@ -12,7 +13,7 @@ extension StoreChecker {
     }
 
     private mutating func checkIdentity() throws {
-        // mkfs writes this before anything else.
+        // Even a new store has keys, because mkfs writes the magic first.
         guard scan.keys > 0 else {
             list.add(.error, "database", "contains no keys", mend: .advice(Self.elsewhere))
             return

@@ -1,18 +1,18 @@
 import CephTypes
 import MonitorStore
 
-// Paxos's own data: one transaction for each version from `first_committed` to `last_committed`, and the
-// value of an unfinished round (src/mon/Paxos.cc).
+// Checks of the Paxos log. It has one transaction for each version from `first_committed` to
+// `last_committed`, and may have one uncommitted value (src/mon/Paxos.cc).
 
-/// The numbers of Paxos, and the versions that can be read.
+/// The Paxos counters and the readable versions.
 struct PaxosState {
     let first: UInt64?
     let last: UInt64?
-    /// What was being agreed on when the store was left.
+    /// The version that was proposed last.
     var pending: UInt64?
     let versions: VersionRuns
 
-    /// The unbroken chain that ends with `last_committed`.
+    /// The contiguous range of readable versions that ends at `last_committed`.
     var chain: ClosedRange<UInt64>? {
         guard let last, let run = versions.run(containing: last) else { return nil }
         return max(run.lowerBound, min(first ?? 0, last))...last
@@ -20,10 +20,10 @@ struct PaxosState {
 }
 
 extension StoreChecker {
-    /// - Returns: the replayed values; nil if there are none.
+    /// - Returns: the result of replaying the log, or nil if the store has no log.
     mutating func checkPaxos() throws -> PaxosReplay? {
         guard scan.prefixes["paxos"] != nil else {
-            // The state after mkfs, before the first start.
+            // A store has no log between mkfs and the first start.
             if scan.prefixes["mkfs"] == nil, scan.keys > 0 {
                 list.add(
                     .warning, "paxos", "has no keys: this monitor has never joined a quorum")
@@ -37,7 +37,7 @@ extension StoreChecker {
         try checkPaxosLast(state)
         checkPaxosFirst(state)
         try checkPaxosPending(state)
-        // Values above last_committed may never have been agreed on.
+        // Versions above last_committed may never have been committed.
         let end = state.chain?.upperBound ?? state.versions.newest(upTo: state.last ?? .max) ?? 0
         let replay = try PaxosReplay(
             state.versions.versions.filter { $0 <= end }, unbrokenFrom: state.chain?.lowerBound ?? .max,
@@ -73,7 +73,7 @@ extension StoreChecker {
     ) throws -> (version: UInt64, proof: String)? {
         if let version = try lastFromPending(state, above: last) { return (version, "pending_v proves it") }
         guard let newest = state.versions.last, newest > last else { return nil }
-        // The next one may be pending, and one that lies apart may be a stray.
+        // The version after last_committed may be uncommitted, and one after a gap may be a stray key.
         if let run = state.versions.run(containing: last) {
             guard newest - last > 1, run.contains(newest) else { return nil }
         }
@@ -81,8 +81,9 @@ extension StoreChecker {
         return (newest, "its changes are in the store")
     }
 
-    /// The newest value, if those between it and `last_committed` are lost and `pending_v` names none that is there. It was
-    /// being agreed on, and is no stray, if its changes continue what the services have.
+    /// Returns the newest version if it is the real pending one, although `pending_v` is wrong and the
+    /// versions between it and `last_committed` are lost. The evidence is that its changes advance the
+    /// services' counters.
     private func newestAfterLoss(_ state: PaxosState) throws -> UInt64? {
         guard let last = state.last, let newest = state.versions.last, newest > last, newest - last > 1,
             state.versions.run(containing: last)?.contains(newest) != true,
@@ -97,15 +98,16 @@ extension StoreChecker {
         return !steps.isEmpty && steps.allSatisfy(\.self) ? newest : nil
     }
 
-    /// A value is proposed only when the one before it is committed. So `pending_v` shows what was committed, even if
-    /// `last_committed` does not (`Paxos::begin`).
+    /// Derives the last committed version from `pending_v`. A version is proposed only after its predecessor
+    /// was committed (`Paxos::begin`).
     private func lastFromPending(_ state: PaxosState, above last: UInt64) throws -> UInt64? {
         guard let pending = state.pending, pending > 1, pending - 1 > last,
             let run = state.versions.run(containing: pending)
         else { return nil }
         if try isApplied(pending) { return pending }
         if run.contains(pending - 1) { return pending - 1 }
-        // The one before is lost. What a single monitor has accepted it commits when it starts.
+        // The previous version is lost. A single monitor is its own quorum, so its accepted value counts as
+        // committed.
         return try monitorCount() == 1 ? pending : nil
     }
 
@@ -138,12 +140,12 @@ extension StoreChecker {
             .error, key, "is \(last), but version \(last) is unreadable; the newest is \(newest)", mend: mend)
     }
 
-    /// Corrects a chain that ends before `last_committed`, if no other monitor knows more. The counter is wrong where the
-    /// services have just what the newest version gave them, or where it is above `pending_v`: no such version was ever agreed
-    /// on. Otherwise the versions are lost; but the services have their results, and they are not needed any more.
+    /// Chooses the repair for a single monitor whose log ends before `last_committed`. The counter is wrong
+    /// if the services are at the state of the newest readable version, or if the counter exceeds
+    /// `pending_v`. Otherwise the versions are lost, but they were already applied and are no longer needed.
     private func lastMend(_ last: UInt64, _ newest: UInt64, _ state: PaxosState) throws -> Remedy {
         let isThere = try reader.value(of: StoreKey("paxos", "\(last)")) != nil
-        // A `pending_v` that may be old proves nothing.
+        // A `pending_v` that may be outdated proves nothing.
         let isBeyond = state.pending.map { last > $0 } ?? false && !mayBeOld(StoreKey("paxos", "pending_v"))
         guard try !isThere && (isBeyond || isApplied(newest)) else { return .restartLog(last) }
         return .put(StoreKey("paxos", "last_committed"), number: newest)
@@ -180,8 +182,8 @@ extension StoreChecker {
         }
     }
 
-    /// Only monitors that have fallen behind read old values, and if those are gone, they copy the whole
-    /// store. So everything before a hole can be trimmed (`Paxos::trim`).
+    /// Reports gaps in the log. Only lagging monitors read old versions, and they fall back to a full sync,
+    /// so everything before a gap can be trimmed (`Paxos::trim`).
     private mutating func checkPaxosChain(
         _ range: ClosedRange<UInt64>, _ run: ClosedRange<UInt64>?, _ versions: VersionRuns
     ) {
@@ -243,7 +245,7 @@ extension StoreChecker {
                 .info, "paxos/\(next)",
                 "is an uncommitted value; the monitors propose it again after the next election")
         } else {
-            // Paxos::collect takes it for a pending value, whatever pending_v says.
+            // Paxos::collect treats this version as uncommitted, regardless of pending_v.
             list.add(
                 .warning, "paxos/\(next)", "is above last_committed, but pending_v does not refer to it",
                 mend: .advice("start the monitor, which treats it as an uncommitted value and proposes it"))

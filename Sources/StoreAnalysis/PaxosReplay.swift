@@ -3,18 +3,19 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The effect of Paxos's transactions on every key that they touch. Of each value only a fingerprint is kept.
+/// The result of replaying the Paxos log, for every key that it touches. Only a fingerprint of each value is
+/// kept.
 struct PaxosReplay {
     struct Outcome {
         let paxosVersion: UInt64
-        /// Nil for a key that was erased.
+        /// The final value, or nil if the key was erased.
         let value: Fingerprint?
     }
 
     struct Fingerprint: Hashable {
         let length: Int
         let crc: UInt32
-        /// The value of a counter.
+        /// The value as a counter, if it is eight bytes long.
         let number: UInt64?
 
         init(_ value: ByteBuffer) {
@@ -25,14 +26,15 @@ struct PaxosReplay {
     }
 
     private(set) var outcomes: [StoreKey: Outcome] = [:]
-    /// Values that were overwritten or erased since. A store that has one of them missed what came later.
+    /// Values that a later version overwrote or erased. A store that has one of them missed that later write.
     private(set) var earlier: [StoreKey: Set<Fingerprint>] = [:]
-    /// Ranges that were erased, in order.
+    /// The erased key ranges, in commit order.
     private(set) var erasedRanges: [(prefix: String, start: String, end: String, paxosVersion: UInt64)] = []
-    /// From this version on none is missing. What came before may have been changed by one that is.
+    /// The start of the contiguous end of the log. A lost version may have overwritten the results of earlier
+    /// ones.
     let unbrokenFrom: UInt64
 
-    /// - Parameter versions: those that can be read, ascending.
+    /// - Parameter versions: the readable versions, in ascending order.
     init(_ versions: [UInt64], unbrokenFrom: UInt64, in reader: any KeyValueReader) throws {
         self.unbrokenFrom = unbrokenFrom
         for version in versions {
@@ -43,7 +45,7 @@ struct PaxosReplay {
     }
 
     private mutating func apply(_ operation: StoreTransaction.Operation, _ version: UInt64) {
-        // Paxos's own keys also change outside its transactions.
+        // Keys with the paxos prefix are also written outside Paxos transactions.
         guard operation.prefix != "paxos" else { return }
         switch operation {
         case .put(let key, let value): set(key, Fingerprint(value), version)
@@ -65,7 +67,7 @@ struct PaxosReplay {
         outcomes[key] = Outcome(paxosVersion: version, value: value)
     }
 
-    /// Whether the store contains the value that was agreed on.
+    /// Whether the store contains the committed value.
     func agrees(_ key: StoreKey, _ outcome: Outcome, in reader: any KeyValueReader) throws -> Bool {
         try reader.value(of: key).map(Fingerprint.init) == outcome.value
     }

@@ -2,10 +2,10 @@ import CephTypes
 import MonitorStore
 
 extension StoreRepairer {
-    /// What the store had, and has no more: by name, with the reason.
+    /// Returns one line for each key that the repair could not recover.
     /// - Parameters:
-    ///   - names: keys whose changes stood in damaged files.
-    ///   - report: the check of the result. What it tells is not repeated.
+    ///   - names: keys that were written in the corrupt parts of the files.
+    ///   - report: the check of the repaired store. Its findings are not repeated.
     public func lost(of names: [StoreKey], after report: CheckReport) throws -> [String] {
         let replay = try PaxosReplay(of: store)
         let keys = try names.filter { try isLost($0, replay) }
@@ -29,13 +29,13 @@ extension StoreRepairer {
         guard let number = versionNumber(of: key) else {
             return !isThere || mayBeOld(key)
         }
-        // A version is written once. Trimmed ones are of no use to anybody.
+        // A version is written only once, and trimmed versions are not needed.
         return try !isThere && number >= store.version(key.prefix, "first_committed") ?? 0
     }
 }
 
 extension PaxosReplay {
-    /// The unbroken end of a store's Paxos log.
+    /// Replays the contiguous end of a store's Paxos log.
     init(of store: any KeyValueReader) throws {
         let versions = VersionRuns(try store.keys(of: "paxos").compactMap { versionNumber($0) })
         let last = try? store.version("paxos", "last_committed")

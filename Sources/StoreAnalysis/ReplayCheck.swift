@@ -2,8 +2,8 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-// Replaying Paxos's values must give the contents of the store. Where it does not, one of the two is old or damaged, and
-// only evidence decides which.
+// Replaying the Paxos log must reproduce the contents of the store. On a mismatch, either side may be
+// outdated or corrupt, so a repair needs further evidence.
 
 extension StoreChecker {
     mutating func checkReplay(_ replay: PaxosReplay) throws {
@@ -24,7 +24,7 @@ extension StoreChecker {
         }
     }
 
-    /// A key that a version after this one, which is missing, may have changed or erased.
+    /// Reports a key that a later, lost Paxos version may have changed or erased.
     private mutating func reportUncertain(_ key: StoreKey, _ outcome: PaxosReplay.Outcome) throws {
         let isMissing = try reader.value(of: key) == nil
         guard outcome.value != nil, isMissing || scan.damaged.contains(key) else { return }
@@ -87,8 +87,8 @@ extension StoreChecker {
         }
     }
 
-    /// Whether a counter shows a version that came after Paxos's last readable value. Counters grow, so it is the newer one;
-    /// but a monitor must be able to start from there.
+    /// Whether a counter is ahead of the readable Paxos log. Counters only grow, so the stored value is the
+    /// newer one, provided that a monitor can start from the version that it names.
     private func isAhead(_ key: StoreKey, _ stored: ByteBuffer, _ outcome: PaxosReplay.Outcome) -> Bool {
         guard let agreed = outcome.value?.number, let number = PaxosReplay.Fingerprint(stored).number,
             number > agreed
@@ -106,13 +106,13 @@ extension StoreChecker {
         + "or the Paxos log is corrupt, or a tool changed the store; a monitor uses the key as it "
         + "is stored"
 
-    /// Whether something proves that the store's value is not the newest.
+    /// Whether there is evidence that the stored value is outdated.
     private func isOutdated(
         _ key: StoreKey, _ stored: ByteBuffer, _ outcome: PaxosReplay.Outcome, _ replay: PaxosReplay
     ) -> Bool {
         if scan.damaged.contains(key) || mayBeOld(key) { return true }
         if replay.earlier[key]?.contains(PaxosReplay.Fingerprint(stored)) == true { return true }
-        // A counter is right if its version exists.
+        // The replayed counter is correct if the version that it names exists.
         guard ["first_committed", "last_committed", "full_latest"].contains(key.key),
             let number = outcome.value?.number
         else { return false }
@@ -123,11 +123,11 @@ extension StoreChecker {
             ? scan.usableFulls(key.prefix).contains(number) : scan.usable(key.prefix).contains(number)
     }
 
-    /// Whether a key also changes without Paxos.
+    /// Whether a key is also written outside Paxos, so that a mismatch is expected.
     private mutating func isWrittenBesides(
         _ key: StoreKey, _ stored: ByteBuffer?, _ outcome: PaxosReplay.Outcome
     ) throws -> Bool {
-        // Every monitor records by itself which full OSD map it has seen (OSDMonitor::update_from_paxos).
+        // Each monitor updates full_latest locally (OSDMonitor::update_from_paxos).
         if key.prefix == "osdmap", key.key == "full_latest" { return true }
         // Monitor::preinit and mkfs write these directly.
         if key.prefix == "monitor" || key.prefix == "mkfs" || key.prefix == "mon_sync" { return true }
@@ -142,7 +142,7 @@ extension StoreChecker {
         return true
     }
 
-    /// Whether the value in a Paxos version is damaged, while the one in the store is not.
+    /// Whether the value in a Paxos version is corrupt while the stored value is intact.
     private func replayedIsDamaged(_ key: StoreKey, _ version: UInt64) throws -> Bool {
         guard let type = Self.type(of: key), !scan.damaged.contains(key), try reader.value(of: key) != nil,
             case .put(let value) = try PaxosReplay.value(of: key, after: version, in: reader)

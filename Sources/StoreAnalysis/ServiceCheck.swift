@@ -1,12 +1,13 @@
 import CephTypes
 import MonitorStore
 
-// The data of each Paxos service: one value for each version from `first_committed` to `last_committed`, and
-// for some of them whole maps, `full_N`, of which `full_latest` names the newest (src/mon/PaxosService.cc).
+// Checks of the Paxos services. Each has one value for each version from `first_committed` to
+// `last_committed`. Some also have full maps, `full_N`, and `full_latest` names the newest
+// (src/mon/PaxosService.cc).
 
 extension StoreService {
-    /// `config` and `health` count their changes and keep their state under other keys
-    /// (ConfigMonitor::encode_pending, HealthMonitor::encode_pending).
+    /// Whether the service stores a value per version. `config` and `health` only count versions, and keep
+    /// their state under other keys (ConfigMonitor::encode_pending, HealthMonitor::encode_pending).
     var keepsVersions: Bool { prefix != "config" && prefix != "health" }
 }
 
@@ -18,7 +19,7 @@ private struct ServiceState {
     let versions: VersionRuns
     let fulls: VersionRuns
 
-    /// Nil if the counters do not form a range.
+    /// The committed versions, or nil if the counters do not form a valid range.
     var range: ClosedRange<UInt64>? {
         guard let first, let last, first > 0, first <= last else { return nil }
         return first...last
@@ -127,8 +128,8 @@ extension StoreChecker {
         }
     }
 
-    /// Trimming erases versions and raises `first_committed` in one step. So versions right below it show that the counter
-    /// is wrong, and others are leftovers.
+    /// Trimming erases versions and raises `first_committed` atomically. Versions directly below the counter
+    /// therefore prove it wrong, and versions after a gap are leftovers.
     private mutating func checkBelow(_ state: ServiceState, _ first: UInt64, _ all: VersionRuns) {
         guard first > 1, let run = state.versions.run(containing: first) else { return }
         let key = StoreKey(state.prefix, "first_committed")
@@ -144,7 +145,7 @@ extension StoreChecker {
     private mutating func leftover(
         _ infix: String, _ run: ClosedRange<UInt64>, _ state: ServiceState, _ first: UInt64
     ) {
-        // Nobody reads them, whole or not.
+        // Leftovers are never read, so corrupt ones can be erased.
         for key in scan.damaged where key.prefix == state.prefix {
             guard let number = infix.isEmpty ? versionNumber(key.key) : fullNumber(key.key),
                 run.contains(number)
@@ -157,8 +158,8 @@ extension StoreChecker {
             "is below first_committed \(first) and unused\(others)")
     }
 
-    /// A version after the last one. It goes only if Paxos confirms that counter, and has surely lost no later value: the
-    /// version may be all that is left of one.
+    /// Reports versions above `last_committed`. They are erased only if the Paxos log confirms the counter
+    /// and has lost no later version, because they may be the only remains of a lost commit.
     private mutating func stray(
         _ infix: String, _ run: ClosedRange<UInt64>, _ state: ServiceState, _ replay: PaxosReplay?
     ) {
@@ -184,8 +185,8 @@ extension StoreChecker {
                 stray("full_", run, state, replay)
             }
         }
-        // logm's full map is that of the version before the one with which it is written. Nothing trims
-        // full_0 (LogMonitor::encode_full, PaxosService::trim).
+        // logm writes the full map of version N - 1 together with version N, and never trims full_0
+        // (LogMonitor::encode_full, PaxosService::trim).
         if range.lowerBound > 2, state.versions.contains(range.lowerBound) {
             for run in all.parts(of: 1...range.lowerBound - 2) {
                 leftover("full_", run, state, range.lowerBound)
@@ -197,7 +198,7 @@ extension StoreChecker {
     private mutating func checkFullLatest(_ state: ServiceState, _ range: ClosedRange<UInt64>) throws {
         let key = StoreKey(state.prefix, "full_latest")
         let newest = state.fulls.newest(upTo: range.upperBound)
-        // A service without full maps has neither (OSD maps have a check of their own).
+        // A service without full maps has no full_latest either. OSD maps are checked separately.
         guard let latest = try counter(state.prefix, "full_latest") else {
             if let newest {
                 list.add(
@@ -216,7 +217,7 @@ extension StoreChecker {
         } else if state.prefix != "osdmap", let newest, newest > latest {
             list.add(.warning, key, "is \(latest), but full maps exist up to \(newest)", mend: mend)
         }
-        // At its start, a monitor reads that full map and every version after it.
+        // At startup, a monitor reads the latest full map and every version after it.
         if latest < range.lowerBound - 1, state.fulls.contains(latest), state.prefix != "osdmap" {
             list.add(
                 .error, key, "is \(latest), but the incrementals only start at \(range.lowerBound)",

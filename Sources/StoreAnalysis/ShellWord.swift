@@ -1,6 +1,6 @@
-/// Text in a command line that people paste into a shell.
+/// Shell quoting for command lines that users copy from the output.
 public enum ShellWord {
-    /// The text as one word: quoted if it has characters that mean something to a shell.
+    /// Returns the text as one shell word, quoted if it contains special characters.
     public static func quoted(_ text: String) -> String {
         let isPlain = text.unicodeScalars.allSatisfy { scalar in
             switch scalar {

@@ -3,10 +3,10 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A file-system check for a monitor's store. It only reads.
+/// A read-only consistency check of a monitor store, comparable to fsck.
 ///
-/// The first pass reads every key in the database's order, but keeps only numbers. The checks that follow
-/// look values up, one or two at a time.
+/// The first pass reads every key in database order and keeps only version numbers. The later checks look up
+/// one or two values at a time, which bounds memory use.
 public struct StoreChecker {
     let reader: any KeyValueReader
     let files: SmallFiles?
@@ -15,10 +15,10 @@ public struct StoreChecker {
     private let start: Start?
     var list = FindingList()
     var scan = StoreScan()
-    /// The release whose forms the cluster's monitors write.
+    /// The release whose encodings the cluster's monitors write.
     private(set) var level: CephRelease = .pacific
 
-    /// Reads a store as a monitor does at its start, and throws the reason why that one would not go on.
+    /// Loads a store as a monitor does at startup, and throws if the monitor would fail.
     public typealias Start = (any KeyValueReader) throws -> Void
 
     /// - Parameters:
@@ -34,7 +34,7 @@ public struct StoreChecker {
         self.mayBeOld = mayBeOld
     }
 
-    /// Damage is reported; only failures of the system are thrown.
+    /// Checks a store. Corruption is reported as findings; only system errors are thrown.
     public static func check(
         _ reader: any KeyValueReader, files: SmallFiles? = nil, start: Start? = nil
     ) throws -> CheckReport {
@@ -80,7 +80,7 @@ public struct StoreChecker {
         }
     }
 
-    /// The checks know many reasons why a monitor ends at its start, and the monitor itself knows all.
+    /// Runs the monitor's own startup code, which detects failures that the other checks miss.
     private mutating func tryStart() {
         guard let start else { return }
         do {
@@ -98,13 +98,13 @@ public struct StoreChecker {
             services: scan.services.count)
     }
 
-    /// A counter; nil if it is absent or damaged (which the scan has reported).
+    /// Returns a counter, or nil if it is missing or corrupt. The scan has already reported corrupt values.
     func counter(_ prefix: String, _ key: String) throws -> UInt64? {
         guard let value = try reader.value(of: StoreKey(prefix, key)) else { return nil }
         return try? StoredNumber.decode(from: value).number
     }
 
-    /// The value of a version; nil if it is absent or damaged.
+    /// Returns a decoded value, or nil if it is missing or corrupt.
     func value<T: CephRecord>(_ prefix: String, _ key: String, as type: T.Type) throws -> T? {
         guard !scan.damaged.contains(StoreKey(prefix, key)),
             let value = try reader.value(of: StoreKey(prefix, key))
@@ -120,7 +120,7 @@ public struct StoreChecker {
 }
 
 extension KeyValueReader {
-    /// The oldest release that a monitor of the cluster may be of, as the newest map says; `unknown` without one.
+    /// Returns `min_mon_release` of the newest monmap, or `unknown` if that map is unreadable.
     public func minMonRelease() throws -> CephRelease {
         guard let counter = try value(of: StoreKey("monmap", "last_committed")),
             let last = try? StoredNumber.decode(from: counter).number,

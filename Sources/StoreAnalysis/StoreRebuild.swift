@@ -3,9 +3,9 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Makes a store on which a monitor can start, from the OSD maps that were collected from the OSDs
-/// (`ceph-objectstore-tool --op update-mon-db`), as `ceph-monstore-tool rebuild` does. It is the way back
-/// when all monitors are lost (doc/rados/troubleshooting/troubleshooting-mon.rst).
+/// Rebuilds a monitor store from OSD maps that `ceph-objectstore-tool --op update-mon-db` has collected, like
+/// `ceph-monstore-tool rebuild`. This recovers a cluster that has lost all its monitors
+/// (doc/rados/troubleshooting/troubleshooting-mon.rst).
 public struct StoreRebuild: Sendable {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
@@ -13,7 +13,7 @@ public struct StoreRebuild: Sendable {
 
     /// The initial keys and capabilities; nil keeps those of the store.
     public var keyring: KeyRing?
-    /// The new monitors; its epoch is 0.
+    /// The new monmap, with epoch 0.
     public var monMap: MonMap
 
     public init(keyring: KeyRing?, monMap: MonMap) {
@@ -21,8 +21,7 @@ public struct StoreRebuild: Sendable {
         self.monMap = monMap
     }
 
-    /// Applies the changes in their order. Each one depends on those before it, so they are made one at a
-    /// time.
+    /// Applies the changes one at a time, because each depends on the previous ones.
     public func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
         guard let epoch = try store.version("osdmap", "last_committed"),
             let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
@@ -71,8 +70,8 @@ public struct StoreRebuild: Sendable {
         return transaction
     }
 
-    /// A manager map without a manager, with the modules that a new cluster enables. (Ceph also leaves the
-    /// command descriptions of its own manager, which the first manager to start sends anyway.)
+    /// Returns a mgrmap with no active manager and the default modules. Unlike Ceph's tool, it stores no
+    /// command descriptions, because the first manager sends them when it starts.
     static func managerMap() -> StoreTransaction {
         var map = MgrMap()
         map.epoch = 1
@@ -83,7 +82,8 @@ public struct StoreRebuild: Sendable {
         return transaction
     }
 
-    /// Above the end of any peer's log, so that this store leads.
+    /// The version at which the new log starts. It is above the log of a freshly created peer, so that peers
+    /// sync from this store.
     private static let paxosVersion: UInt64 = 0x42
 
     private func emptyPaxos() -> StoreTransaction {
@@ -94,8 +94,8 @@ public struct StoreRebuild: Sendable {
         return transaction
     }
 
-    /// Everything that peers need, as a value that is still to be agreed on: committing it changes nothing
-    /// here, but brings it to them.
+    /// Returns an uncommitted proposal with all the state that peers need. Committing it changes nothing
+    /// locally, but replicates the state.
     private func proposal(from store: some KeyValueReader) throws -> StoreTransaction {
         var content = StoreTransaction()
         for service in ["auth", "osdmap", "mgr"] {

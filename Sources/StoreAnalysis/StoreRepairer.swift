@@ -2,26 +2,26 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Makes the repairs that a check suggests, one kind of damage after the other, with a new check after each,
-/// until no more are left.
+/// Applies the repairs that a check suggests, stage by stage, and checks again after each stage until no
+/// repair is left. Repairs of files outside the database are left to the caller.
 public struct StoreRepairer {
     let store: any KeyValueReader
     private let files: StoreChecker.SmallFiles?
     private let start: StoreChecker.Start?
     let mayBeOld: (StoreKey) -> Bool
     private var tried: Set<Remedy> = []
-    /// Keys that have got their newest value from Paxos.
+    /// Keys that were restored from the Paxos log.
     private var replayed: Set<StoreKey> = []
-    /// What a check found and no repair can bring back, also if later checks don't see it any more.
+    /// Findings that cannot be repaired, including those that later checks no longer detect.
     private(set) var losses: [String: Finding] = [:]
-    /// The number of repairs.
+    /// The number of repairs applied so far.
     public private(set) var count = 0
 
     public typealias Apply = (StoreTransaction) throws -> Void
     public typealias Tell = (String) throws -> Void
 
     /// - Parameters:
-    ///   - start: reads the store as a monitor does at its start.
+    ///   - start: loads the store as a monitor does at startup.
     ///   - mayBeOld: whether a newer value of a key may have been lost when the store was salvaged.
     public init(
         _ store: any KeyValueReader, files: StoreChecker.SmallFiles? = nil, start: StoreChecker.Start? = nil,
@@ -36,7 +36,7 @@ public struct StoreRepairer {
     /// - Parameters:
     ///   - first: the report of a check that was just made, if any.
     ///   - apply: changes the store.
-    ///   - tell: gets each repair before it is made, and those that failed.
+    ///   - tell: receives a description of each repair before it is applied, and of each that fails.
     /// - Returns: the report of a final check.
     public mutating func run(after first: CheckReport? = nil, apply: Apply, tell: Tell) throws -> CheckReport
     {
@@ -99,7 +99,7 @@ public struct StoreRepairer {
         return transaction
     }
 
-    /// Erases existing keys, some at a time, so that the data for undoing it stays small.
+    /// Erases existing keys in batches, so that each undo record stays small.
     private func erase(
         _ prefix: String, _ infix: String, _ range: ClosedRange<UInt64>, _ apply: Apply
     ) throws {

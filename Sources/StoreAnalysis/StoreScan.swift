@@ -14,11 +14,11 @@ struct StoreScan {
     var damaged: Set<StoreKey> = []
     /// The number of keys by prefix.
     var prefixes: [String: UInt64] = [:]
-    /// Values that this library would encode differently, by prefix: their number, and the first.
+    /// The count and first key of values that re-encode to different bytes, by prefix.
     var rewritten: [String: (count: Int, first: String)] = [:]
-    /// Unknown keys of Paxos and the services, by prefix: their number, and the first.
-    var strangers: [String: (count: Int, first: String)] = [:]
-    /// Values by the cluster id in them: their number, and the first.
+    /// The count and first key of unknown Paxos and service keys, by prefix.
+    var unknownKeys: [String: (count: Int, first: String)] = [:]
+    /// The count and first key of values that contain an fsid, by fsid.
     var fsids: [CephUUID: (count: Int, first: String)] = [:]
 
     /// Services with keys in the store, including `pgmap` (before luminous).
@@ -27,7 +27,7 @@ struct StoreScan {
             .filter { prefixes[$0.prefix] != nil }
     }
 
-    /// Existing versions that decode.
+    /// Returns the versions that exist and decode.
     func usable(_ prefix: String) -> VersionRuns {
         VersionRuns((versions[prefix] ?? []).filter { !damaged.contains(StoreKey(prefix, "\($0)")) })
     }
@@ -86,8 +86,8 @@ extension StoreChecker {
             guard StoreService.all.contains(where: { $0.prefix == key.prefix }) || key.prefix == "paxos",
                 !StoreScan.untyped.contains(key)
             else { return }
-            let first = scan.strangers[key.prefix]?.first ?? key.description
-            scan.strangers[key.prefix] = ((scan.strangers[key.prefix]?.count ?? 0) + 1, first)
+            let first = scan.unknownKeys[key.prefix]?.first ?? key.description
+            scan.unknownKeys[key.prefix] = ((scan.unknownKeys[key.prefix]?.count ?? 0) + 1, first)
             return
         }
         scan.values += 1
@@ -118,7 +118,7 @@ extension StoreChecker {
         return StoredValues.type(prefix: key.prefix, key: key.key)
     }
 
-    /// The bytes as the cluster's monitors write them.
+    /// Encodes a record as the cluster's monitors do.
     private func encode(_ record: any CephRecord) -> ByteBuffer {
         switch record {
         case let map as OSDMap: map.encodedWithCRC(features: map.encodingFeatures).bytes
@@ -128,7 +128,7 @@ extension StoreChecker {
     }
 
     /// Checks a value against its key.
-    /// - Returns: whether it can be relied on.
+    /// - Returns: whether the value is intact.
     private mutating func checkContents(_ key: StoreKey, _ record: any CephRecord) -> Bool {
         let facts = RecordFacts(record)
         if facts.checksumIsWrong {
@@ -152,7 +152,7 @@ extension StoreChecker {
         for (prefix, count) in scan.prefixes.sorted(by: { $0.key < $1.key }) where !known.contains(prefix) {
             list.add(.info, prefix, "unknown prefix with \(count) keys")
         }
-        for (prefix, found) in scan.strangers.sorted(by: { $0.key < $1.key }) {
+        for (prefix, found) in scan.unknownKeys.sorted(by: { $0.key < $1.key }) {
             list.add(
                 .info, found.first,
                 "is unknown to this tool" + andOthers(found.count, " in \(prefix)"))
@@ -166,12 +166,12 @@ extension StoreChecker {
     }
 }
 
-/// What is said of one of several: `, as are 3 more of osdmap`; nothing, where it is the only one.
+/// Returns a suffix such as `, as are 3 more in osdmap`, or an empty string if `count` is 1.
 func andOthers(_ count: Int, _ kind: String = "") -> String {
     count > 1 ? ", as \(count == 2 ? "is" : "are") \(count - 1) more\(kind)" : ""
 }
 
-/// The facts that some records contain about their own keys.
+/// The epoch, fsid and checksum status of a record, if it has them.
 private struct RecordFacts {
     var epoch: UInt64?
     var fsid: CephUUID?

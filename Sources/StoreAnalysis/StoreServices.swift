@@ -1,15 +1,15 @@
 import CephTypes
 import MonitorStore
 
-/// A service whose versions are in a store.
+/// A Paxos service that keeps its versions in the store.
 public struct StoreService: Sendable, Hashable {
-    /// Its prefix in the store: `osdmap`.
+    /// The service's key prefix, such as `osdmap`.
     public let prefix: String
-    /// Whether it keeps whole maps (`full_N`) beside the changes.
+    /// Whether the service keeps full maps (`full_N`) in addition to incrementals.
     public let stashesFullMaps: Bool
 
-    /// The services of a monitor, in the order in which it refreshes them (src/mon/mon_types.h, `PAXOS_*`). The last
-    /// one came with 19.2.
+    /// All services, in the order in which a monitor refreshes them (src/mon/mon_types.h, `PAXOS_*`).
+    /// `nvmeofgw` was added in 19.2.
     public static let all: [StoreService] = [
         StoreService(prefix: "mdsmap", stashesFullMaps: false),
         StoreService(prefix: "osdmap", stashesFullMaps: true),

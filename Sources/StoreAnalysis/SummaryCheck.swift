@@ -2,7 +2,8 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-// Summaries of the log and tables of keys: each equals the one before with the later versions applied.
+// Checks of the log summaries and the auth database. Each full version must equal the previous one with the
+// incrementals applied.
 
 extension StoreChecker {
     /// `logm` keeps a summary for every version (LogMonitor::should_stash_full).
@@ -16,7 +17,7 @@ extension StoreChecker {
             else { continue }
             // The number of lines is an option (mon_log_max_summary).
             made.apply(change, keeping: stored.tailByChannel.values.map(\.count).max() ?? 0)
-            // If the bytes differ, it may still be another form of the same contents.
+            // Different bytes may still be another encoding of the same contents.
             let bytes = made.encoded()
             if try reader.value(of: StoreKey("logm", "full_\(version)")) != bytes, bytes != stored.encoded() {
                 list.add(
@@ -27,7 +28,7 @@ extension StoreChecker {
         }
     }
 
-    /// `auth` keeps a table now and then. A monitor applies the later versions when it starts
+    /// `auth` stores a full version periodically, and a monitor applies the later incrementals at startup
     /// (AuthMonitor::update_from_paxos).
     mutating func checkAuth() throws {
         var table: (version: UInt64, full: AuthFull)?

@@ -1,12 +1,12 @@
 import CephTypes
 import MonitorStore
 
-/// The existing version numbers. Nothing here counts from one number to another, because a damaged counter
-/// may be 2^64 - 1.
+/// A set of version numbers. No operation iterates over a numeric range, because a corrupt counter may be
+/// 2^64 - 1.
 struct VersionRuns {
-    /// Ascending, each once.
+    /// The versions in ascending order, without duplicates.
     let versions: [UInt64]
-    /// The same as unbroken ranges.
+    /// The versions as contiguous ranges.
     let runs: [ClosedRange<UInt64>]
 
     init(_ versions: some Sequence<UInt64>) {
@@ -47,7 +47,7 @@ struct VersionRuns {
         runs[..<rank(of: version)].last.map { min($0.upperBound, version) }
     }
 
-    /// The existing part of a range, as unbroken ranges.
+    /// Returns the versions within a range, as contiguous ranges.
     func parts(of range: ClosedRange<UInt64>) -> [ClosedRange<UInt64>] {
         runs.filter { $0.overlaps(range) }.map { $0.clamped(to: range) }
     }
@@ -60,12 +60,12 @@ struct VersionRuns {
 }
 
 extension ClosedRange<UInt64> {
-    /// `7`, or `7…12`.
+    /// The range as text, such as `7` or `7…12`.
     var text: String { lowerBound == upperBound ? "\(lowerBound)" : "\(lowerBound)…\(upperBound)" }
     var isOne: Bool { lowerBound == upperBound }
 }
 
-/// A number as Ceph writes it into a key: digits only, no zero in front.
+/// Parses a version key in Ceph's format: digits only, with no leading zero.
 func versionNumber(_ key: some StringProtocol) -> UInt64? {
     guard key.utf8.allSatisfy({ (0x30...0x39).contains($0) }), let number = UInt64(key) else { return nil }
     return key.utf8.first == 0x30 && key.utf8.count > 1 ? nil : number

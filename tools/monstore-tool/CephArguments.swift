@@ -3,23 +3,23 @@ import CephTypes
 import Monitor
 import MonitorStore
 
-/// Brings command lines of Ceph's own tools into this one's form, `COMMAND PATH … --option`:
+/// Normalizes the command lines of Ceph's tools to `COMMAND PATH … --option`:
 ///
 ///     ceph-monstore-tool PATH COMMAND … -- --option
 ///     ceph-kvstore-tool rocksdb PATH COMMAND …
 ///     ceph-monstore-tool --mon-store-path PATH COMMAND
 ///
-/// Ceph's general options (`--fsid=ID`, `--rocksdb_block_size=16K`) may stand anywhere, those without a `=` before the path.
+/// Ceph's general options are accepted anywhere as `--name=value`, and before the path as `--name value`.
 struct CephArguments {
     private(set) var normalized: [String] = []
     private(set) var store = StoreSettings()
 
-    /// What ceph-monstore-tool calls commands that ceph-kvstore-tool has too.
+    /// ceph-monstore-tool's names for commands that ceph-kvstore-tool also has.
     private static let otherNames = ["get-key": "get", "remove-key": "rm"]
     private static let engines = ["leveldb", "rocksdb", "bluestore-kv"]
 
     init(_ arguments: [String]) throws {
-        // The shell asks about a command line, which is not to be changed.
+        // Shell completion needs the command line unchanged.
         if arguments.first == "complete" {
             normalized = arguments
             return
@@ -27,7 +27,7 @@ struct CephArguments {
         var words: [String] = []
         var rest = arguments[...]
         while var word = rest.popFirst() {
-            // A number there, and a switch here.
+            // --readable takes a number in Ceph's tool, but is a flag here.
             if word == "--readable=1" { word = "--readable" }
             if word == "--readable=0" { continue }
             if try !takeOption(word, &rest, beforePath: words.isEmpty) { words.append(word) }
@@ -38,7 +38,7 @@ struct CephArguments {
             words[place] = Self.otherNames[words[place]] ?? words[place]
         }
         let commands = Set(MonstoreTool.commandNames + ["help"])
-        // The store's own files tell the engine.
+        // The engine argument is dropped, because the store's files identify the engine.
         if words.count >= 3, Self.engines.contains(words[0]), commands.contains(words[2]) {
             words.removeFirst()
         }
@@ -73,7 +73,7 @@ struct CephArguments {
         }
         switch name {
         case "quiet" where given == nil: Terminal.isQuiet = true
-        // No tool here reads the monitors' configuration.
+        // This tool never fetches configuration from the monitors.
         case "no_mon_config" where given == nil: break
         case "mon_store_path": path = try value()
         case "at": store.moment = try value()
@@ -99,7 +99,7 @@ struct CephArguments {
         return true
     }
 
-    /// Options of commands here that Ceph has for all programs too.
+    /// Subcommand options that have the same name as a general Ceph option.
     private static let own: Set = ["keyring"]
 }
 
@@ -109,20 +109,21 @@ extension MonstoreTool {
     }
 }
 
-/// The engines' options from the command line, set once before a command runs.
+/// The global options from the command line, set once before a command runs.
 struct StoreSettings {
     nonisolated(unsafe) static var shared = StoreSettings()
 
-    /// The store, as it was given.
+    /// The path of the store, as the user gave it.
     var path: String?
-    /// `--at`: the time of an archive that is wanted.
+    /// `--at`: the point in time to read from an archive.
     var moment: String?
-    /// `--archive-key`: a file that opens an encrypted archive.
+    /// `--archive-key`: the key file for an encrypted archive.
     var archiveKey: String?
     /// `--leveldb_…`, `--rocksdb_…`
     var options = StoreOptions()
     /// `--mon-keyvaluedb`: the engine of new stores. Nil leaves the choice to the command.
     var engineOfNew: StoreEngine?
-    /// What Ceph's general options say, over `ceph.conf`. Most of them concern logs and daemons, and nothing here.
+    /// Ceph's general options, which override `ceph.conf`. Most concern logging and daemons, and have no
+    /// effect on this tool.
     var general: [(name: String, value: String)] = []
 }

@@ -1,10 +1,10 @@
 import Glibc
 import MonitorStore
 
-/// Compacts a RocksDB database that no process has open, by a copy that takes its place.
+/// Compacts a closed RocksDB database by replacing it with a copy.
 ///
-/// RocksDB's own compaction reads and writes a key once for each level that it passes. A copy in order does so once, but
-/// needs room for a second store. The old one stays as it is until the copy is on the disk.
+/// RocksDB's compaction rewrites a key once per level. A sorted copy writes it only once, but needs free
+/// space for a second store. The original is unchanged until the copy is synced.
 struct CompactedCopy {
     private static let reason = "compaction"
     /// The space to leave for other users of the disk.
@@ -12,8 +12,8 @@ struct CompactedCopy {
 
     let directory: MonitorDirectory
 
-    /// - Returns: false if there is no room for a copy, or the file system can't put it in the old one's place. Nothing
-    ///   has changed then.
+    /// - Returns: false, with nothing changed, if free space is insufficient or the file system cannot
+    ///   exchange the directories.
     func replaceOriginal() throws -> Bool {
         let exchange: StoreExchange
         do {
@@ -21,7 +21,7 @@ struct CompactedCopy {
         } catch let error as StoreError where error.kind == .unsupported {
             return false
         }
-        // What a compaction left that was killed after the exchange.
+        // Remove the leftovers of a compaction that was killed after the exchange.
         for old in StoreExchange.kept(of: directory, reason: Self.reason) { StoreExchange.discard(old) }
         guard try hasRoom() else { return false }
         var output = Output()

@@ -1,5 +1,5 @@
-/// Bytes as Ceph's `bufferlist::hexdump` shows them: sixteen in a row, and a star for further rows of zeros
-/// after the first one (src/common/buffer.cc).
+/// A hex dump in the format of Ceph's `bufferlist::hexdump`: sixteen bytes per row, and a star for repeated
+/// rows of zeros (src/common/buffer.cc).
 enum HexDump {
     static func write(_ bytes: UnsafeRawBufferPointer, to output: inout Output) throws {
         var zerosShown = false

@@ -1,11 +1,12 @@
 import Glibc
 import Synchronization
 
-/// Ctrl-C during a long copy: it ends as after a failure, which removes what is not finished.
+/// Turns SIGINT and SIGTERM during a long copy into an error, so that the partial copy is removed.
 enum Interruption {
     private static let isRequested = Atomic(false)
 
-    /// Runs `body`, which calls ``check()`` now and then. A second Ctrl-C ends the program at once.
+    /// Runs `body`, which must call ``check()`` periodically. A second signal terminates the process
+    /// immediately.
     static func heeded<T>(_ body: () throws -> T) rethrows -> T {
         for number in [SIGINT, SIGTERM] {
             signal(number) { number in

@@ -2,19 +2,18 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A map in the text form of Ceph's tools, or as JSON or XML.
+/// Prints a map in the text format of Ceph's tools, or as JSON or XML.
 struct MapText {
     /// The name that `get` takes: `osdmap`, `crushmap`, `auth`, …
     let name: String
-    /// The stored value; for `crushmap`, that of the OSD map around it.
+    /// The stored value. For `crushmap`, this is the OSD map that contains it.
     let value: ByteBuffer
     /// The release whose fields and texts are shown.
     let level: CephRelease
 
     func write(_ style: CephFormatter.Style?, to output: inout Output) throws {
         guard let style else {
-            // ceph-monstore-tool prints into a stream, which drops empty lines. Here a CRUSH map keeps them,
-            // as from crushtool.
+            // ceph-monstore-tool drops empty lines. A CRUSH map keeps them here, to match crushtool.
             if name == "crushmap" { return try output.write(text) }
             return try output.write(CephFormatter.streamed(try text.cephBytes))
         }

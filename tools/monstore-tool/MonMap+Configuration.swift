@@ -5,8 +5,8 @@ import Glibc
 import NIOCore
 
 extension MonMap {
-    /// The monitors that `fsid` and `mon_host` of a `ceph.conf` name.
-    /// - Parameter names: of the monitors, in the order of `mon_host`; `a`, `b`, `c`, … if it is empty.
+    /// Creates a monmap from `fsid` and `mon_host` in a `ceph.conf`.
+    /// - Parameter names: the monitor names in the order of `mon_host`; if empty, `a`, `b`, `c` and so on.
     init(configurationFile path: String, names: [String]) throws {
         guard let bytes = FileManager.default.contents(atPath: path) else {
             throw ToolError.file(path, ENOENT)

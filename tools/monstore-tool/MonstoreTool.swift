@@ -58,7 +58,7 @@ struct MonstoreTool: ParsableCommand {
         ])
 
     static func main() {
-        // Copies of a store, backups and records of what was changed hold the cluster's keys.
+        // Store copies, backups and undo traces contain the cluster's keys.
         umask(0o077)
         do {
             let arguments = try CephArguments(Array(CommandLine.arguments.dropFirst()))

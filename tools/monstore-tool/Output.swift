@@ -3,7 +3,7 @@ import CephTypes
 import FoundationEssentials
 import Glibc
 
-/// Standard output or a file, written in large pieces.
+/// Buffered output to stdout or to a file.
 struct Output: ~Copyable {
     private let descriptor: Int32
     private let path: String
@@ -69,14 +69,14 @@ struct Output: ~Copyable {
         buffer.removeAll(keepingCapacity: true)
     }
 
-    /// Writes the rest, and closes the file.
+    /// Flushes the buffer and closes the file.
     consuming func finish() throws {
         try flush()
         if isFile, close(descriptor) != 0 { throw ToolError.file(path) }
     }
 }
 
-/// The option for the format, which all commands with output have.
+/// The `--format` option, shared by all commands that print data.
 struct FormatOption: ParsableArguments {
     enum Format: String, ExpressibleByArgument, CaseIterable {
         case plain
@@ -85,7 +85,7 @@ struct FormatOption: ParsableArguments {
         case xml
         case xmlPretty = "xml-pretty"
 
-        /// Nil for plain text.
+        /// The formatter style, or nil for plain text.
         var style: CephFormatter.Style? { CephFormatter.Style(rawValue: rawValue) }
     }
 
@@ -105,19 +105,18 @@ struct FormatOption: ParsableArguments {
     }
 }
 
-/// Messages for people on a terminal, never part of the output: progress, sizes, warnings.
+/// Writes progress, hints and warnings to stderr, separately from a command's output.
 enum Terminal {
     static let isInteractive = isatty(2) == 1
-    /// `--quiet`: neither progress nor remarks. Set once, before a command runs.
+    /// Whether `--quiet` suppresses progress and hints. Set once, before a command runs.
     nonisolated(unsafe) static var isQuiet = false
 
     static func note(_ text: String) { write(text + "\n") }
 
-    /// What is nice to know, for people who watch.
+    /// Prints a hint, only on a terminal.
     static func remark(_ text: String) { if isInteractive, !isQuiet { note(text) } }
 
-    /// Writes to standard error. It may be closed, or a file on a full disk. That must not end the tool, as
-    /// `FileHandle` would.
+    /// Writes to stderr and ignores errors. `FileHandle` would abort if stderr is closed or its disk is full.
     static func write(_ text: String) {
         let bytes = Array(text.utf8)
         var done = 0
@@ -131,14 +130,14 @@ enum Terminal {
         }
     }
 
-    /// Asks a person; without one, the answer is yes.
+    /// Asks for confirmation on a terminal. Returns true if stdin or stderr is not a terminal.
     static func confirms(_ question: String) throws -> Bool {
         guard isatty(0) == 1, isInteractive else { return true }
         write("\(question) [y/N] ")
         return ["y", "yes"].contains((readLine() ?? "").lowercased())
     }
 
-    /// Overwrites the present line. Does nothing if standard error is not a terminal.
+    /// Overwrites the current line. Does nothing if stderr is not a terminal.
     static func progress(_ text: String) {
         guard isInteractive, !isQuiet else { return }
         write("\r\u{1B}[K\(text)")

@@ -1,24 +1,24 @@
 import FoundationEssentials
 import Glibc
 
-/// A folder of this run alone, for copies that hold the cluster's keys. It is there from its first use until nothing refers
-/// to it any more.
+/// A private temporary directory for copies that contain the cluster's keys. It is created on first use, and
+/// removed when this object is released.
 final class ScratchFolder {
     private let base: String
     private var path: String?
     private var count = 0
 
-    /// - Parameter base: the beginning of its path.
+    /// - Parameter base: the path, without the random suffix.
     init(_ base: String) { self.base = base }
 
-    /// One for copies that have no better place.
+    /// Returns a scratch directory in `TMPDIR`, or in `/tmp`.
     static func temporary() -> ScratchFolder {
         ScratchFolder((ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp") + "/monstore-tool")
     }
 
     deinit { if let path { try? FileManager.default.removeItem(atPath: path) } }
 
-    /// A path in it where nothing is yet.
+    /// Returns an unused path in the directory.
     func newPath() throws -> String {
         count += 1
         return "\(try made())/\(count)"

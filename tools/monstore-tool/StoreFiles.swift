@@ -3,10 +3,10 @@ import DatabaseReader
 import MonitorStore
 import StoreAnalysis
 
-/// What lies on the disk: a database in its folder, or a backup.
+/// The files of a store on disk: a database directory or a backup.
 struct StoreFiles {
     let path: String
-    /// Nil for a backup, as the next one.
+    /// The data directory. For a backup, this and `snapshot` are nil.
     let directory: MonitorDirectory?
     let snapshot: DatabaseSnapshot?
     let bytes: UInt64
@@ -18,7 +18,7 @@ struct StoreFiles {
         bytes = try snapshot?.totalBytes ?? store.sizeOnDisk()
     }
 
-    /// `LevelDB: 2 tables of 531 KiB, log of 283 KiB`
+    /// A description such as `LevelDB: 2 tables of 531 KiB, log of 283 KiB`.
     var kind: String {
         guard let snapshot, let directory else { return "backup file" }
         let tables = snapshot.tableFiles

@@ -7,8 +7,7 @@ import Monitor
 import MonitorStore
 import StoreAnalysis
 
-/// Ends the tool after a failure: with one line on standard error, and with an exit status for the kind of
-/// failure (as in sysexits.h).
+/// Exits after a failure, with one line on stderr and a sysexits.h status for the kind of failure.
 enum ToolExit {
     static let notFound = ExitCode(1)
 
@@ -50,9 +49,9 @@ enum ToolExit {
         }
     }
 
-    /// One line on standard error.
+    /// Prints an error as one line on stderr.
     static func complain(_ message: String) {
-        // Modules that know no path name a command with PATH in it.
+        // Library errors suggest commands with a PATH placeholder, because they do not know the path.
         let path = StoreSettings.shared.path.map(ShellWord.quoted) ?? "PATH"
         let line = message.replacing("monstore-tool PATH ", with: "monstore-tool \(path) ")
             .split(whereSeparator: \.isNewline).joined(separator: " ")
@@ -60,7 +59,7 @@ enum ToolExit {
     }
 }
 
-/// A failure of the tool's own: a file that cannot be read or written, or an absent key.
+/// An error of the tool itself, such as an unreadable file or a missing key, with its exit status.
 struct ToolError: Error, CustomStringConvertible {
     let status: Int32
     let description: String

@@ -6,7 +6,7 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-/// The option for the file in which a command records how to undo its changes.
+/// The options for the trace file in which a command records how to undo its changes.
 struct UndoOption: ParsableArguments {
     @Flag(inversion: .prefixedNo, help: "write a trace file that undoes the change")
     var undo = true

@@ -2,19 +2,19 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A store that shows on the terminal how much of it has been read.
+/// A reader that shows on the terminal how many values have been read.
 final class WatchedReader: KeyValueReader {
     private let store: any KeyValueReader
     private let work: String
     private var count = 0
 
-    /// - Parameter work: what is done: `check`.
+    /// - Parameter work: the label of the progress line, such as `check`.
     init(_ store: any KeyValueReader, work: String) {
         self.store = store
         self.work = work
     }
 
-    /// The store itself where nobody watches.
+    /// Wraps the store if progress is shown; otherwise returns the store itself.
     static func watching(_ store: any KeyValueReader, work: String) -> any KeyValueReader {
         Terminal.isInteractive && !Terminal.isQuiet ? WatchedReader(store, work: work) : store
     }

@@ -52,7 +52,8 @@ public struct StoreGrowth {
 
     // MARK: OSD maps
 
-    /// Monitors keep every map since some placement group was last clean, and always the newest 500 to 750.
+    /// Reports untrimmed osdmaps. Monitors keep the newest 500 to 750, and every map since all PGs were last
+    /// clean.
     private mutating func findOldMaps() {
         guard let first = number("osdmap", "first_committed"), let last = number("osdmap", "last_committed"),
             last >= first, last - first > 1000
@@ -139,7 +140,8 @@ public struct StoreGrowth {
 
     private static let commandsOf = "commands of "
 
-    /// Monitors log every command. Who sent it is the one to look for.
+    /// Returns the client that sent an audited command. The monitor writes the entry, but the client causes
+    /// it.
     private static func sender(ofCommandIn entry: LogEntry) -> String? {
         guard entry.channel == "audit", let start = entry.message.firstRange(of: "entity='") else {
             return nil
@@ -170,7 +172,7 @@ public struct StoreGrowth {
 
     // MARK: Paxos
 
-    /// The last 500 to 750 changes stay, however large they are.
+    /// Reports a large Paxos log. Monitors keep the last 500 to 750 versions regardless of their size.
     private mutating func findLargeChanges(bytes: UInt64, live: UInt64) {
         guard bytes > 32 << 20, bytes > live / 4 else { return }
         var (sizes, changes): ([String: Int], Int) = ([:], 0)
@@ -199,7 +201,8 @@ public struct StoreGrowth {
                     + "old versions are trimmed as new ones are committed"))
     }
 
-    /// The prefix. Of a config-key also the beginning of its name, which says whose it is.
+    /// Returns the key's prefix. For a config-key, adds the first two path components, which identify its
+    /// owner.
     private static func part(of key: StoreKey) -> String {
         guard key.prefix == "mon_config_key" else { return key.prefix }
         let parts = key.key.split(separator: "/", omittingEmptySubsequences: false)

@@ -3,17 +3,17 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// What a person wants to know of a store first: whose it is, what it was when it stopped, and when that was.
+/// The basic facts about a store: its cluster, its newest maps and the time of its last change.
 public struct StoreProfile: Sendable {
-    /// Nil if it can't be read.
+    /// The newest monmap, or nil if it is unreadable.
     public let monMap: MonMap?
-    /// Whether the store is an unfinished copy of another, which a monitor empties when it starts.
+    /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
     public let isHalfCopied: Bool
     public let lastCommitted: UInt64
-    /// A value that was accepted, and of which this monitor does not know whether the others agreed on it.
+    /// The Paxos version that this monitor accepted but did not commit. Other monitors may have committed it.
     public let uncommitted: UInt64?
     public let osdMap: OSDMap?
-    /// The time of the newest change that has one. Paxos values have none of their own.
+    /// The newest timestamp in the osdmap, the monmap and the cluster log. Paxos versions have no timestamps.
     public let lastChange: UTime?
 
     public init(_ reader: any KeyValueReader) {
@@ -22,7 +22,7 @@ public struct StoreProfile: Sendable {
 
     public init(_ source: StoreSource) { self.init(value: source.value(of:)) }
 
-    /// - Parameter value: reads a value; nil where there is none or none that can be read.
+    /// - Parameter value: returns a key's value, or nil if it is missing or unreadable.
     private init(value: (StoreKey) -> ByteBuffer?) {
         func number(_ prefix: String, _ key: String) -> UInt64? {
             value(StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
@@ -46,7 +46,7 @@ public struct StoreProfile: Sendable {
         lastChange = times.max()
     }
 
-    /// The members in order, with their addresses.
+    /// The monitors in rank order, with their addresses.
     public var members: [String] {
         monMap.map { map in
             map.ranks.map {
@@ -57,6 +57,6 @@ public struct StoreProfile: Sendable {
 }
 
 extension UTime {
-    /// `2026-12-17T12:15:40`, in UTC.
+    /// The time in UTC without fractional seconds, such as `2026-12-17T12:15:40`.
     public var toTheSecond: String { String("\(self)".prefix(19)) }
 }

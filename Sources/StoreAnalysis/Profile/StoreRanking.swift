@@ -3,15 +3,16 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Several stores of one cluster side by side: which is the newest, which agree, and from which to go on.
+/// Ranks the stores of one cluster to find the best one to recover from, and detects diverged histories.
 public struct StoreRanking {
     public struct Entry {
         public let source: StoreSource
         public let profile: StoreProfile
-        /// The first Paxos version at which its log differs from that of the best store; nil if all that both have is equal.
+        /// The oldest Paxos version at which this store differs from the best store, or nil if their common
+        /// versions are equal.
         public internal(set) var differsAt: UInt64?
 
-        /// Reasons against starting from it, the worst first.
+        /// The reasons not to recover from this store, most serious first.
         public var faults: [String] {
             var faults: [String] = []
             if profile.isHalfCopied { faults.append("an unfinished copy of another store") }
@@ -22,14 +23,14 @@ public struct StoreRanking {
             return faults
         }
 
-        /// Whether a monitor could not go on from it.
+        /// Whether a monitor cannot start from this store.
         var isUnusable: Bool {
             profile.isHalfCopied || profile.monMap == nil || profile.osdMap == nil
                 || profile.lastCommitted == 0
         }
     }
 
-    /// The best first.
+    /// The stores, best first.
     public private(set) var entries: [Entry]
 
     public init(_ sources: [StoreSource]) {
@@ -44,7 +45,7 @@ public struct StoreRanking {
 
     private static func isBetter(_ left: Entry, _ right: Entry) -> Bool {
         if left.isUnusable != right.isUnusable { return right.isUnusable }
-        // What a quorum has agreed on must not be lost, so the newest store counts, even if it has to be mended first.
+        // Committed data must not be lost, so the newest store wins even if it needs repair.
         if left.profile.lastCommitted != right.profile.lastCommitted {
             return left.profile.lastCommitted > right.profile.lastCommitted
         }
@@ -52,7 +53,7 @@ public struct StoreRanking {
         return (left.profile.uncommitted ?? 0) > (right.profile.uncommitted ?? 0)
     }
 
-    /// Monitors of one cluster have the same value at each version. After a split they don't.
+    /// Returns the oldest version at which two Paxos logs differ. They differ only after a split brain.
     private static func difference(_ one: Entry, _ other: Entry) -> UInt64? {
         let known = Set(other.source.versions(of: "paxos"))
         let last = min(one.profile.lastCommitted, other.profile.lastCommitted)
@@ -66,7 +67,7 @@ public struct StoreRanking {
         }
     }
 
-    /// Ids of clusters, if there are several.
+    /// The distinct fsids of the stores.
     public var clusters: [CephUUID] {
         var found: [CephUUID] = []
         for entry in entries {
@@ -77,7 +78,7 @@ public struct StoreRanking {
         return found
     }
 
-    /// The different opinions on who the members are, with the stores that hold each.
+    /// The distinct monmaps, each with the stores that contain it.
     public var memberships: [(members: String, stores: [String])] {
         var views: [(members: String, stores: [String])] = []
         for entry in entries {
@@ -92,7 +93,7 @@ public struct StoreRanking {
         return views
     }
 
-    /// From which store to go on, and why.
+    /// A recommendation of the store to recover from, with the reason.
     public var advice: String {
         guard let best = entries.first else { return "no store was given" }
         guard !best.isUnusable else {

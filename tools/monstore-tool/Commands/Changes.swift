@@ -85,7 +85,7 @@ struct RemovePrefix: ParsableCommand {
         var transaction = StoreTransaction()
         for key in try database.keys(of: prefix) {
             transaction.erase(prefix, key)
-            // In pieces, so that the data for undoing one never grows large.
+            // Erase in batches, so that each undo record stays small.
             if transaction.operations.count >= 1000 {
                 try log.apply(transaction, to: database)
                 transaction = StoreTransaction()
@@ -128,7 +128,7 @@ struct RandomGen: ParsableCommand {
     }
 
     func run() throws {
-        // A path that does not exist yet becomes a new store, which Ceph's tool cannot make.
+        // Unlike Ceph's tool, this command creates the store if the path does not exist.
         if access(store.path, F_OK) != 0 { try StoreArgument.create(at: store.path) }
         let database = try store.openForWriting()
         var log = try undo.open(for: store.directory)

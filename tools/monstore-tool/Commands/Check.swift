@@ -55,7 +55,7 @@ extension CheckReport {
         ).ofBackup
     }
 
-    /// Checks the store of a data folder, however damaged it is.
+    /// Checks the store in a data directory, even if its database cannot be opened.
     init(of directory: MonitorDirectory) throws {
         do {
             self = try StoreChecker.check(
@@ -80,7 +80,7 @@ extension CheckReport {
         try output.line("\(extent) in \(CephNumber.fixed(seconds, precision: 1)) s: \(verdict)")
     }
 
-    /// Ends with the exit status for the state of the store.
+    /// Throws the exit status for the findings, unless the store is clean.
     func leave() throws {
         guard !isClean else { return }
         throw ExitCode(count(.error) > 0 || dropped > 0 ? 65 : 1)

@@ -70,8 +70,8 @@ struct SizeReport {
     let seconds: Double
     let path: String
 
-    /// Runs `body`, which opens the database in the given folder itself. Shows progress on a terminal, and
-    /// reports at the end.
+    /// Runs `body` with the path of the database, which `body` must open itself. Shows progress on a
+    /// terminal, and prints the sizes at the end.
     static func around(
         _ command: String, _ store: StoreArgument, _ format: FormatOption,
         _ body: (String) throws -> Void
@@ -112,7 +112,7 @@ struct SizeReport {
     }
 }
 
-/// Shows progress on a terminal, twice a second: the size of the folder, and of a copy that is being made beside it.
+/// Shows the size of the database, including any copy in progress, on a terminal twice a second.
 final class ProgressTicker: @unchecked Sendable {
     private let timer: DispatchSourceTimer?
 

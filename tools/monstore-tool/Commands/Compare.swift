@@ -29,7 +29,7 @@ struct Compare: ParsableCommand {
             do {
                 sources.append(try StoreArgument.source(at: path, scratch: scratch.newPath()))
             } catch let error as StoreError {
-                // Among ruins, one without a store leaves the others.
+                // One unreadable store must not prevent comparing the others.
                 Terminal.note("skipped: \(error)")
                 failure = failure ?? error
             }

@@ -52,7 +52,7 @@ struct Convert: ParsableCommand {
     ) throws {
         let isFolder = store.isDataFolder(directory)
         try StoreAge.refuseOld(directory.database, unless: yes)
-        // One snapshot for copy and comparison, because a running monitor may write meanwhile.
+        // The copy and the verification share one snapshot, because the monitor may be running.
         let reader = try SnapshotStore(path: directory.database)
         let copier = try StoreCopy.copy(
             directory, reader.makeCursor(), isFolder: isFolder, to: target, engine, reportsProgress: false,
@@ -107,7 +107,7 @@ enum StoreComparison {
         }
     }
 
-    /// Whether two stores have the same, but for keys with these prefixes.
+    /// Whether two stores are equal, ignoring keys with the given prefixes.
     static func agree(
         _ one: SnapshotStore, _ other: SnapshotStore, outside ignored: Set<String>
     ) throws -> Bool {
@@ -141,10 +141,10 @@ enum StoreComparison {
 /// The releases that start on a converted store, and the order in which to upgrade a cluster.
 struct NextSteps {
     let engine: StoreEngine
-    /// From the data folder: a name, before 15 a number.
+    /// The contents of `min_mon_release`: a release name, or a number before Ceph 15.
     let minMonRelease: String?
 
-    /// The releases whose ceph-mon opens the store: its own and the next two (`can_upgrade_from`).
+    /// The releases whose ceph-mon can open the store: its own and the next two (`can_upgrade_from`).
     var releases: [CephRelease] {
         let known = engine == .leveldb ? 4...16 : 12...20
         guard let oldest else { return [] }

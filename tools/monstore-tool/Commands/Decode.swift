@@ -142,7 +142,7 @@ private struct CorpusReport {
         if rows.contains(where: { $0.decoded < $0.objects }) { throw ToolExit.notFound }
     }
 
-    /// By their numbers: 9.2.1 comes before 14.2.0.
+    /// Orders versions numerically, so that 9.2.1 precedes 14.2.0.
     private func precedes(_ one: String, _ other: String) -> Bool {
         func numbers(_ text: String) -> [Int] { text.split { !$0.isNumber }.map { Int($0) ?? 0 } }
         return numbers(one).lexicographicallyPrecedes(numbers(other))

@@ -19,7 +19,8 @@ struct DestructiveRepair: ParsableCommand {
     func run() throws {
         let directory = try store.directory
         let before = try store.sizeOnDisk()
-        // The libraries' own repairs take records of a damaged log, or drop a whole table for one damaged block.
+        // The repair functions of LevelDB and RocksDB are not used: they accept records from a corrupt log,
+        // or drop a table because of one corrupt block.
         let exchange = try StoreExchange(directory, by: directory.engine, reason: "repair")
         let salvaged = try SalvagedStore(path: directory.database)
         var copier = StoreCopier(writesFolder: false, keysPerTransaction: 128, reportsProgress: false)

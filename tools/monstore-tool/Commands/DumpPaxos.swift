@@ -4,7 +4,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// `dump-paxos`: the transactions that the monitors agreed on.
+/// `dump-paxos`: prints the transactions in the Paxos log.
 struct DumpPaxos: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-paxos", abstract: "Prints the transactions in the Paxos log.",
@@ -109,7 +109,7 @@ struct DecodedTransaction: CephDumpable {
         formatter.int("num_bytes", transaction.byteCount)
     }
 
-    /// An unreadable value is shown as such, and does not end the output.
+    /// Dumps a decoded value. A decoding error is printed in its place, and the output continues.
     private static func dump(_ value: ByteBuffer, of key: StoreKey, to formatter: inout CephFormatter) {
         do {
             guard let record = try StoredValues.decode(value, prefix: key.prefix, key: key.key) else {

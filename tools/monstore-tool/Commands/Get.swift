@@ -6,7 +6,7 @@ import Glibc
 import MonitorStore
 import NIOCore
 
-/// `get MAP` as ceph-monstore-tool has it, and `get PREFIX KEY [out FILE]` as ceph-kvstore-tool has it.
+/// `get MAP` of ceph-monstore-tool, and `get PREFIX KEY [out FILE]` of ceph-kvstore-tool.
 struct Get: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap) or the value of a key.",

@@ -3,7 +3,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// `dump-keys`: every key, `prefix / key` a line.
+/// `dump-keys`: prints one `prefix / key` line for each key.
 struct DumpKeys: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-keys", abstract: "Lists all keys as 'prefix / key'.")
@@ -29,7 +29,7 @@ struct DumpKeys: ParsableCommand {
     }
 }
 
-/// `list`: prefix and key, a tab between, URL-escaped.
+/// `list`: prints each prefix and key, URL-escaped and separated by a tab.
 struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Lists all keys, or those with one prefix, URL-escaped.")
@@ -155,7 +155,7 @@ struct KeyListing {
 
     func write(_ style: CephFormatter.Style, to output: inout Output) throws {
         var formatter = CephFormatter(style)
-        // Written piece by piece, because the list may be larger than memory.
+        // The output is streamed, because the list may be larger than memory.
         try formatter.array("keys") { list in
             try reader.forEach(prefix: prefix) { prefix, key, value in
                 list.object("key") { item in

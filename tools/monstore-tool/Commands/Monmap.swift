@@ -68,10 +68,10 @@ struct Monmap: ParsableCommand {
                     + "finish, so a monitor clears the store at startup; use another monitor's store")
         }
         let new = try change.apply(to: stored.map)
-        // Members that go can have committed more than this store has.
+        // The removed monitors may have committed versions that this store lacks.
         let former = try lastMembers(stored.map, directory)
         let isAlone = former.ranks.filter(new.contains).count < former.majority
-        let age = try isAlone ? tellAge(directory) : .newest
+        let age = try isAlone ? reportAge(directory) : .newest
         try describe(stored.map, new)
         guard !dryRun else { return print("nothing changed (--dry-run)") }
         try age.stop(unless: yes, asksInDoubt: true)
@@ -81,7 +81,8 @@ struct Monmap: ParsableCommand {
         printSteps(stored.map, new, directory)
     }
 
-    /// The members with which the cluster last ran. Those that were only written into this store have committed nothing.
+    /// Returns the monmap with which the cluster last ran. Offline edits are skipped, because no quorum has
+    /// used them.
     private func lastMembers(_ map: MonMap, _ directory: MonitorDirectory) throws -> MonMap {
         var map = map
         let present = try SnapshotStore(path: directory.database)
@@ -94,8 +95,8 @@ struct Monmap: ParsableCommand {
         return map
     }
 
-    /// An old store that goes on alone destroys what it does not know.
-    private func tellAge(_ directory: MonitorDirectory) throws -> StoreAge {
+    /// Prints the age of the store. If an outdated store runs alone, OSDs delete the pools that it lacks.
+    private func reportAge(_ directory: MonitorDirectory) throws -> StoreAge {
         let profile = try StoreProfile(SnapshotStore(path: directory.database))
         let now = UInt32(clamping: Int(Date().timeIntervalSince1970))
         let last = profile.lastChange.map { time in
@@ -157,7 +158,7 @@ struct Monmap: ParsableCommand {
         try output.finish()
     }
 
-    /// A line for each member: what it was and what it will be.
+    /// Prints the change for each monitor, and the new quorum size.
     private func describe(_ old: MonMap, _ new: MonMap) throws {
         var rows: [[String]] = []
         for name in old.ranks + new.ranks.filter({ !old.contains($0) }) {
@@ -236,7 +237,7 @@ struct Monmap: ParsableCommand {
         }
     }
 
-    /// A monitor that ran on the changed store has given its OSDs later maps.
+    /// Stops an undo that would roll back osdmaps which OSDs may already have received.
     private func refuseOlderMaps(_ kept: String, _ directory: MonitorDirectory) throws {
         func newest(_ path: String) -> UInt64? {
             try? SnapshotStore(path: path).version("osdmap", "last_committed")

@@ -119,7 +119,7 @@ struct RewriteCrush: ParsableCommand {
         guard let bytes = FileManager.default.contents(atPath: crush) else {
             throw ToolError.file(crush, ENOENT)
         }
-        // As crushtool -d writes it, and people edit it.
+        // The file is a decompiled map, as written by crushtool -d.
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
             let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n")
             let map = try CrushMap(text: text.replacing("\r", with: "\n"))

@@ -42,12 +42,12 @@ struct Repair: ParsableCommand {
         try output.line("copying \(path) to \(target)")
         try output.flush()
         let salvaged = try copy(directory, to: target, before, &output)
-        let (report, lost) = try mend(target, of: directory, salvaged, &output)
+        let (report, lost) = try repair(target, of: directory, salvaged, &output)
         for line in lost { try output.line("lost: \(line)") }
         try report.write(path: target, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
         try output.flush()
         try StoreAge.refuseOld(target, unless: yes)
-        try writeNextSteps(path, target, report, isWhole: lost.isEmpty && salvaged == nil, &output)
+        try writeNextSteps(path, target, report, isIntact: lost.isEmpty && salvaged == nil, &output)
         try output.finish()
         try report.leave()
     }
@@ -65,7 +65,7 @@ struct Repair: ParsableCommand {
         Terminal.note(message)
     }
 
-    /// - Returns: what is known of the damage, if there is any in the files.
+    /// - Returns: the salvaged store if database files are corrupt, otherwise nil.
     private func copy(
         _ directory: MonitorDirectory, to target: String, _ report: CheckReport, _ output: inout Output
     ) throws -> SalvagedStore? {
@@ -79,7 +79,7 @@ struct Repair: ParsableCommand {
         return salvaged
     }
 
-    private func mend(
+    private func repair(
         _ target: String, of original: MonitorDirectory, _ salvaged: SalvagedStore?, _ output: inout Output
     ) throws -> (CheckReport, lost: [String]) {
         let copy = try MonitorDirectory(path: target)
@@ -103,7 +103,7 @@ struct Repair: ParsableCommand {
     }
 
     private func writeNextSteps(
-        _ path: String, _ target: String, _ report: CheckReport, isWhole: Bool, _ output: inout Output
+        _ path: String, _ target: String, _ report: CheckReport, isIntact: Bool, _ output: inout Output
     ) throws {
         guard report.isStartable else {
             return try output.line(
@@ -112,13 +112,13 @@ struct Repair: ParsableCommand {
         }
         let monitors = (try? MonMap.stored(in: SnapshotStore(path: MonitorDirectory(path: target).database)))?
             .monitors.count
-        if !isWhole, let monitors, monitors > 1 {
+        if !isIntact, let monitors, monitors > 1 {
             try output.line(
                 "next: if the other monitors have quorum, remove this one (`ceph mon remove`) "
                     + "and redeploy it, so that it syncs from them. Use this copy only if no better "
                     + "store exists")
         }
-        if !isWhole {
+        if !isIntact {
             try output.line(
                 "warning: if this copy runs as the only monitor, OSDs with newer osdmaps will "
                     + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
@@ -148,7 +148,7 @@ extension FileRepair {
 }
 
 extension SalvagedStore {
-    /// Salvages a database that no process has open: a writer's half-done changes would look like damage.
+    /// Salvages a database that no process has open. A writer's partial changes would look like corruption.
     static func whileClosed(_ database: String) throws -> SalvagedStore {
         if let holder = try StoreHolder.find(of: database) {
             throw StoreError(.locked, "\(database) is open in \(holder); stop it first, or work on a copy")

@@ -7,7 +7,7 @@ import Glibc
 import MonitorStore
 import NIOCore
 
-/// `store-copy`: of a data folder as ceph-monstore-tool does it, of a database as ceph-kvstore-tool does it.
+/// `store-copy`: copies a data directory like ceph-monstore-tool, or a database like ceph-kvstore-tool.
 struct StoreCopy: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store-copy", abstract: "Copies all keys to a new store.",
@@ -44,7 +44,7 @@ struct StoreCopy: ParsableCommand {
         Terminal.note("\(CephUnits.bytes(before)) before, \(CephUnits.bytes(after)) after")
     }
 
-    /// Copies a data folder, or a database alone, and makes the copy durable.
+    /// Copies a data directory or only a database, and syncs the copy to disk.
     @discardableResult
     static func copy(
         _ directory: MonitorDirectory, _ cursor: any StoreCursor, isFolder: Bool, to target: String,
@@ -64,7 +64,7 @@ struct StoreCopy: ParsableCommand {
         return copy
     }
 
-    /// Removes everything after a failure, because half a store could be taken for a whole one.
+    /// Copies a data directory. A failed copy is removed, because it could be mistaken for a complete store.
     private static func copyFolder(
         _ source: String, _ cursor: any StoreCursor, to target: String, _ engine: StoreEngine,
         _ copy: inout StoreCopier, _ output: inout Output
@@ -72,7 +72,7 @@ struct StoreCopy: ParsableCommand {
         let existed = access(target, F_OK) == 0
         let made = try MonitorDirectory.create(path: target, engine: engine)
         do {
-            // The small files come first, because the database makes the folder a store.
+            // The metadata files come first, because the directory counts as a store once it has a database.
             try copySmallFiles(from: source, to: target)
             try copy.run(from: cursor, to: made.database, engine, output: &output)
         } catch {
@@ -83,7 +83,7 @@ struct StoreCopy: ParsableCommand {
 
     private static func copySmallFiles(from source: String, to target: String) throws {
         let limit = 1 << 20
-        // The copy can have another engine.
+        // The copy may use a different engine.
         let names = MonitorDirectory.smallFiles.filter { $0 != "kv_backend" }
         for name in names where access("\(source)/\(name)", F_OK) == 0 {
             guard let bytes = contentsIfReadable(of: "\(source)/\(name)", limit: limit) else {
@@ -102,7 +102,7 @@ struct StoreCopy: ParsableCommand {
 }
 
 extension StoreArgument {
-    /// Whether the user gave the data folder, not the database in it.
+    /// Whether the user gave the data directory rather than the database in it.
     func isDataFolder(_ directory: MonitorDirectory) -> Bool {
         directory.path.map { path.isSamePath(as: $0) } ?? false
     }
@@ -116,7 +116,7 @@ extension String {
 }
 
 extension StoreArgument {
-    /// Makes a new data folder with an empty store.
+    /// Creates a data directory with an empty store.
     static func create(at path: String) throws {
         let settings = StoreSettings.shared
         let directory = try MonitorDirectory.create(path: path, engine: settings.engineOfNew ?? .leveldb)

@@ -80,7 +80,7 @@ struct Summary: ParsableCommand {
             .write(to: &output, alignment: PrefixSummary.alignment)
     }
 
-    /// Whose store it is, and when it stopped.
+    /// Prints the store's cluster, its monitors and the time of its last write.
     private static func writeIdentity(_ profile: StoreProfile, path: String, to output: inout Output) throws {
         let own = profile.monMap.flatMap { Deployment.member(ofFolder: path, in: $0) }
         try output.line("store      \(path)" + (own.map { ", mon.\($0)" } ?? ""))

@@ -21,7 +21,7 @@ struct Completion: ParsableCommand {
         try output.finish()
     }
 
-    /// Each asks `complete` for the words that fit, and offers files where there are none.
+    /// Returns a script that gets candidates from `complete`, and falls back to file names.
     private static func script(for shell: Shell) -> String {
         switch shell {
         case .bash:
@@ -56,7 +56,7 @@ struct Completion: ParsableCommand {
     }
 }
 
-/// `complete WORDS…`, for the scripts
+/// `complete WORDS…`: the hidden command that the completion scripts call.
 struct Complete: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract: "Prints the completions of the last word.", shouldDisplay: false)

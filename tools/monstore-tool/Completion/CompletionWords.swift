@@ -5,11 +5,11 @@ import Monitor
 import MonitorStore
 import StoreAnalysis
 
-/// The words that fit at the end of a command line: `PATH COMMAND ARGUMENTS…`.
+/// The completions for the last word of a command line, `PATH COMMAND ARGUMENTS…`.
 struct CompletionWords {
     private static let stores = "/var/lib/ceph/mon"
     private static let maps = ["monmap", "osdmap", "mdsmap", "mgr", "crushmap"]
-    /// What a command takes after its name.
+    /// The commands whose first argument is a key prefix.
     private static let takesPrefix: Set = [
         "list", "list-crc", "dump", "exists", "get", "crc", "get-size", "set", "rm", "rm-prefix",
         "compact-prefix", "compact-range",
@@ -18,7 +18,7 @@ struct CompletionWords {
     private let words: [String]
     private let partial: String
 
-    /// - Parameter words: those after the program's name. The last one is not finished.
+    /// - Parameter words: the words after the program name. The last one is incomplete.
     init(_ words: [String]) {
         self.words = Array(words.dropLast())
         partial = words.last ?? ""
@@ -57,7 +57,7 @@ struct CompletionWords {
         return found.map { String($0.output.1) }
     }
 
-    /// The next words of the monitor's commands that only read.
+    /// Returns the possible next words of the monitor's read-only commands.
     private func questions(after given: [String]) -> [String] {
         let following = CommandRegistry.ofMonitor[.newest].commands.filter { !$0.changesSomething }.compactMap
         {
@@ -68,7 +68,7 @@ struct CompletionWords {
         return Set(following).sorted()
     }
 
-    /// Jumps from prefix to prefix: a store can be large.
+    /// Returns the store's prefixes. It seeks past each one, because a store can be large.
     private func prefixes(of path: String) -> [String] {
         guard let database = try? MonitorDirectory(path: path).database,
             let cursor = try? SnapshotStore(path: database).makeCursor()
