@@ -52,6 +52,8 @@ struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     private let random: RandomSource
     private let make: @Sendable () throws(AuthError) -> Authorizer
     private var shown: Authorizer?
+    /// Called when the peer has accepted the authorizer and proved that it could open it.
+    var onAccepted: @Sendable () -> Void = {}
 
     init(
         peer: EntityType, policy: AuthPolicy, random: RandomSource,
@@ -86,7 +88,7 @@ struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     }
 
     func handleDone(globalID: UInt64, mode: ConnectionMode, payload: ByteBuffer) throws -> AuthResult {
-        let result = try begun().result(of: payload, peer: peer)
+        let result = try handleReply(payload)
         guard result.connectionSecret.count >= mode.secretLength else {
             throw AuthError.denied("\(peer.name) gives no secret for a secure connection")
         }
@@ -101,7 +103,9 @@ struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     func handleChallenge(_ payload: ByteBuffer) throws -> ByteBuffer { try handleMore(payload) }
 
     func handleReply(_ payload: ByteBuffer) throws -> AuthResult {
-        try begun().result(of: payload, peer: peer)
+        let result = try begun().result(of: payload, peer: peer)
+        onAccepted()
+        return result
     }
 
     private func begun() throws(AuthError) -> Authorizer {

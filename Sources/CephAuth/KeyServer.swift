@@ -24,6 +24,8 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
     public var keyring: KeyRing
     /// What the monmap says of ciphers; nil in clusters whose monitors have no such settings.
     public var ciphers: CipherSettings?
+    /// `--use-mon-keyring`: whether the entries of ``keyring`` override those of ``data``.
+    public var prefersKeyring = false
 
     public init(
         data: KeyServerData = KeyServerData(), keyring: KeyRing = KeyRing(), ciphers: CipherSettings? = nil
@@ -40,13 +42,24 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         return ciphers == nil ? keyring.secret(of: name) ?? secret(of: name) : secret(of: name)
     }
 
+    /// The keys that this monitor may show to other monitors, ``monitorsKey`` first. There are two where the store and
+    /// the keyring file disagree, and either may be the one that missed a rotation.
+    var monitorKeyCandidates: [CryptoKey] {
+        guard let first = monitorsKey else { return [] }
+        let name = AuthEntityName(.mon)
+        let known = [data.secrets[name]?.key, keyring.secret(of: name)].compactMap(\.self)
+        return [first] + known.filter { $0.secret != first.secret }
+    }
+
     /// Whether clients may prove themselves with keys of a kind.
     func allows(_ kind: CryptoKey.Kind, under policy: AuthPolicy) -> Bool {
         guard policy.emergencyCiphers.isEmpty else { return policy.emergencyCiphers.contains(kind) }
         return ciphers?.allowed.contains(kind) ?? true
     }
 
-    public func auth(of name: AuthEntityName) -> EntityAuth? { data.secrets[name] ?? keyring.keys[name] }
+    public func auth(of name: AuthEntityName) -> EntityAuth? {
+        prefersKeyring ? keyring.keys[name] ?? data.secrets[name] : data.secrets[name] ?? keyring.keys[name]
+    }
 
     public func secret(of name: AuthEntityName) -> CryptoKey? { auth(of: name)?.key }
 

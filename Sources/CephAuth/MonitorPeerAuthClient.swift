@@ -10,6 +10,7 @@ public struct MonitorPeerAuthClient: AuthClient {
     /// As it calls itself, `mon.a`; its tickets say `mon.`.
     private let name: AuthEntityName
     private let environment: MonitorAuthServer.Environment
+    private let keyChoice = MonitorKeyChoice()
 
     public init(name: AuthEntityName, environment: MonitorAuthServer.Environment) {
         self.name = name
@@ -19,24 +20,28 @@ public struct MonitorPeerAuthClient: AuthClient {
     public func makeSession(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthClientSession {
-        AuthorizerSession(
-            peer: peer, policy: environment.policy(), random: environment.random
-        ) { () throws(AuthError) -> Authorizer in
-            try makeAuthorizer(peer)
-        }
+        session(with: peer, at: peerAddresses)
     }
 
     public func makeV1Session(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthV1ClientSession {
-        AuthorizerSession(
-            peer: peer, policy: environment.policy(), random: environment.random
-        ) { () throws(AuthError) -> Authorizer in
-            try makeAuthorizer(peer)
-        }
+        session(with: peer, at: peerAddresses)
     }
 
-    private func makeAuthorizer(_ peer: EntityType) throws(AuthError) -> Authorizer {
+    private func session(with peer: EntityType, at addresses: EntityAddressVector) -> AuthorizerSession {
+        var session = AuthorizerSession(
+            peer: peer, policy: environment.policy(), random: environment.random
+        ) { () throws(AuthError) -> Authorizer in
+            try makeAuthorizer(peer, at: addresses)
+        }
+        session.onAccepted = { [keyChoice] in keyChoice.accepted(by: addresses) }
+        return session
+    }
+
+    private func makeAuthorizer(
+        _ peer: EntityType, at addresses: EntityAddressVector
+    ) throws(AuthError) -> Authorizer {
         guard peer == .mon || peer == .mgr else {
             throw .denied("a monitor connects to monitors and managers only, not to \(peer.name)")
         }
@@ -48,7 +53,7 @@ public struct MonitorPeerAuthClient: AuthClient {
         var random = environment.random
         let grant: TicketGrant
         if peer == .mon {
-            guard let secret = keys.monitorsKey else {
+            guard let secret = keyChoice.next(of: keys.monitorKeyCandidates, for: addresses) else {
                 throw AuthError(
                     AuthError.noEntity, "couldn't get secret for mon service from keyring or keyserver")
             }

@@ -115,4 +115,20 @@ import Testing
             #expect(secrets.maxVersion == 3)
         }
     }
+
+    @Test func `the monitors' key is rotated although it is only in their keyring files`() throws {
+        let (monitor, environment) = try Self.cluster(.strict)
+        monitor.monmap.minMonRelease = .tentacle
+        let service = monitor.service(AuthService.self)
+        let name = AuthEntityName(.mon)
+        let old = try #require(service.keyring.keys[name])
+        let reply = try monitor.ask("auth rotate", ["entity": "mon.", "key_type": "aes256k"])
+        try #require(reply.code == 0, "\(reply.status)")
+        let new = try #require(try KeyRing(bytes: reply.output).keys[name])
+        #expect(new.key.kind == .aes256k && new.caps == old.caps)
+        #expect(service.keyServer?.monitorsKey?.secret == new.key.secret)
+        monitor.shutDown()
+        let restarted = try TestEnvironment.start(environment).service(AuthService.self)
+        #expect(restarted.state.keys.secrets[name]?.key.secret == new.key.secret)
+    }
 }

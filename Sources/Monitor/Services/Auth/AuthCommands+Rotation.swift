@@ -30,7 +30,8 @@ extension AuthService {
         }
         let kind = try keyKind(call)
         if isPending(name) { return .retry(.whenCommitted) }
-        guard var auth = state.keys.secrets[name] else {
+        // Until its first rotation, the key of `mon.` is only in the monitors' keyring files.
+        guard var auth = auth(of: name) else {
             throw CommandError(.noEntry, "entity does not exist")
         }
         auth.key = newKey(kind)

@@ -41,8 +41,7 @@ public final class AuthService: ServiceState, PaxosService {
     public var keyServer: KeyServer? {
         guard lastCommitted > 0 else { return nil }
         var server = KeyServer(data: state.keys, keyring: keyring, ciphers: ciphers)
-        let name = AuthEntityName(.mon)
-        if prefersKeyring, keyring.keys[name] != nil { server.data.secrets[name] = nil }
+        server.prefersKeyring = prefersKeyring
         return server
     }
 

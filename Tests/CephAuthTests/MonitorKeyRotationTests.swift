@@ -1,0 +1,62 @@
+import CephAuth
+import CephEncoding
+import CephTypes
+import Testing
+
+/// Connections between monitors after `auth rotate mon.`.
+struct MonitorKeyRotationTests {
+    private static let name = AuthEntityName(.mon)
+    private let old: EntityAuth
+    private let new: EntityAuth
+
+    init() {
+        let cluster = TestCluster(seed: 9)
+        var random = cluster.source
+        old = EntityAuth(key: .generate(.aes256k, now: cluster.now, using: &random))
+        new = EntityAuth(key: .generate(.aes256k, now: cluster.now, using: &random))
+    }
+
+    private func monitor(
+        stored: EntityAuth, file: EntityAuth, prefersKeyring: Bool = false
+    ) -> MonitorAuthServer.Environment {
+        let cluster = TestCluster(cipher: .aes256k, ciphers: .strict)
+        cluster.state.withLock {
+            $0.keys.data.secrets[Self.name] = stored
+            $0.keys.keyring = KeyRing([Self.name: file])
+            $0.keys.prefersKeyring = prefersKeyring
+        }
+        return cluster.environment
+    }
+
+    /// Which of four connections in a row are accepted.
+    private func attempts(
+        from client: MonitorAuthServer.Environment, to server: MonitorAuthServer.Environment
+    ) -> [Bool] {
+        let peer = MonitorPeerAuthClient(name: AuthEntityName(.mon, "b"), environment: client)
+        return (0..<4).map { _ in (try? MonitorAuthServer(server).agree(with: peer, as: .mon)) != nil }
+    }
+
+    @Test func `a monitor that missed a rotation falls back to the key in its keyring file`() {
+        let accepted = attempts(from: monitor(stored: old, file: new), to: monitor(stored: new, file: old))
+        #expect(accepted == [false, true, false, true])
+    }
+
+    @Test func `a monitor keeps showing the stored key while that key is accepted`() {
+        let current = monitor(stored: new, file: old)
+        #expect(attempts(from: current, to: current) == [true, true, true, true])
+    }
+
+    @Test func `the replaced key is refused although the keyring file still has it`() {
+        let accepted = attempts(from: monitor(stored: old, file: old), to: monitor(stored: new, file: old))
+        #expect(!accepted.contains(true))
+    }
+
+    @Test func `with use-mon-keyring the file's key comes first, and the stored key second`() {
+        let current = monitor(stored: new, file: new)
+        let returning = monitor(stored: old, file: new, prefersKeyring: true)
+        #expect(!attempts(from: returning, to: current).contains(false))
+        #expect(!attempts(from: current, to: returning).contains(false))
+        let rotatedSinceStart = monitor(stored: new, file: old, prefersKeyring: true)
+        #expect(attempts(from: rotatedSinceStart, to: current) == [false, true, false, true])
+    }
+}
