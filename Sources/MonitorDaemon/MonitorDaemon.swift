@@ -59,7 +59,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             note("done compacting")
         }
         if configuration.commandLine.forceSync, case .none = daemonStore.handover { try markForSync() }
-        let snapshot = KeySnapshot(keyring: ownKeyring())
+        let snapshot = KeySnapshot(keyring: configuration.monitorKeyring)
         let (network, addresses, rank) = try await loop.submit { try self.makeMonitor(snapshot) }.get()
         let authEnvironment = snapshot.environment(loop: loop) { [weak self] in self?.monitor }
         var settings = MessengerConfiguration.monitor(
@@ -110,7 +110,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
         let auth = monitor.service(AuthService.self)
-        auth.keyring = ownKeyring()
+        auth.keyring = configuration.monitorKeyring
         auth.prefersKeyring = configuration.commandLine.prefersKeyring
         auth.onKeysChanged = { snapshot.update($0) }
         monitor.service(OSDMapService.self).onRequirementsChanged = { [weak self] features in
@@ -167,18 +167,6 @@ public final class MonitorDaemon: @unchecked Sendable {
         let link = ManagerLink(loop: loop, group: group, monitor: monitor, settings: settings)
         environment?.managerLink = link
         managerLink = link
-    }
-
-    /// The monitors' own key, and no other: who else is let in, and until when, is for the cluster to say.
-    private func ownKeyring() -> KeyRing {
-        for path in [
-            configuration.commandLine.keyring, configuration.path("keyring"),
-            "\(configuration.dataFolder)/keyring",
-        ] {
-            guard let path, let data = FileManager.default.contents(atPath: path) else { continue }
-            if let ring = try? KeyRing(bytes: ByteBuffer(bytes: data)) { return ring.monitors }
-        }
-        return KeyRing()
     }
 
     /// `--force-sync`: at its next start, the monitor erases its store and copies another's.
