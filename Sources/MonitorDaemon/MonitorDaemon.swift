@@ -113,6 +113,10 @@ public final class MonitorDaemon: @unchecked Sendable {
         auth.keyring = configuration.monitorKeyring
         auth.prefersKeyring = configuration.commandLine.prefersKeyring
         auth.onKeysChanged = { snapshot.update($0) }
+        if store.counters.engine == .leveldb {
+            monitor.service(HealthService.self).levelDBStore = LevelDBStoreNote(
+                dataDirectory: configuration.dataFolder, replacedRelease: configuration.replacedRelease)
+        }
         monitor.service(OSDMapService.self).onRequirementsChanged = { [weak self] features in
             snapshot.requiredFeatures = features
             self?.network?.messenger?.require(features)

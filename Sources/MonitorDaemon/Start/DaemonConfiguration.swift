@@ -12,9 +12,17 @@ struct DaemonConfiguration {
     let file: ConfigFile
     /// Complaints about the configuration, a line each.
     let complaints: [String]
+    /// The release of the `ceph-mon` in whose place this program is installed; nil if it runs under its own name.
+    let replacedRelease: CephRelease?
 
-    init(_ commandLine: MonitorCommandLine, environment: [String: String]) throws {
+    /// - Parameter program: the name under which this process was started.
+    init(
+        _ commandLine: MonitorCommandLine, environment: [String: String],
+        program: String = CommandLine.arguments.first ?? ""
+    ) throws {
         self.commandLine = commandLine
+        replacedRelease = InstalledCeph.release(
+            replacedBy: program, searchPath: environment["PATH"] ?? "/usr/bin")
         guard let id = commandLine.id, !id.isEmpty else {
             throw UsageError("which monitor? Give its name, -i ID (swift-ceph-mon --help)")
         }

@@ -11,20 +11,9 @@ enum InitialMonMap {
     /// Reads `--monmap FILE`, or else makes a map from `mon_host` and `mon_initial_members`, and adds this
     /// monitor.
     /// - Parameter engine: of the new store. Without `--release`, the cluster begins at the newest release whose `ceph-mon`
-    ///   opens such a store.
+    ///   opens such a store, or at the release of the `ceph-mon` that this program replaces.
     static func make(_ configuration: DaemonConfiguration, for engine: StoreEngine) throws -> MonMap {
-        var map: MonMap
-        if let path = configuration.commandLine.monMap {
-            let data = try Files.contents(of: path, for: "the monmap")
-            do {
-                map = try CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: data), named: path)
-            } catch {
-                throw UsageError(
-                    "\(path) is no monmap, or damaged; 'ceph mon getmap -o FILE' writes one (\(error))")
-            }
-        } else {
-            map = try fromHosts(configuration)
-        }
+        var map = try given(configuration) ?? fromHosts(configuration)
         let fsid = configuration.options.uuid("fsid")
         if !fsid.isZero { map.fsid = fsid }
         guard !map.fsid.isZero else {
@@ -33,7 +22,7 @@ enum InitialMonMap {
         }
         try takeOwnPlace(in: &map, configuration)
         // Tools write their own release into the map of a new cluster, which decides nothing there.
-        let isNew = map.epoch == 0 && map.persistentFeatures.isEmpty
+        let isNew = map.isOfNewCluster
         map.epoch = 0
         if let release = configuration.commandLine.release {
             guard isNew || release >= map.minMonRelease else {
@@ -41,9 +30,21 @@ enum InitialMonMap {
             }
             map.minMonRelease = release
         } else if engine == .rocksdb, isNew {
-            map.minMonRelease = .newest
+            map.minMonRelease = min(configuration.replacedRelease ?? .newest, .newest)
         }
         return map
+    }
+
+    /// The map of `--monmap FILE`; nil without that argument.
+    static func given(_ configuration: DaemonConfiguration) throws -> MonMap? {
+        guard let path = configuration.commandLine.monMap else { return nil }
+        let data = try Files.contents(of: path, for: "the monmap")
+        do {
+            return try CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: data), named: path)
+        } catch {
+            throw UsageError(
+                "\(path) is no monmap, or damaged; 'ceph mon getmap -o FILE' writes one (\(error))")
+        }
     }
 
     /// The monitors that the configuration knows: those of `mon_host`, or else of the sections `[mon.NAME]`, or
@@ -127,4 +128,9 @@ enum InitialMonMap {
             } ?? false
         }
     }
+}
+
+extension MonMap {
+    /// Whether a tool made this map, and no quorum has committed it.
+    var isOfNewCluster: Bool { epoch == 0 && persistentFeatures.isEmpty }
 }

@@ -17,8 +17,7 @@ enum StoreTasks {
                 "'\(folder)' already exists and is not empty: monitor may already exist; nothing was changed",
                 level: -1)
         }
-        // The option takes no other names than these.
-        let engine = StoreEngine(rawValue: configuration.options.string("mon_keyvaluedb")) ?? .leveldb
+        let engine = try engineOfNewStore(configuration)
         let map = try InitialMonMap.make(configuration, for: engine)
         var leveled = configuration
         leveled.options.level = map.level
@@ -33,6 +32,20 @@ enum StoreTasks {
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: folder, engine: engine)
         if map.level >= .reef { try writeOrigin(level: map.level, to: folder) }
         log.note("created monfs at \(folder) for mon.\(configuration.id)")
+    }
+
+    /// The engine that `mon_keyvaluedb` names. By default that is LevelDB, unless the store may have to go back to a
+    /// `ceph-mon` of 17.2 or later, which aborts on LevelDB.
+    static func engineOfNewStore(_ configuration: DaemonConfiguration) throws -> StoreEngine {
+        let option = "mon_keyvaluedb"
+        // The option takes no other names than these.
+        let named = StoreEngine(rawValue: configuration.options.string(option)) ?? .leveldb
+        guard !configuration.options.isSet(option) else { return named }
+        let joined = try InitialMonMap.given(configuration).flatMap {
+            $0.isOfNewCluster ? nil : $0.minMonRelease
+        }
+        let releases = [configuration.replacedRelease, joined].compactMap(\.self)
+        return releases.contains { $0 >= .quincy } ? .rocksdb : named
     }
 
     /// When and by what the store was made, as `mon metadata` shows it since 18.

@@ -13,6 +13,7 @@ extension HealthService {
         checkDisk(&next)
         checkOptions(&next)
         checkFormerAddresses(&next)
+        checkStoreEngine(&next)
         if let known = quorumChecks.checks[rank] ?? (next.isEmpty ? next : nil), known == next {
             return false
         }

@@ -41,6 +41,9 @@ public final class HealthService: ServiceState, PaxosService {
     /// Since when this leader has known of each partition between monitors.
     var netsplitsSince: [String: Duration] = [:]
 
+    /// Set by the daemon if its store is a LevelDB.
+    package var levelDBStore: LevelDBStoreNote?
+
     public static var commands: [Command] { healthCommands }
 
     // MARK: State

@@ -1,0 +1,42 @@
+import CephEncoding
+import CephTypes
+import MonitorHarness
+import Testing
+
+@testable import Monitor
+
+@Suite struct StoreEngineHealthTests {
+    private func warning(
+        level: CephRelease = .tentacle, replacing release: CephRelease? = nil, withCephMon: Bool = false,
+        isLevelDB: Bool = true, engineOption: String? = nil
+    ) throws -> HealthCheck? {
+        let (first, environment) = try TestEnvironment.newCluster(release: level)
+        first.shutDown()
+        var options = MonitorOptions()
+        if let engineOption { try options.set("mon_keyvaluedb", to: engineOption, at: .file) }
+        let monitor = try TestEnvironment.start(
+            environment, options: options, program: MonitorProgram(newest: level, isCephs: withCephMon))
+        let health = monitor.service(HealthService.self)
+        if isLevelDB {
+            health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: release)
+        }
+        try environment.advance(by: .seconds(12))
+        return health.report.checks.checks["MON_STORE_LEVELDB"]
+    }
+
+    @Test func `a LevelDB store is reported where the replaced ceph-mon could not open it`() throws {
+        let check = try #require(try warning(replacing: .tentacle))
+        #expect(check.summary == "mon a has a LevelDB store that ceph-mon cannot open")
+        #expect(check.detail.first?.contains("monstore-tool /data/mon convert --to rocksdb") == true)
+        #expect(try warning(level: .reef, withCephMon: true) != nil)
+    }
+
+    @Test func `a store is not reported if ceph-mon opens it, if there is none, or if LevelDB was chosen`()
+        throws
+    {
+        #expect(try warning(replacing: .tentacle, isLevelDB: false) == nil)
+        #expect(try warning(level: .pacific, replacing: .pacific, withCephMon: true) == nil)
+        #expect(try warning() == nil)
+        #expect(try warning(replacing: .tentacle, engineOption: "leveldb") == nil)
+    }
+}
