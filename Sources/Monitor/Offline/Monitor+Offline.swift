@@ -14,7 +14,7 @@ extension Monitor {
         quorumSince = environment.monotonicTime
         leaderSince = environment.now
         quorumConnectionFeatures = .all(of: level)
-        quorumMonFeatures = .supported(by: level)
+        quorumMonFeatures = .supported(by: level).union(monmap.requiredFeatures)
         quorumMinRelease = level
         let metadata = try storedMonitorMetadata().monitors[Int32(clamping: rank)]
         if let pretty = metadata?["ceph_version"] { version = ProgramVersion(pretty: pretty) }

@@ -378,7 +378,8 @@ final class Elector {
         cancelTimers()
         advance(to: epoch &+ 1)
         let ranks = Set(quorum.keys)
-        let terms = QuorumTerms(of: quorum.values, at: monitor.level)
+        let terms = QuorumTerms(
+            of: quorum.values, at: monitor.level, required: monitor.monmap.requiredFeatures)
         for peer in ranks.sorted() where peer != rank {
             var message = message(.victory)
             message.quorum = CephSet(ranks.map(Int32.init(clamping:)))

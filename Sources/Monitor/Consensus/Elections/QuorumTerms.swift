@@ -45,11 +45,15 @@ struct QuorumTerms {
     /// Monitors of this program leave it to Ceph's own how far the cluster goes: with their program an operator has
     /// chosen a release. Where there are none, the cluster stays at its level, and they can still take their places
     /// back.
-    init(of voters: some Collection<Voter>, at level: CephRelease) {
+    /// - Parameter required: the features that the monmap requires already.
+    init(of voters: some Collection<Voter>, at level: CephRelease, required: MonFeatures = []) {
         reach = min(voters.map(\.release).min() ?? level, .newest)
         release = min(voters.filter { !$0.worksAtAnyRelease }.map(\.release).min() ?? level, .newest)
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
-        monFeatures = voters.reduce(.supported(by: release)) { $0.intersection($1.monFeatures) }
+        // Ceph backports features, so its monitors may have more than their release implies.
+        let backported = voters.allSatisfy(\.worksAtAnyRelease) ? [] : MonFeatures.cephxAES256K
+        let offered = MonFeatures.supported(by: release).union(required).union(backported)
+        monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
         if voters.allSatisfy(\.knowsShortLeases) {
             leaseDoublings = voters.map { Int(clamping: $0.patience - 1) }.max()
         }

@@ -54,7 +54,7 @@ extension Monitor {
         if monmap.count == 1, rank == 0, rebuild == nil {
             elector.winAlone()
             return winElection(
-                quorum: [0], terms: QuorumTerms(of: [ownVote], at: level),
+                quorum: [0], terms: QuorumTerms(of: [ownVote], at: level, required: monmap.requiredFeatures),
                 metadata: [0: ownMetadata], noCommitBefore: .zero)
         }
         resetProbeTimer()
