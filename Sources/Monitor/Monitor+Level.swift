@@ -18,6 +18,7 @@ extension Monitor {
 
     /// Reads which features the store needs, and refuses those that are unknown.
     func loadFeatures() throws {
+        commands = commands.matching(monmap)
         guard let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "feature_set")) else {
             return
         }
@@ -37,7 +38,7 @@ extension Monitor {
 
     /// Follows the monmap to another level.
     func levelChanged() {
-        commands = commands.at(level)
+        commands = commands.matching(monmap)
         changeOptions { $0.level = level }
         commandDescriptionBytes = nil
         chooseVersion()

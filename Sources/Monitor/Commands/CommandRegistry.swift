@@ -116,10 +116,11 @@ public struct CommandRegistry: Sendable {
     private var own: [Command] = []
 
     /// - Parameter handlers: a command without one is not listed, as if the level did not have it.
-    init(level: CephRelease, handlers: [Command]) {
+    /// - Parameter table: the descriptions, if they are not those of the level.
+    init(level: CephRelease, handlers: [Command], table: [CommandDescription]? = nil) {
         self.level = level
         let known = Dictionary(handlers.map { ($0.prefix, $0) }, uniquingKeysWith: { first, _ in first })
-        for description in CommandTable.all[level] {
+        for description in table ?? CommandTable.all[level] {
             let handler = known[CommandSignature.prefix(of: description.signature)]
             let command = description.flags.contains(.obsolete) ? Command.obsolete : handler
             if let command { append(command.described(by: description)) }
@@ -138,9 +139,10 @@ public struct CommandRegistry: Sendable {
         own += more
     }
 
-    /// The same monitor's commands at another level.
-    func at(_ level: CephRelease) -> CommandRegistry {
-        var registry = CommandRegistry.ofMonitor[level]
+    /// The same monitor's commands at the level and with the features of another monmap.
+    func matching(_ map: MonMap) -> CommandRegistry {
+        let isBackport = map.hasCiphers && map.level < .tentacle
+        var registry = (isBackport ? Self.withCipherCommands : Self.ofMonitor)[map.level]
         registry.add(own)
         return registry
     }

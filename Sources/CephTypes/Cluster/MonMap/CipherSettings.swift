@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Which ciphers cephx uses in a cluster: since 20.2 the end of a ``MonMap``.
+/// Which ciphers cephx uses in a cluster: since 19.2.6 and 20.2.4 the end of a ``MonMap``.
 public struct CipherSettings: Hashable, Sendable {
     /// Counts what ends all tickets: service keys are made anew when it rises.
     public var epoch: UInt32 = 0

@@ -73,7 +73,9 @@ extension MonMap: CephRecord, TailKeeping {
         guard encoder.features.contains(.serverNautilus) else {
             return encodeBeforeNautilus(into: &encoder)
         }
-        encoder.versioned(Self.versions, compatible: 6, tail: unknownTail) { body in
+        // A map that lost its cipher settings would admit forbidden keys again.
+        let version = Self.versions[hasCiphers ? max(encoder.level, .tentacle) : encoder.level]
+        encoder.versioned(version, compatible: 6, tail: unknownTail) { body in
             encodeHead(into: &body)
             body.encode(lastChanged)
             body.encode(created)
@@ -82,13 +84,14 @@ extension MonMap: CephRecord, TailKeeping {
             body.encode(monitors)
             body.encode(ranks)
             body.encode(minMonRelease)
-            body.encode(removedRanks, since: .pacific)
-            body.encode(strategy.rawValue, since: .pacific)
-            body.encode(disallowedLeaders, since: .pacific)
-            body.encode(stretchModeEnabled, since: .pacific)
-            body.encode(tiebreakerMonitor, since: .pacific)
-            body.encode(stretchMarkedDownMonitors, since: .pacific)
-            body.encode(ciphers, since: .tentacle)
+            guard version >= 9 else { return }
+            body.encode(removedRanks)
+            body.encode(strategy.rawValue)
+            body.encode(disallowedLeaders)
+            body.encode(stretchModeEnabled)
+            body.encode(tiebreakerMonitor)
+            body.encode(stretchMarkedDownMonitors)
+            if version >= 10 { body.encode(ciphers) }
         }
     }
 

@@ -4,7 +4,7 @@ extension MonMap: CephDumpable {
     /// As in `ceph mon dump`, whose body it is, before `quorum`.
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
-        formatter.since(.tentacle) { ciphers.dump(to: &$0) }
+        if showsCiphers(at: formatter.level) { ciphers.dump(to: &formatter) }
         formatter.stream("fsid", fsid)
         formatter.stream("modified", lastChanged.zuluDescription)
         formatter.stream("created", created.zuluDescription)
@@ -29,6 +29,11 @@ extension MonMap: CephDumpable {
                 }
             }
         }
+    }
+
+    /// 19.2.6 is the first release that prints cipher settings.
+    private func showsCiphers(at level: CephRelease) -> Bool {
+        level >= .tentacle || level >= .squid && hasCiphers
     }
 
     /// The part of `ceph status` that is about the monmap.
@@ -68,7 +73,7 @@ extension MonMap: CustomStringConvertible {
                 info.crushLocation.isEmpty ? "" : "; crush_location \(info.crushLocation.streamText)"
             lines.append("\(rank): \(info.publicAddresses) mon.\(name)\(place)")
         }
-        if level >= .tentacle { lines += ciphers.lines }
+        if showsCiphers(at: level) { lines += ciphers.lines }
         return lines.joined(separator: "\n") + "\n"
     }
 }

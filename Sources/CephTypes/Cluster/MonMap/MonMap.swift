@@ -33,8 +33,10 @@ public struct MonMap: Hashable, Sendable {
     public var stretchModeEnabled = false
     public var tiebreakerMonitor = ""
     public var stretchMarkedDownMonitors: CephSet<String> = []
-    /// Which ciphers cephx uses; nobody asked for any before 20.2.
+    /// Which ciphers cephx uses.
     public var ciphers = CipherSettings()
+    /// Whether the cluster enforces ``ciphers``. The release does not tell, because 19.2.6 has the feature too.
+    public var hasCiphers: Bool { requiredFeatures.contains(.cephxAES256K) }
     public var unknownTail = UnknownTail.none
 
     public init() {}

@@ -52,7 +52,10 @@ extension CompatSet {
 
     /// The oldest release whose monitor can open a store that needs these, from 16.2 on.
     public var impliedRelease: CephRelease {
-        let needed = Self.additions.last { $0.1.contains(where: incompat.contains) }
+        // 19.2.6 has the ciphers too, so they imply no release.
+        let needed = Self.additions.last { _, features in
+            features.contains { $0 != .monCephXAES256K && incompat.contains($0) }
+        }
         return needed?.0 ?? .pacific
     }
 }

@@ -2,12 +2,12 @@ import CephAuth
 import CephEncoding
 import CephTypes
 
-/// Which ciphers keys have, since 20.2.4.
+/// Which ciphers keys have, since 19.2.6 and 20.2.4.
 extension AuthService {
     /// The monmap's settings; nil in clusters whose monitors have none.
     var ciphers: CipherSettings? {
         guard monitor.monmap.epoch > 0 else { return initialCiphers }
-        return monitor.monmap.requiredFeatures.contains(.cephxAES256K) ? monitor.monmap.ciphers : nil
+        return monitor.monmap.hasCiphers ? monitor.monmap.ciphers : nil
     }
 
     /// Those of a new cluster, which shut nobody out whose key `mkfs` was given.

@@ -168,7 +168,8 @@ extension MonMapService {
                     + " '\(shown)' in the monmap.")
         }
         if let release = ReleaseRequirements.all.first(where: { $0.monitors == feature })?.release,
-            release > monitor.level, release <= monitor.quorumReach
+            release > monitor.level, release <= monitor.quorumReach,
+            !pending.requiredFeatures.contains(feature)
         {
             return try raiseLevel(to: release, "setting feature '\(shown)'")
         }

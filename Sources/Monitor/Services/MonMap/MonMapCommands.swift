@@ -77,7 +77,7 @@ extension MonMapService {
     private func features(_ call: CommandCall, withValues: Bool) -> String {
         let map = monitor.monmap
         // All that a release supports is persistent.
-        let supported = MonFeatures.supported(by: call.level)
+        let supported = MonFeatures.supported(by: call.level).union(map.persistentFeatures)
         guard call.style != nil else {
             func line(_ name: String, _ features: MonFeatures) -> String {
                 "\t\(name): \(features.listed(withValues: withValues))\n"

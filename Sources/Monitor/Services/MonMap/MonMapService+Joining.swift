@@ -18,7 +18,9 @@ extension Monitor {
 
     /// Follows the monmap, by which it lives now.
     func mapChanged(from old: MonMap) {
-        if monmap.level != old.level { levelChanged() }
+        if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { levelChanged() }
+        // The map may come from a peer's probe reply, without a commit.
+        service(AuthService.self).ciphersChanged()
         if monmap.monitors[name]?.crushLocation == ownPlace.location { ownPlace.isDue = false }
     }
 }
