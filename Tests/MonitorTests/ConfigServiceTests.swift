@@ -113,4 +113,26 @@ import Testing
         try RecordedAnswers(recorded).replay(on: monitor)
         #expect(environment.clusterLog.map(\.message).suffix(3) == ["hello", "hello world 3", ""])
     }
+
+    @Test func `a module option can be set for one manager, and is checked like the option itself`() throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: .tentacle)
+        try monitor.startManager(named: "x")
+        func set(_ path: String, _ value: String) throws -> Int32 {
+            try monitor.ask(
+                "config set", ["who": "mgr", "name": .string("mgr/\(path)"), "value": .string(value)]
+            ).code
+        }
+        func get(_ path: String) throws -> String {
+            String(
+                buffer: try monitor.ask("config get", ["who": "mgr", "key": .string("mgr/\(path)")]).output)
+        }
+        #expect(try set("prometheus/x/server_port", "9284") == 0)
+        #expect(try set("prometheus/y/server_port", "9285") == 0)
+        #expect(try set("prometheus/x/server_port", "many") == -22)
+        #expect(try set("prometheus/x/no_such_option", "1") == -22)
+        let values = try ["x/", "y/", "z/", ""].map { try get("prometheus/\($0)server_port") }
+        #expect(values == ["9284\n", "9285\n", "9283\n", "9283\n"])
+        let dump = String(buffer: try monitor.ask("config dump", ["format": "json"]).output)
+        #expect(dump.contains(#""name":"mgr/prometheus/x/server_port","value":"9284","level":"advanced""#))
+    }
 }

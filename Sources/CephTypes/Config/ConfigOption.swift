@@ -42,7 +42,7 @@ public struct ConfigOption: Hashable, Sendable {
         case poolName(allowingEmpty: Bool, fallback: String)
     }
 
-    public let name: String
+    public var name: String
     public internal(set) var type: ValueType
     public internal(set) var level: Level
     public var flags: Flags = []

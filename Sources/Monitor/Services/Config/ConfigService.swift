@@ -47,11 +47,7 @@ public final class ConfigService: ServiceState, PaxosService {
 
     private func load() throws {
         let stored = try keys.stored(beginningWith: ConfigMap.keyPrefix)
-        map = ConfigMap(
-            keys: stored, renames: monitor.monmap.minMonRelease >= .pacific,
-            lookup: { [modules = moduleOptions, table = monitor.options.table] in
-                table.option(named: $0) ?? modules[$0]
-            })
+        map = ConfigMap(keys: stored, renames: monitor.monmap.minMonRelease >= .pacific, lookup: optionLookup)
         pendingCleanup = map.cleanup
         current = CephMap(
             inAnyOrder: stored.map {
@@ -74,7 +70,16 @@ public final class ConfigService: ServiceState, PaxosService {
 
     /// An option of Ceph itself or of a manager's module.
     func option(named name: String) -> ConfigOption? {
-        monitor.options.table.option(named: name) ?? moduleOptions[name]
+        // Most names are Ceph's own, and need no table of module options.
+        monitor.options.table.option(named: name) ?? optionLookup(name)
+    }
+
+    private var optionLookup: ConfigOptionLookup {
+        let backported = monitor.monmap.hasCiphers ? CipherBackport.options : []
+        return { [modules = moduleOptions, table = monitor.options.table] name in
+            let table = backported.contains(name) ? ConfigOptionTable.at(.tentacle) : table
+            return table.option(named: name) ?? modules.option(named: name)
+        }
     }
 
     /// The values that apply to an entity.

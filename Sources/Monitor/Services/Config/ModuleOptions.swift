@@ -34,6 +34,18 @@ extension ConfigOption.ValueType {
     ]
 }
 
+extension [String: ConfigOption] {
+    /// The module option `mgr/MODULE/OPTION`, or its form for a single manager, `mgr/MODULE/INSTANCE/OPTION`. That form
+    /// keeps its own name, so that the values of several managers do not replace each other.
+    func option(named name: String) -> ConfigOption? {
+        if let option = self[name] { return option }
+        let parts = name.split(separator: "/", maxSplits: 3, omittingEmptySubsequences: false)
+        guard parts.count == 4, var option = self["\(parts[0])/\(parts[1])/\(parts[3])"] else { return nil }
+        option.name = name
+        return option
+    }
+}
+
 extension ConfigService {
     /// The options of all modules of the active manager, by whole name.
     var moduleOptions: [String: ConfigOption] {
