@@ -229,7 +229,7 @@ public final class Monitor {
         try paxos.load()
         for service in services {
             try MonitorStartError.naming("service \(service.name): ") {
-                try service.refresh()
+                try service.reread()
                 try service.checkStored()
             }
         }

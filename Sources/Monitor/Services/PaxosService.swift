@@ -22,6 +22,9 @@ public protocol PaxosService: ServiceState {
     /// key of the service's own prefix. What else it reads from the store must have come with such a change.
     /// May ask for a new bootstrap (`monitor.mustBootstrap`).
     func updateFromPaxos() throws
+    /// Drops whatever was read from the store, so that the next ``updateFromPaxos()`` reads it again even if the version
+    /// is the same. A sync replaces keys without commits.
+    func forgetState()
     /// Whether each commit leaves a value under its number. Otherwise only the number tells of it.
     var keepsVersions: Bool { get }
     /// When the monitor starts: that what it will need later, and has not read yet, can be read.
@@ -103,6 +106,7 @@ public protocol PaxosService: ServiceState {
 
 extension PaxosService {
     public func updateFromPaxos() throws {}
+    public func forgetState() {}
     public var keepsVersions: Bool { true }
     public func checkNewest() throws {}
     public func postPaxosUpdate() {}
@@ -171,6 +175,16 @@ extension PaxosService {
             firstCommitted = lastCommitted
         }
         try updateFromPaxos()
+    }
+
+    /// Reads the service from the store as a starting monitor does, without trusting any cache.
+    func reread() throws {
+        monitor.documents.forget(self)
+        forgetState()
+        try refresh()
+        // Sessions outlive a short sync, and no commit will announce what it has brought.
+        guard monitor.state != .initializing, lastCommitted > 0 else { return }
+        monitor.atEndOfTurn(.publish) { [self] in checkSubscriptions() }
     }
 
     /// At the start of the monitor: that the newest version is there, and what the service needs of it.

@@ -49,6 +49,8 @@ public final class AuthService: ServiceState, PaxosService {
 
     // MARK: State
 
+    public func forgetState() { state = AuthFull() }
+
     public func updateFromPaxos() throws {
         guard lastCommitted > state.keys.version else { return }
         let latest = try number("full_latest")

@@ -13,8 +13,7 @@ public final class ConfigService: ServiceState, PaxosService {
     public private(set) var map = ConfigMap()
     /// The stored options by key, without `config/`.
     private var current: CephMap<String, ByteBuffer> = [:]
-    private var loadedVersion: UInt64 = 0
-    private var loadedLevel = CephRelease.unknown
+    private var loadedVersion: UInt64?
 
     /// Values to set, and nil for options to remove, by key without `config/`. Valid while the leader has a
     /// pending state.
@@ -35,14 +34,14 @@ public final class ConfigService: ServiceState, PaxosService {
     public var keepsVersions: Bool { false }
 
     public func updateFromPaxos() throws {
-        // Another level knows other options.
-        guard lastCommitted != loadedVersion || monitor.level != loadedLevel else { return }
+        guard lastCommitted != loadedVersion else { return }
         loadedVersion = lastCommitted
-        loadedLevel = monitor.level
         try load()
     }
 
-    /// Reads the options again after those of manager modules have changed.
+    public func forgetState() { loadedVersion = nil }
+
+    /// Reads the stored values again after the set of known options has changed.
     public func reload() throws { try load() }
 
     private func load() throws {

@@ -20,6 +20,8 @@ public final class HealthService: ServiceState, PaxosService {
 
     var quorumChecks = QuorumHealth()
     var leaderChecks = HealthCheckMap()
+    /// The leader changes the two above before they are committed. An election reverts them to these.
+    private var committedChecks = (quorum: QuorumHealth(), leader: HealthCheckMap())
     public private(set) var mutes: CephMap<String, HealthMute> = [:]
     var pendingMutes: CephMap<String, HealthMute> = [:]
 
@@ -59,11 +61,14 @@ public final class HealthService: ServiceState, PaxosService {
         if let changes { known.merge(changes.health) { $1 } } else { known = [:] }
     }
 
+    public func forgetState() { known = [:] }
+
     public func updateFromPaxos() throws {
         storedChecks = [:]
         quorumChecks = try stored("quorum", QuorumHealth())
         leaderChecks = try stored("leader", HealthCheckMap())
         mutes = try stored("mutes", HealthMutes()).mutes
+        committedChecks = (quorumChecks, leaderChecks)
     }
 
     private func stored<T: CephRecord>(_ key: String, _ absent: T) throws -> T {
@@ -152,6 +157,7 @@ public final class HealthService: ServiceState, PaxosService {
     }
 
     public func onRestart() {
+        (quorumChecks, leaderChecks) = committedChecks
         lastSummary = ""
         nextLook = nil
         nextSummary = nil

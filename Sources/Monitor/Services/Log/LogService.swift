@@ -28,6 +28,8 @@ public final class LogService: ServiceState, PaxosService {
 
     // MARK: State
 
+    public func forgetState() { summary = LogSummary() }
+
     public func updateFromPaxos() throws {
         guard lastCommitted > summary.version || lastCommitted == 0 else { return }
         let latest = try number("full_latest")

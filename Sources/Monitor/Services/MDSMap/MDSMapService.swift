@@ -52,6 +52,8 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     // MARK: State
 
+    public func forgetState() { (map, health) = (FSMap(), [:]) }
+
     public func updateFromPaxos() throws {
         guard lastCommitted > 0, UInt64(map.epoch) != lastCommitted else { return }
         let key = "mdsmap/\(lastCommitted)"

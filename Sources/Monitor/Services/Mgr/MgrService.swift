@@ -44,6 +44,8 @@ public final class MgrService: ServiceState, PaxosService {
 
     // MARK: State
 
+    public func forgetState() { (map, storedCommands) = (MgrMap(), nil) }
+
     public func updateFromPaxos() throws {
         guard lastCommitted > 0, lastCommitted != UInt64(map.epoch) else { return }
         guard let value = try value(lastCommitted) else {
@@ -55,6 +57,9 @@ public final class MgrService: ServiceState, PaxosService {
         inactiveSince = map.isAvailable ? nil : environment.now
         let isNewManager = map.isAvailable && (!old.isAvailable || old.activeGID != map.activeGID)
         if old.epoch == 0 || isNewManager { try loadCommands() }
+        // Stored values of module options get their types from the modules. At the start, the config service loads later.
+        guard monitor.state != .initializing, old.availableModules != map.availableModules else { return }
+        try monitor.service(ConfigService.self).reload()
     }
 
     private func loadCommands() throws {

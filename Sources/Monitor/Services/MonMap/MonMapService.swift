@@ -13,20 +13,25 @@ public final class MonMapService: ServiceState, PaxosService {
         readCommands + memberCommands + electionCommands + stretchCommands + cipherCommands
     }
 
+    /// The version that this monitor reports depends on the other monitors' stored metadata.
+    public func forgetState() { monitor.chooseVersion() }
+
     public func updateFromPaxos() throws {
-        guard lastCommitted > 0, UInt64(monitor.monmap.epoch) < lastCommitted else { return }
+        guard lastCommitted > 0 else { return }
+        if UInt64(monitor.monmap.epoch) < lastCommitted { monitor.adopt(try committedMap()) }
+        // The rest is also due if the monitor has taken this map from a peer's probe reply already.
+        guard monitor.state != .initializing else { return }
+        // The release and the features decide which options exist.
+        try monitor.service(ConfigService.self).reload()
+        let release = monitor.monmap.minMonRelease
+        if release != .unknown { environment.writeFile("min_mon_release", "\(release)\n") }
+    }
+
+    private func committedMap() throws -> MonMap {
         guard let value = try value(lastCommitted) else {
             throw MonitorStartError("monmap/\(lastCommitted), the last committed monmap, is not in the store")
         }
-        let map = try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(lastCommitted)")
-        let oldLevel = monitor.level
-        monitor.adopt(map)
-        // Another level knows other options.
-        if monitor.level != oldLevel { try monitor.service(ConfigService.self).updateFromPaxos() }
-        monitor.service(AuthService.self).ciphersChanged()
-        if map.minMonRelease != .unknown {
-            environment.writeFile("min_mon_release", "\(map.minMonRelease)\n")
-        }
+        return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(lastCommitted)")
     }
 
     public func createInitial() throws {

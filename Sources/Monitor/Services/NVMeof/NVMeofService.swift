@@ -42,6 +42,8 @@ public final class NVMeofService: ServiceState, PaxosService {
 
     public var hasInitialState: Bool { monitor.level >= .squid }
 
+    public func forgetState() { map = NVMeofMap() }
+
     public func updateFromPaxos() throws {
         guard lastCommitted > 0, lastCommitted != UInt64(map.epoch) else { return }
         guard let value = try value(lastCommitted) else {
