@@ -65,7 +65,7 @@ extension FSMap {
     }
 
     /// Forgets a server. Its rank waits for the next one (failed), or is forgotten too if it never came past
-    /// creating.
+    /// creating. A rank that was starting is stopped again: it has no journal to replay yet.
     /// - Parameter blocklistEpoch: the OSD map that keeps it from writing; 0 if none has to.
     public mutating func erase(_ gid: UInt64, blocklistEpoch: UInt32) {
         defer { roles.removeValue(forKey: gid) }
@@ -74,6 +74,9 @@ extension FSMap {
         if info.state != .standbyReplay {
             if info.state == .creating {
                 map.ranks.remove(info.rank)
+            } else if info.state == .starting {
+                map.ranks.remove(info.rank)
+                map.stopped.insert(info.rank)
             } else {
                 map.failed.insert(info.rank)
             }
@@ -93,6 +96,10 @@ extension FSMap {
         erase(gid, blocklistEpoch: blocklistEpoch)
         filesystems[fscid]?.mdsMap.failed.remove(rank)
         filesystems[fscid]?.mdsMap.damaged.insert(rank)
+        // A rank that was starting stays in the file system, because `mds repaired` finds no stopped rank.
+        if filesystems[fscid]?.mdsMap.stopped.remove(rank) == true {
+            filesystems[fscid]?.mdsMap.ranks.insert(rank)
+        }
     }
 
     /// Lets a repaired rank wait for a server again.

@@ -5,24 +5,31 @@ import CephEncoding
 extension Filesystem {
     /// Whether a server that knows more may change what the file system needs: nobody else would have to.
     public var isUpgradeable: Bool {
-        let replays = mdsMap.flags.contains(.allowStandbyReplay)
-        return mdsMap.ranks.count <= (replays ? 0 : 1)
+        guard !mdsMap.flags.contains(.allowStandbyReplay) else { return mdsMap.ranks.isEmpty }
+        // All ranks are down after `fs fail`, which is how a file system with several ranks is upgraded.
+        let isDown = mdsMap.ranks.allSatisfy { mdsMap.failed.contains($0) || mdsMap.damaged.contains($0) }
+        return mdsMap.ranks.count <= 1 || isDown
     }
 }
 
 extension FSMap {
     /// The standby to serve a file system: one that prefers it, else one without a preference, else any whose
-    /// beacons are in time, that is not frozen and that knows what is needed.
+    /// beacons are in time, that is not frozen and that knows what is needed. With `refuse_standby_for_another_fs`,
+    /// a standby that prefers another file system is never chosen.
     public func availableStandby(for filesystem: Filesystem) -> MDSInfo? {
+        availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable)
+    }
+
+    private func availableStandby(for filesystem: Filesystem, mayUpgrade: Bool) -> MDSInfo? {
         let needed = filesystem.mdsMap.compat
-        let isUpgradeable = filesystem.isUpgradeable
+        let takesOthers = !filesystem.mdsMap.flags.contains(.refuseStandbyForAnotherFS)
         var best: MDSInfo?
         for info in standbyDaemons.values {
             guard !info.isLaggy, !info.isFrozen, info.compat.canWrite(needed),
-                isUpgradeable || needed.canWrite(info.compat)
+                mayUpgrade || needed.canWrite(info.compat)
             else { continue }
             if info.joinFSCID == filesystem.fscid { return info }
-            if info.joinFSCID == MDSInfo.none || best == nil { best = info }
+            if info.joinFSCID == MDSInfo.none || best == nil && takesOthers { best = info }
         }
         return best
     }
@@ -34,7 +41,9 @@ extension FSMap {
         if let follower = filesystem.mdsMap.standbyReplay(ofRank: role.rank) {
             return follower.isFrozen ? nil : follower
         }
-        return availableStandby(for: filesystem)
+        // A newer MDS raises the compat set, which the holder of another rank could not write.
+        let isAlone = filesystem.mdsMap.up.keys.allSatisfy { $0 == role.rank }
+        return availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable && isAlone)
     }
 
     /// Asks for a standby of each active file system of which nobody said how many it should have, once there

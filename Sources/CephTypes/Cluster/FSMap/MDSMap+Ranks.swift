@@ -67,6 +67,9 @@ extension MDSState {
         case .replay: return self == .resolve || self == .reconnect
         case .rejoin: return self == .active || self == .clientReplay || self == .stopped
         case .resolve, .reconnect, .clientReplay: return rawValue == previous.rawValue + 1
+        case .creating, .starting: return self == .active
+        case .active: return self == .stopping
+        case .stopping: return self == .stopped
         default: return true
         }
     }

@@ -71,6 +71,8 @@ extension MDSMapService {
         if mayFailSomebody(beacon) { try osdMaps.mustBeWriteable() }
         logCleared(beacon, request)
         pendingHealth[beacon.globalID] = beacon.health
+        // An MDS that shuts down waits for this acknowledgement before it exits.
+        if beacon.state == .doesNotExist { answer(beacon, epoch: map.epoch, request) }
         let isKept = beacon.state == .boot ? boot(beacon, request) : update(beacon)
         return .changed { [self] in
             if isKept { committed(beacon, request) } else { sendNullMap(to: request) }
@@ -243,11 +245,7 @@ extension MDSInfo {
         switch state {
         case .standby: return next == .standby
         case .standbyReplay: return next == .standbyReplay || next == .damaged
-        case .stopping: return next == .stopping || next == .stopped
-        default:
-            if next == .damaged { return true }
-            if (next == .standby || next == .standbyReplay) && rank != MDSInfo.none { return false }
-            return next == .stopped || next.mayFollow(state)
+        default: return next == .damaged || next.mayFollow(state)
         }
     }
 }
