@@ -226,7 +226,7 @@ extension MonitorAuthServer {
         switch beginning {
         case .authenticated(let result):
             connectionClosed(request.connectionID)
-            return .done(try result.from(request), reply: ByteBuffer())
+            return .done(try result.from(request, isReconnect: !isNew), reply: ByteBuffer())
         case .challenge(let payload):
             try keep(.session(session), of: request.connectionID)
             return .more(payload)
@@ -250,20 +250,26 @@ extension MonitorAuthServer {
             return .more(payload)
         case .authenticated(let result, let payload):
             connectionClosed(request.connectionID)
-            return .done(try result.from(request), reply: payload)
+            let isReconnect = [.reclaimOK, .reclaimInsecure].contains(session.globalIDStatus)
+            return .done(try result.from(request, isReconnect: isReconnect), reply: payload)
         }
     }
 }
 
 extension AuthResult {
     /// The result with what the connection itself has told of the peer.
+    /// - Parameter isReconnect: whether the peer has reclaimed the global id of an earlier session.
     /// - Throws: where the peer says that it is what its key does not make it.
-    fileprivate func from(_ request: AuthServerRequest) throws(AuthError) -> AuthResult {
-        if let type = request.peerType, !proves(type) {
+    fileprivate func from(_ request: AuthServerRequest, isReconnect: Bool = false) throws(AuthError)
+        -> AuthResult
+    {
+        var result = self
+        // An NVMe-oF gateway has a client's key, and calls itself a manager after its first session. It stays a client.
+        let isGateway = isReconnect && request.peerType == .mgr && entityName.type == .client
+        result.peerType = isGateway ? .client : request.peerType
+        if let type = result.peerType, !proves(type) {
             throw .denied("\(entityName) is no \(type.name), but \(request.peerAddress) says so")
         }
-        var result = self
-        result.peerType = request.peerType
         return result
     }
 }

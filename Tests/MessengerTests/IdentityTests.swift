@@ -22,6 +22,27 @@ struct IdentityTests {
         #expect(pair.messagesToServer.isEmpty)
     }
 
+    /// An NVMe-oF gateway renames itself after its first session.
+    @Test(arguments: [EntityType.mgr, .mon, .osd, .mds])
+    func `a client that reconnects as a manager stays a client, and as any other daemon is refused`(
+        type: EntityType
+    ) throws {
+        let keys = TestKeys(modes: [.crc])
+        let client = keys.client()
+        var first = WirePair(isV1: false, keys: keys, authClient: client)
+        first.start()
+        try first.run()
+        var second = WirePair(isV1: false, keys: keys, clientType: type, authClient: client)
+        second.start()
+        if type == .mgr {
+            try second.run()
+            #expect(second.server.isReady && second.server.peerType == .client)
+        } else {
+            #expect(throws: WireError.self) { try second.run() }
+            #expect(second.server.authentication == nil)
+        }
+    }
+
     @Test func `the monitors' key makes a monitor, and a key that is only called so does not`() throws {
         let (own, other) = (AuthEntityName(.mon), AuthEntityName(.mon, "a"))
         let key = CryptoKey(aes: (1, 2), created: .zero)

@@ -128,6 +128,8 @@ extension WireV2 {
             state = .authenticationExpected(isFirst: false)
             try send(AuthReplyMoreFrame(payload: payload).frame)
         case .done(let result, let payload):
+            // The key may make the peer a client, whatever its HELLO said.
+            if result.peerType == .client { peerType = .client }
             try send(AuthDoneFrame(globalID: result.globalID, mode: mode, payload: payload).frame)
             try finishAuthentication(result)
         case .badMethod(let result, let methods, let modes):
