@@ -22,6 +22,9 @@ public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
     public var sequence: UInt64
     /// The kind of change to each of the ``subsystems``; since 20.2.
     public var changes: NVMeofSubsystemChanges
+    /// False for version 1, which lists all subsystems and has neither ``sequence`` nor ``changes``. A gateway sends that
+    /// version until a map allows differences; a gateway of 19.2 always sends it.
+    public var isDifferential = true
 
     public init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), gateway: String = "",
@@ -50,10 +53,10 @@ extension MNVMeofGwBeacon {
         availability = try decoder.decode("availability")
         osdEpoch = try decoder.decode("last_osd_epoch")
         mapEpoch = try decoder.decode("last_gwmap_epoch")
-        let tellsMore = version >= 2 && decoder.remaining > 0
-        sequence = tellsMore ? try decoder.decode("sequence") : 0
+        isDifferential = version >= 2 && decoder.remaining > 0
+        sequence = isDifferential ? try decoder.decode("sequence") : 0
         changes =
-            tellsMore && decoder.remaining > 0
+            isDifferential && decoder.remaining > 0
             ? try decoder.decode("change_descriptors") : NVMeofSubsystemChanges()
     }
 
@@ -65,6 +68,7 @@ extension MNVMeofGwBeacon {
         encoder.encode(availability)
         encoder.integer(osdEpoch)
         encoder.integer(mapEpoch)
+        guard isDifferential else { return MessageVersion(version: 1, compatible: 1) }
         encoder.integer(sequence)
         encoder.encode(changes)
         return Self.current
