@@ -6,115 +6,133 @@ import Testing
 
 @testable import Monitor
 
-/// A cluster of 20.2 with gateways that send beacons every second.
+/// A cluster of 20.2 with two gateways that send beacons every second.
 @Suite struct NVMeofClusterTests {
-    private static let key = NVMeofMap.GroupKey("rbd", "g")
+    private let monitor: Monitor
+    private let environment: SteppedEnvironment
+    private let a: PlayedGateway
+    private let b: PlayedGateway
 
-    /// As `ceph-nvmeof-monitor-client` behaves.
-    private final class Gateway {
-        let name: String
-        let connection: ConnectionID
-        private let monitor: Monitor
-        private var sequence = UInt64(0)
-        private var availability = NVMeofGateway.Availability.created
-        /// The last map that it was sent.
-        private(set) var map = MNVMeofGwMap()
-        private var heard = 0
+    init() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster(release: .tentacle)
+        (self.monitor, self.environment) = (monitor, environment)
+        for name in ["a", "b"] { try #require(try monitor.ask("nvme-gw create", Self.place(name)).code == 0) }
+        a = try PlayedGateway("a", number: 1, monitor: monitor)
+        b = try PlayedGateway("b", number: 2, monitor: monitor)
+    }
 
-        init(_ name: String, number: UInt64, monitor: Monitor) throws {
-            (self.name, self.monitor) = (name, monitor)
-            connection = ConnectionID(number)
-            let address = try #require(EntityAddressVector("v2:10.0.0.\(number):0/\(number)"))
-            let session = Session(
-                connection: connection, name: EntityName(.client, Int64(number)),
-                authName: AuthEntityName(.client, name), addresses: address, features: .all)
-            session.caps = try MonCap("profile rbd")
-            session.isAuthenticated = true
-            monitor.sessionOpened(session)
-            send(MMonSubscribe(what: ["NVMeofGw": MMonSubscribe.Item()]))
-        }
+    private static func place(_ name: String) -> [String: CommandValue] {
+        ["id": .string(name), "pool": "rbd", "group": "g"]
+    }
 
-        private func send(_ message: any CephMessage) {
-            monitor.receive(MessageEnvelope(message, tid: 1, source: EntityName(.client, 1)), on: connection)
-        }
-
-        /// Its ANA group, from 1, has a namespace whose client is known to OSDs.
-        private func subsystem(_ group: UInt32) -> NVMeofSubsystem {
-            var namespace = NVMeofSubsystem.Namespace()
-            (namespace.groupID, namespace.nonce) = (group, "10.0.0.\(group):0/77")
-            var subsystem = NVMeofSubsystem()
-            (subsystem.name, subsystem.namespaces) = ("nqn", [namespace])
-            subsystem.listeners = [NVMeofSubsystem.Listener()]
-            return subsystem
-        }
-
-        func beat(_ environment: SteppedEnvironment) {
-            for sent in environment.sent.dropFirst(heard) where sent.connection == connection {
-                if let told = sent.message.body as? MNVMeofGwMap { map = told }
-            }
-            heard = environment.sent.count
-            let own = map.groups[key]?[name]
-            let isFirst = availability == .created
-            if own != nil { availability = .available }
-            let tellsAll = own?.mustTellAll == true
-            if let own, tellsAll { sequence = own.sequence + 1 }
-            let group = (own?.groupID ?? 0) + 1
-            send(
-                MNVMeofGwBeacon(
-                    gateway: name, group: key, subsystems: isFirst || tellsAll ? [subsystem(group)] : [],
-                    availability: availability, osdEpoch: monitor.service(OSDMapService.self).map.epoch,
-                    mapEpoch: map.epoch, sequence: sequence, changes: NVMeofSubsystemChanges([.added])))
-            sequence += 1
-        }
+    private var service: NVMeofService { monitor.service() }
+    private var gateways: CephMap<String, NVMeofGateway> {
+        service.map.groups[PlayedGateway.key]?.gateways ?? [:]
     }
 
     /// Lets time pass while these gateways live.
-    private func pass(_ seconds: Int, _ gateways: [Gateway], _ environment: SteppedEnvironment) throws {
+    private func pass(_ seconds: Int, _ gateways: [PlayedGateway]) throws {
         for _ in 0..<seconds {
-            gateways.forEach { $0.beat(environment) }
+            for gateway in gateways { gateway.beat() }
             try environment.advance(by: .seconds(1))
         }
+        for gateway in gateways { gateway.listen() }
     }
 
     /// The gateway that serves each ANA group.
-    private func places(_ monitor: Monitor) -> [String] {
-        let gateways = monitor.service(NVMeofService.self).map.groups[Self.key]?.gateways ?? [:]
-        return gateways.values.map(\.groupID).sorted().map { group in
+    private var places: [String] {
+        gateways.values.map(\.groupID).sorted().map { group in
             gateways.filter { $0.value.states[group] == .active }.map(\.key).joined(separator: "+")
         }
     }
 
-    @Test func `the ANA group of a gateway that dies moves, and comes back with it`() throws {
-        let (monitor, environment) = try TestEnvironment.newCluster(release: .tentacle)
-        for name in ["a", "b"] {
-            let place = ["id": CommandValue.string(name), "pool": .string("rbd"), "group": .string("g")]
-            #expect(try monitor.ask("nvme-gw create", place).code == 0)
-        }
-        let a = try Gateway("a", number: 1, monitor: monitor)
-        let b = try Gateway("b", number: 2, monitor: monitor)
-        try pass(30, [a, b], environment)
-        #expect(places(monitor) == ["a", "b"])
-        #expect(monitor.service(NVMeofService.self).healthChecks().isEmpty)
+    private func isBlocklisted(_ address: String) throws -> Bool {
+        monitor.osdMap.blocklist.contains(try #require(EntityAddress(address)))
+    }
 
-        try pass(20, [b], environment)
-        #expect(places(monitor) == ["b", "b"])
-        #expect(b.map.groups[Self.key]?["b"]?.subsystems["nqn"]?.states.map(\.isOptimized) == [true, true])
-        let address = try #require(EntityAddress("10.0.0.1:0/77"))
-        let osdMap = monitor.service(OSDMapService.self).map
-        #expect(osdMap.blocklist.contains(address))
-        #expect(monitor.service(NVMeofService.self).healthChecks().checks["NVMEOF_GATEWAY_DOWN"] != nil)
+    @Test(arguments: [true, false])
+    func `the ANA group of a gateway that dies moves, and comes back with it`(knowsDifferences: Bool) throws {
+        (a.knowsDifferences, b.knowsDifferences) = (knowsDifferences, knowsDifferences)
+        try pass(30, [a, b])
+        #expect(places == ["a", "b"])
+        #expect(service.healthChecks().isEmpty)
 
-        // Its process was started anew.
-        let second = try Gateway("a", number: 3, monitor: monitor)
-        try pass(30, [second, b], environment)
-        #expect(places(monitor) == ["a", "b"])
-        #expect(monitor.service(NVMeofService.self).healthChecks().isEmpty)
+        try pass(20, [b])
+        #expect(places == ["b", "b"] && b.served == [0, 1])
+        #expect(try isBlocklisted("10.0.0.1:0/77"))
+        #expect(service.healthChecks().checks["NVMEOF_GATEWAY_DOWN"] != nil)
+
+        let restartedGateway = try PlayedGateway("a", number: 3, monitor: monitor)
+        restartedGateway.knowsDifferences = knowsDifferences
+        try pass(30, [restartedGateway, b])
+        #expect(places == ["a", "b"] && restartedGateway.served == [0] && b.served == [1])
+        #expect(service.healthChecks().isEmpty)
         #expect(environment.failure == nil)
 
         // What is committed is there after a restart.
-        let map = monitor.service(NVMeofService.self).map
+        let map = service.map
         monitor.shutDown()
         let restarted = try TestEnvironment.start(environment)
         #expect(restarted.service(NVMeofService.self).map.groups == map.groups)
+    }
+
+    @Test(arguments: [true, false])
+    func `gateways whose targets start slowly get their groups`(knowsDifferences: Bool) throws {
+        for gateway in [a, b] { (gateway.startupBeacons, gateway.knowsDifferences) = (12, knowsDifferences) }
+        try pass(35, [a, b])
+        #expect(a.served == [0] && b.served == [1])
+        #expect(service.healthChecks().isEmpty)
+    }
+
+    @Test func `a disabled gateway is notified at once, and blocklisted before its group moves`() throws {
+        try pass(30, [a, b])
+        try #require(try monitor.ask("nvme-gw disable", Self.place("a")).code == 0)
+        a.listen()
+        #expect(a.served.isEmpty && b.served == [1])
+        try pass(15, [a, b])
+        #expect(b.served == [0, 1])
+        #expect(try isBlocklisted("10.0.0.1:0/77"))
+
+        let restarted = try PlayedGateway("a", number: 3, monitor: monitor)
+        try pass(20, [restarted, b])
+        #expect(!restarted.hasExited && restarted.served.isEmpty && b.served == [0, 1])
+        try #require(try monitor.ask("nvme-gw enable", Self.place("a")).code == 0)
+        try pass(20, [restarted, b])
+        #expect(restarted.served == [0] && b.served == [1])
+    }
+
+    @Test func `a lost difference or an election makes gateways send everything, and moves no group`() throws
+    {
+        try pass(30, [a, b])
+        a.offers.append("second")
+        a.beat(isLost: true)
+        try pass(4, [a, b])
+        #expect(gateways["a"]?.subsystems.map(\.name) == ["nqn", "second"])
+        monitor.turn { monitor.bootstrap() }
+        try pass(20, [a, b])
+        #expect(gateways["a"]?.subsystems.map(\.name) == ["nqn", "second"])
+        #expect(a.served == [0] && b.served == [1] && monitor.osdMap.blocklist.isEmpty)
+    }
+
+    @Test(arguments: ["disable", "enable"])
+    func `switching the beacon format keeps the subsystems and the groups`(last: String) throws {
+        try pass(30, [a, b])
+        for value in ["disable", last] {
+            try #require(
+                try monitor.ask("nvme-gw set", ["var": "beacon-diff", "val": .string(value)]).code == 0)
+            for _ in 0..<20 {
+                try pass(1, [a, b])
+                try #require(places == ["a", "b"] && gateways["a"]?.subsystems.count == 1)
+            }
+        }
+    }
+
+    @Test func `a difference in flight is not taken for the complete list`() {
+        var sequence = BeaconSequence(emptyAt: 7)
+        let verdicts = [8, 7, 8, 9].map { sequence.accept($0) }
+        #expect(verdicts == [.difference, .outOfOrder, .outOfOrder, .outOfOrder])
+        let next = sequence.last + 1
+        let afterRequest = [next, next + 1].map { sequence.accept($0) }
+        #expect(afterRequest == [.complete, .difference])
     }
 }

@@ -118,8 +118,9 @@ extension NVMeofService {
         }
         guard gateway.administration.isDisabled != isDisabled else { return }
         if isDisabled, gateway.availability == .available {
+            // The gateway is notified at once, and its clients are blocklisted before another gateway takes over.
             keepQuiet(key, for: .seconds(5))
-            change(key) { $0.gatewayHasNothing(name) }
+            change(key) { $0.gatewayWentDown(name) }
             watched[Place(group: key, name: name)]?.lastBeacon = nil
         }
         pending.groups[key]?.gateways[name]?.administration.isDisabled = isDisabled

@@ -72,14 +72,16 @@ extension NVMeofService {
                 keepQuiet(key)
             }
         }
+        pending.groups[key]?.gateways[name]?.availability = .created
         pending.groups[key]?.gateways[name]?.hasStarted = true
         pending.groups[key]?.gateways[name]?.subsystems = []
         pending.groups[key]?.gateways[name]?.administration.subsystemChanges = NVMeofSubsystemChanges()
         setAddress(Self.address(of: request.session), of: place)
         watch(beacon) {
             $0.lastBeacon = environment.monotonicTime
-            $0.sequence = beacon.sequence
-            $0.mustTellAll = false
+            // Subsystems of a starting gateway are not kept, so later differences would have no basis.
+            let isEmpty = beacon.isDifferential && beacon.subsystems.isEmpty
+            $0.sequence = isEmpty ? BeaconSequence(emptyAt: beacon.sequence) : BeaconSequence()
         }
         return message(for: name, key, of: pending)
     }
@@ -94,35 +96,54 @@ extension NVMeofService {
             // Others have its groups, and its clients are shut out: it has to start anew.
             return MNVMeofGwMap(epoch: epoch)
         }
-        let old = watched[place] ?? Watch()
-        if pending.tellsDifferences != 0 {
-            let isNext = beacon.sequence == old.sequence &+ 1 || beacon.sequence == 0 && old.sequence == 0
-            guard isNext else { return askForEverything(beacon, old) }
-            watch(beacon) {
-                $0.sequence = beacon.sequence
-                $0.mustTellAll = false
+        let verdict = checkSequence(of: beacon, at: place)
+        guard verdict != .outOfOrder else { return askForEverything(beacon) }
+        setAddress(Self.address(of: request.session), of: place)
+        adoptSubsystems(of: beacon, all: verdict == .complete)
+        pending.groups[key]?.gateways[name]?.isUpToDate = epoch == beacon.mapEpoch
+        // The gateway has ignored the map that asked for the complete list, so its next one is due.
+        if beacon.isDifferential, verdict == .complete {
+            pending.groups[key]?.gateways[name]?.beaconIndex = 0
+        }
+        let availability = availability(after: beacon)
+        follow(availability, of: beacon, at: place)
+        change(key) { $0.expireTimers() }
+        switch availability {
+        case .available: return acknowledgement(of: beacon)
+        // Subscriptions skip a gateway in this state, and it exits if it hears nothing.
+        case .created: return message(for: name, key, of: pending)
+        default: return nil
+        }
+    }
+
+    /// The format of the beacon counts, not the map's setting: gateways switch only after they have seen the map.
+    private func checkSequence(of beacon: MNVMeofGwBeacon, at place: Place) -> BeaconSequence.Verdict {
+        guard beacon.isDifferential else {
+            watch(beacon) { $0.sequence = BeaconSequence() }
+            return .complete
+        }
+        return watched[place, default: Watch()].sequence.accept(beacon.sequence)
+    }
+
+    private func follow(
+        _ availability: NVMeofGateway.Availability, of beacon: MNVMeofGwBeacon, at place: Place
+    ) {
+        if availability == .available {
+            watch(beacon) { $0.lastBeacon = environment.monotonicTime }
+            change(place.group) { $0.gatewayIsAlive(place.name, osdEpoch: beacon.osdEpoch) }
+        } else if watched[place]?.lastBeacon != nil {
+            watch(beacon) { $0.lastBeacon = nil }
+            change(place.group) {
+                availability == .unavailable
+                    ? $0.gatewayWentDown(place.name) : $0.gatewayHasNothing(place.name)
             }
         }
-        setAddress(Self.address(of: request.session), of: place)
-        adoptSubsystems(of: beacon, all: old.mustTellAll)
-        pending.groups[key]?.gateways[name]?.isUpToDate = epoch == beacon.mapEpoch
-        if serves(beacon) {
-            watch(beacon) { $0.lastBeacon = environment.monotonicTime }
-            change(key) { $0.gatewayIsAlive(name, osdEpoch: beacon.osdEpoch) }
-        } else if old.lastBeacon != nil {
-            watch(beacon) { $0.lastBeacon = nil }
-            let isDown = beacon.availability == .unavailable
-            change(key) { isDown ? $0.gatewayWentDown(name) : $0.gatewayHasNothing(name) }
-        }
-        change(key) { $0.expireTimers() }
-        return acknowledgement(of: beacon)
     }
 
     /// Some beacon was lost, or this leader is new. The gateway goes on meanwhile, for as long as it may be silent.
-    private func askForEverything(_ beacon: MNVMeofGwBeacon, _ old: Watch) -> MNVMeofGwMap {
-        watch(beacon) { $0.mustTellAll = true }
-        var answer = message(for: beacon.gateway, beacon.group, of: map)
-        answer.groups[beacon.group]?[beacon.gateway]?.sequence = old.sequence
+    private func askForEverything(_ beacon: MNVMeofGwBeacon) -> MNVMeofGwMap {
+        // The committed map may still call a gateway unavailable that has just started.
+        var answer = message(for: beacon.gateway, beacon.group, of: pending)
         answer.groups[beacon.group]?[beacon.gateway]?.mustTellAll = true
         return answer
     }
@@ -152,22 +173,23 @@ extension NVMeofService {
         guard var gateway = pending.groups[beacon.group]?.gateways[beacon.gateway] else { return }
         // Each of them is looked for among all.
         let isPlausible = beacon.subsystems.count <= 2 * NVMeofGateway.mostSubsystems
-        if isPlausible {
-            gateway.adoptSubsystems(of: beacon, replacing: all || pending.tellsDifferences == 0)
-        }
+        if isPlausible { gateway.adoptSubsystems(of: beacon, replacing: all) }
         guard isPlausible, gateway.isPlausible else {
             return environment.log(
                 0, .mon, "nvmeofgw: \(beacon.gateway) says that it has more than any gateway")
         }
         // Since gateways tell differences, the addresses are taken from the subsystems.
-        gateway.nonces = pending.tellsDifferences == 0 ? gateway.noncesByGroup : [:]
+        gateway.nonces = beacon.isDifferential ? [:] : gateway.noncesByGroup
         pending.groups[beacon.group]?.gateways[beacon.gateway] = gateway
     }
 
-    private func serves(_ beacon: MNVMeofGwBeacon) -> Bool {
-        guard let gateway = pending.groups[beacon.group]?.gateways[beacon.gateway] else { return false }
-        return beacon.availability == .available && !gateway.administration.isDisabled
-            && gateway.subsystems.contains { !$0.listeners.isEmpty }
+    /// A gateway without listeners has not failed, whatever it reports: it calls itself unavailable while its target starts.
+    private func availability(after beacon: MNVMeofGwBeacon) -> NVMeofGateway.Availability {
+        guard let gateway = pending.groups[beacon.group]?.gateways[beacon.gateway],
+            !gateway.administration.isDisabled,
+            gateway.subsystems.contains(where: { !$0.listeners.isEmpty })
+        else { return .created }
+        return beacon.availability == .available ? .available : .unavailable
     }
 }
 

@@ -10,13 +10,14 @@ extension NVMeofService {
 
     public func onActive() {
         guard monitor.isLeader, hasInitialState else { return }
-        // A gateway that served has its grace from now on, and must tell everything.
+        // A new leader starts the grace periods of serving gateways and of deletions again.
+        let now = environment.monotonicTime
         for (key, group) in map.groups {
-            for (name, gateway) in group.gateways where gateway.availability == .available {
+            for (name, gateway) in group.gateways {
                 let place = Place(group: key, name: name)
-                if watched[place] == nil {
-                    watched[place] = Watch(lastBeacon: environment.monotonicTime)
-                }
+                guard watched[place] == nil else { continue }
+                if gateway.availability == .available { watched[place] = Watch(lastBeacon: now) }
+                if gateway.availability == .deleting { watched[place] = Watch(beganDeletion: now) }
             }
         }
         // Once all monitors know it, gateways tell what changed, unless an operator says otherwise.
@@ -60,8 +61,7 @@ extension NVMeofService {
                 environment.log(1, .mon, "nvmeofgw: no beacon of \(name) for \(now - last)")
                 watched[place]?.lastBeacon = nil
                 watched[place]?.wentDown = now
-                watched[place]?.mustTellAll = true
-                watched[place]?.sequence = 0
+                watched[place]?.sequence = BeaconSequence()
                 change(key) { $0.gatewayWentDown(name) }
             }
         }

@@ -22,10 +22,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         var lastBeacon: Duration?
         var wentDown: Duration?
         var beganDeletion: Duration?
-        /// The last beacon that came in its turn.
-        var sequence: UInt64 = 0
-        /// The next beacon must tell everything.
-        var mustTellAll = true
+        var sequence = BeaconSequence()
     }
 
     /// The committed map.
@@ -144,10 +141,13 @@ public final class NVMeofService: ServiceState, PaxosService {
         EntityAddressVector(Array(session.addresses.addresses.prefix(1)))
     }
 
-    /// A gateway's part of a map, with the epoch that is committed.
+    /// A gateway's part of a map, with the epoch that is committed. The message is empty for a gateway that has lost its
+    /// ANA groups to others, which makes that gateway exit.
     func message(for name: String, _ key: GroupKey, of map: NVMeofMap) -> MNVMeofGwMap {
         let epoch = self.map.groupEpochs[key] ?? self.map.epoch
-        guard let gateway = map.groups[key]?.gateways[name], gateway.availability != .deleting else {
+        guard let gateway = map.groups[key]?.gateways[name],
+            gateway.availability != .deleting, gateway.availability != .unavailable
+        else {
             return MNVMeofGwMap(epoch: epoch)
         }
         var state = MNVMeofGwMap.Gateway()
@@ -155,7 +155,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         state.epoch = epoch
         state.availability = gateway.availability
         state.tellsDifferences = map.tellsDifferences
-        if let watch = watched[Place(group: key, name: name)] { state.sequence = watch.sequence }
+        if let watch = watched[Place(group: key, name: name)] { state.sequence = watch.sequence.last }
         let groups = MNVMeofGwMap.GroupStates(gateway.exportedStates)
         state.subsystems = CephMap(gateway.subsystems.map { ($0.name, groups) })
         return MNVMeofGwMap(epoch: epoch, groups: [key: [name: state]])

@@ -1,0 +1,111 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorHarness
+import Testing
+
+@testable import Monitor
+
+/// An NVMe-oF gateway that sends beacons and applies maps by the rules of `ceph-nvmeof-monitor-client`.
+final class PlayedGateway {
+    static let key = NVMeofMap.GroupKey("rbd", "g")
+
+    let name: String
+    /// The number of beacons that it sends after its first map and before its target answers.
+    var startupBeacons = 0
+    /// False for a gateway of 19.2, which always lists all subsystems.
+    var knowsDifferences = true
+    /// The names of its subsystems.
+    var offers = ["nqn"]
+    /// Whether a map has made it exit.
+    private(set) var hasExited = false
+    /// Its entry of the last map that it has applied.
+    private(set) var state: MNVMeofGwMap.Gateway?
+
+    private let monitor: Monitor
+    private let environment: SteppedEnvironment
+    private let connection: ConnectionID
+    private var sequence = UInt64(0)
+    private var mapEpoch = UInt32(0)
+    private var sendsDifferences = false
+    private var reported: [String] = []
+    private var heard: Int
+
+    init(_ name: String, number: UInt64, monitor: Monitor) throws {
+        (self.name, self.monitor) = (name, monitor)
+        environment = try #require(monitor.environment as? SteppedEnvironment)
+        heard = environment.sent.count
+        connection = ConnectionID(number)
+        let address = try #require(EntityAddressVector("v2:10.0.0.\(number):0/\(number)"))
+        let session = Session(
+            connection: connection, name: EntityName(.client, Int64(number)),
+            authName: AuthEntityName(.client, name), addresses: address, features: .all)
+        session.caps = try MonCap("profile rbd")
+        session.isAuthenticated = true
+        monitor.sessionOpened(session)
+        send(MMonSubscribe(what: ["NVMeofGw": MMonSubscribe.Item()]))
+    }
+
+    /// The ANA groups, from 0, for which it takes writes.
+    var served: [Int] {
+        let states = hasExited ? [] : state?.subsystems.values.first?.states ?? []
+        return states.indices.filter { states[$0].isOptimized }
+    }
+
+    /// Applies the maps that it was sent.
+    func listen() {
+        for sent in environment.sent.dropFirst(heard) where sent.connection == connection {
+            if let map = sent.message.body as? MNVMeofGwMap { apply(map) }
+        }
+        heard = environment.sent.count
+    }
+
+    private func apply(_ map: MNVMeofGwMap) {
+        mapEpoch = map.epoch
+        guard let own = map.groups[Self.key]?[name] else {
+            hasExited = hasExited || state != nil
+            return
+        }
+        sendsDifferences = knowsDifferences && own.tellsDifferences != 0
+        if knowsDifferences, own.mustTellAll {
+            (sequence, reported) = (own.sequence + 1, [])
+        } else {
+            state = own
+        }
+    }
+
+    /// - Parameter isLost: whether the beacon is lost on its way.
+    func beat(isLost: Bool = false) {
+        listen()
+        guard !hasExited else { return }
+        let isUp = state != nil && startupBeacons == 0
+        if state != nil, !isUp { startupBeacons -= 1 }
+        let current = isUp ? offers : []
+        let listed = current.filter { !sendsDifferences || !reported.contains($0) }
+        var beacon = MNVMeofGwBeacon(
+            gateway: name, group: Self.key, subsystems: listed.map(subsystem),
+            availability: state == nil ? .created : isUp ? .available : .unavailable,
+            osdEpoch: monitor.osdMap.epoch, mapEpoch: mapEpoch)
+        beacon.isDifferential = sendsDifferences
+        if sendsDifferences {
+            (beacon.sequence, beacon.changes) = (sequence, NVMeofSubsystemChanges(listed.map { _ in .added }))
+        }
+        if !isLost { send(beacon) }
+        (sequence, reported) = (sequence + 1, current)
+    }
+
+    private func send(_ message: any CephMessage) {
+        monitor.receive(MessageEnvelope(message, tid: 1, source: EntityName(.client, 1)), on: connection)
+    }
+
+    /// Its own ANA group has a namespace whose client is known to OSDs.
+    private func subsystem(_ name: String) -> NVMeofSubsystem {
+        let group = (state?.groupID ?? 0) + 1
+        var namespace = NVMeofSubsystem.Namespace()
+        (namespace.groupID, namespace.nonce) = (group, "10.0.0.\(group):0/77")
+        var subsystem = NVMeofSubsystem()
+        (subsystem.name, subsystem.namespaces) = (name, [namespace])
+        subsystem.listeners = [NVMeofSubsystem.Listener()]
+        return subsystem
+    }
+}
