@@ -93,22 +93,24 @@ enum MonitorKeyring {
     }
 
     /// With a fresh key for `mon.`.
-    static func generate() -> String { "[mon.]\n\tkey = \(newKey())\n\tcaps mon = \"allow *\"\n" }
+    static func generate(_ kind: CryptoKey.Kind = .aes) -> String {
+        "[mon.]\n\tkey = \(newKey(kind))\n\tcaps mon = \"allow *\"\n"
+    }
 
     /// Writes a keyring with new keys for `mon.` and `client.admin`, readable by its owner only.
     /// - Throws: ``UsageError`` if there is a file already, which may hold keys in use.
-    static func write(to path: String) throws {
+    static func write(to path: String, kind: CryptoKey.Kind = .aes) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
             throw UsageError("--generate-keyring: \(path) is there already, and may hold keys in use")
         }
         let caps = ["mds", "mgr", "mon", "osd"].map { "\tcaps \($0) = \"allow *\"\n" }.joined()
         try MonitorFolder.write(
-            "\(generate())[client.admin]\n\tkey = \(newKey())\n\(caps)", to: path)
+            "\(generate(kind))[client.admin]\n\tkey = \(newKey(kind))\n\(caps)", to: path)
     }
 
-    private static func newKey() -> CryptoKey {
+    private static func newKey(_ kind: CryptoKey.Kind) -> CryptoKey {
         var generator = SystemRandomNumberGenerator()
-        return .generate(now: SystemTime.now, using: &generator)
+        return .generate(kind, now: SystemTime.now, using: &generator)
     }
 }
 

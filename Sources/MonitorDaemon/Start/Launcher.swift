@@ -32,7 +32,9 @@ public enum Launcher {
                 print("\(MonitorVersion.pretty), swift-ceph-mon \(MonitorVersion.own)")
                 return .ended(0)
             case .generateKeyring(let path):
-                try MonitorKeyring.write(to: path)
+                // With an aes key in its first keyring, a cluster of 20.2 would have to allow that weak type.
+                let isSecure = commandLine.release ?? .pacific >= .tentacle
+                try MonitorKeyring.write(to: path, kind: isSecure ? .aes256k : .aes)
                 return .ended(0)
             default: break
             }
