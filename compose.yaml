@@ -17,7 +17,7 @@ services:
   keys:
     image: swift-ceph-mon
     build: .
-    entrypoint: [sh, -c, 'test -e "$$0" || swift-ceph-mon --generate-keyring "$$0"', /var/lib/ceph/keyring]
+    entrypoint: [sh, -c, 'test -e "$$0" || swift-ceph-mon --generate-keyring "$$0" --release tentacle', /var/lib/ceph/keyring]
     healthcheck: {disable: true}
     network_mode: none
     volumes: [keys:/var/lib/ceph]

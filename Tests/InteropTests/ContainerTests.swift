@@ -82,6 +82,18 @@ import Testing
         #expect(try container.monctl("-s").text.contains("mon: 1 daemons, quorum a"))
     }
 
+    @Test func `a new cluster accepts only aes256k keys, and has no authentication warnings`() throws {
+        let container = try Container()
+        try container.startAndWait()
+        #expect(try container.monctl("mon", "dump").text.contains("auth_allowed_ciphers aes256k\n"))
+        #expect(try container.monctl("auth", "get-key", "client.admin").text.hasPrefix("Ag"))
+        let reclaim = try container.monctl(
+            "tell", "mon.a", "config", "get", "auth_allow_insecure_global_id_reclaim")
+        #expect(reclaim.text.contains("false"))
+        let health = try container.monctl("health", "detail").text
+        #expect(health.hasPrefix("HEALTH_") && !health.contains("AUTH_"))
+    }
+
     @Test func `monctl tells what was wrong, with Ceph's number`() throws {
         let container = try Container()
         try container.startAndWait()
