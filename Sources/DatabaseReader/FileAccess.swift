@@ -131,11 +131,11 @@ final class Folder: Sendable {
         guard descriptor >= 0 else {
             let code = errno
             guard code == ENOENT || code == ENOTDIR else {
-                throw systemFailure(code, file: path, doing: "cannot open the folder")
+                throw systemFailure(code, file: path, doing: "cannot open the directory")
             }
             throw DatabaseReaderError(
                 .notADatabase, file: path,
-                reason: code == ENOENT ? "no such folder" : "not a folder", systemError: code)
+                reason: code == ENOENT ? "no such directory" : "not a directory", systemError: code)
         }
     }
 

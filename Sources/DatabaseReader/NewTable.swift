@@ -97,7 +97,7 @@ extension VersionEdit {
         guard path == 0 else {
             throw Damage(
                 kind: .unsupported,
-                reason: "table \(number) in another folder (db_paths), which is not read here")
+                reason: "table \(number) is in another directory (db_paths), which is not supported")
         }
     }
 }

@@ -25,6 +25,6 @@ enum OptionsFile {
         else { return }
         throw DatabaseReaderError(
             .unsupported, file: file.displayName,
-            reason: "the logs are in another folder (wal_dir=\(path)), which is not read here")
+            reason: "the logs are in another directory (wal_dir=\(path)), which is not supported")
     }
 }

@@ -29,7 +29,10 @@ extension ConnectionHandler {
         (mustMove, isMoving) = (false, false)
         guard let descriptor = duplicate() else {
             // It can stay, at the price of waiting for strangers.
-            messenger.log(0, "\(connection) stays among strangers: \(String(cString: strerror(errno)))")
+            messenger.log(
+                0,
+                "\(connection) stays on the event loop for unauthenticated peers: \(String(cString: strerror(errno)))"
+            )
             context.channel.setOption(.autoRead, value: true).whenFailure { _ in }
             needsFlush = true
             return process()

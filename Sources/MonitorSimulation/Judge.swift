@@ -22,7 +22,7 @@ public enum Invariant: String, Sendable {
     case stability = "a monitor does not give up"
     case ownRules = "a monitor keeps its own rules"
     case siteLost = "writes go on without a site"
-    case siteBack = "a stretched cluster heals by itself"
+    case siteBack = "a stretch cluster recovers by itself"
     case level = "the level follows Ceph's oldest monitor, and never falls"
     case newestData = "no site serves alone without the newest data"
 }

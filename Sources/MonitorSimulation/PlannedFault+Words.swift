@@ -11,7 +11,7 @@ extension PlannedFault {
         case .partition: "the network falls apart: \(sides(names)), \(long)"
         case .oneWay: "\(peer) hears nothing from \(one) \(long)"
         case .flap: "\(one) and \(peer) lose each other again and again \(long)"
-        case .pause: "\(one) stands still \(long)"
+        case .pause: "\(one) hangs \(long)"
         case .clock: "the clock of \(one) jumps by \(Self.seconds((amount - 500_000) * 40_000))"
         case .slowDisk: "the disk of \(one) is slow \(long)"
         case .diskFull: "the disk of \(one) is full \(long)"

@@ -182,7 +182,7 @@ extension Simulation {
     /// Ends all faults.
     func mend() {
         isMended = true
-        note(.fault("all is mended"))
+        note(.fault("all faults end"))
         network.openAll()
         (network.loss, network.duplication, network.reordering) = (0, 0, 0)
         network.delay = 100_000...1_000_000

@@ -20,7 +20,7 @@ public struct MonitorDirectory: Sendable {
             throw StoreError(
                 .notAStore,
                 access(path, F_OK) == 0
-                    ? "\(path) is a file: give a monitor's data folder, or its store.db"
+                    ? "\(path) is a file: give a monitor's data directory, or its store.db"
                     : "\(path): \(String(cString: strerror(errno)))")
         }
         if Self.isFolder("\(path)/store.db") {
@@ -56,7 +56,7 @@ public struct MonitorDirectory: Sendable {
             stores.isEmpty ? "" : "; there are stores in it: \(stores.sorted().joined(separator: ", "))"
         return StoreError(
             .notAStore,
-            "\(path) is not a monitor's data folder: it has neither store.db nor a database's CURRENT file\(hint)"
+            "\(path) is not a monitor's data directory: it has neither store.db nor a database's CURRENT file\(hint)"
         )
     }
 

@@ -87,8 +87,8 @@ public final class StoreExchange {
             let reason = String(cString: strerror(errno))
             throw StoreError(
                 .unsupported,
-                "the file system of \(directory.database) can't exchange two folders (\(reason)): convert into a "
-                    + "new folder instead (--into)")
+                "the file system of \(directory.database) cannot exchange two directories (\(reason)): convert into a "
+                    + "new directory instead (--into)")
         }
     }
 

@@ -65,7 +65,7 @@ import Testing
         #expect(try ask(0, from: epoch + 1).contains { $0 is MOSDMap })
         #expect(!(try health(world).contains("MON_STORE_OLD")))
         #expect(try ask(1, from: epoch + 3).isEmpty)
-        #expect(try health(world).contains("osd.1 has another OSD map \(epoch + 2) than the monitors"))
+        #expect(try health(world).contains("osd.1 has a different osdmap e\(epoch + 2) from the monitors"))
         #expect(try world.monitor.ask("osd set", ["key": .string("noup")]).code == -1)
 
         _ = try world.monitor.ask(

@@ -123,7 +123,7 @@ struct LargeRun {
         }
         note("osd set noout, to the last of \(subscribers.count) clients", times.median)
         guard let before, let after = process?.processorMilliseconds else { return }
-        note("processor time of each", (after - before) / Double(Self.rounds))
+        note("CPU time of each", (after - before) / Double(Self.rounds))
     }
 
     mutating func noteMemory() {

@@ -7,7 +7,8 @@ import Synchronization
 /// `monsim sites --seeds A..B`
 struct Sites: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Lose whole sites of stretched clusters, and check that writes go on and all heals.",
+        abstract:
+            "Fail whole sites of stretch clusters, and check that writes continue and the cluster recovers.",
         discussion: "Each cluster has two sites with two monitors and two OSDs each, and a tiebreaker.")
 
     @Option(help: "A seed, or a range of them: 1..200.")

@@ -92,7 +92,7 @@ enum StoreTasks {
         guard let magic = try store.value(of: StoreKey("monitor", "magic")) else {
             throw UsageError(
                 "\(folder) has a database, but no monitor's store in it (monitor/magic is missing): --mkfs was interrupted; "
-                    + "remove the folder and run it again")
+                    + "remove the directory and run it again")
         }
         guard magic == CephEncoder.encode(StoredText.monitorMagic) else {
             throw UsageError(
@@ -113,7 +113,7 @@ enum StoreTasks {
         guard code != EACCES else {
             return UsageError(
                 "\(folder): Permission denied; this process runs as \(Accounts.ofProcess): use --setuser, or give the "
-                    + "folder to that user with 'chown -R \(geteuid()): \(folder)'")
+                    + "directory to that user with 'chown -R \(geteuid()): \(folder)'")
         }
         let above = folder.split(separator: "/").dropLast().joined(separator: "/")
         let others = ((try? FileManager.default.contentsOfDirectory(atPath: "/\(above)")) ?? []).filter {
@@ -146,7 +146,7 @@ enum StoreTasks {
         }
         throw UsageError(
             "the disk of \(folder) has \(stats.availablePercent)% free (\(CephUnits.bytes(stats.bytesAvailable))): a monitor "
-                + "would fill it, and then nothing could be mended there any more. Make room: 'monstore-tool \(folder) "
+                + "would fill it, and then nothing could be repaired there. Free some space: 'monstore-tool \(folder) "
                 + "compact' frees what the store doesn't need, 'monstore-tool \(folder) store-copy PATH' takes it to another "
                 + "disk. --mon-data-avail-crit=0 starts the monitor all the same",
             status: ENOSPC)

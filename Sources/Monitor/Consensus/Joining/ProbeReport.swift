@@ -19,7 +19,8 @@ public enum ProbeAnswer: Hashable, Sendable {
         switch self {
         case .unreachable(let reason):
             "cannot be reached: \(reason). Does it run there, and is that its address?"
-        case .refused: "has another key of mon.: give both the same one (the keyring in the data folder)"
+        case .refused:
+            "has a different mon. key: give both monitors the same keyring in their data directories"
         case .otherCluster(let fsid): "belongs to another cluster, \(fsid): compare fsid and mon_host"
         case .needs(let release): "asks for monitors of \(release) or newer: upgrade this one"
         case .waits: "is there, and has no quorum either"

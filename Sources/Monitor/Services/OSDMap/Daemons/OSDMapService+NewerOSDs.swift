@@ -58,14 +58,14 @@ extension OSDMapService {
         guard newerOSDs.parted.insert(osd).inserted else { return }
         newerOSDs.epochs[osd] = epoch
         newerOSDs.isProven = true
-        report("osd.\(osd) has another OSD map \(epoch) than the monitors")
+        report("osd.\(osd) has a different osdmap e\(epoch) from the monitors")
     }
 
     private func report(_ proof: String) {
         monitor.clusterLog(
             .error,
             "\(proof): this store is old. "
-                + (isOldMapWanted ? "mon_osd_map_may_be_old lets it go on" : "The OSD map stands still"))
+                + (isOldMapWanted ? "mon_osd_map_may_be_old lets it go on" : "osdmap updates are frozen"))
     }
 
     /// On the leader, at every tick.
@@ -122,12 +122,12 @@ extension OSDMapService {
         let limit = max(1, monitor.options.int("mon_health_max_detail"))
         var detail = newerOSDs.epochs.sorted { $0.key < $1.key }.prefix(limit).map { osd, epoch in
             newerOSDs.parted.contains(osd)
-                ? "osd.\(osd) has another OSD map \(epoch) than the monitors"
+                ? "osd.\(osd) has a different osdmap e\(epoch) from the monitors"
                 : "osd.\(osd) has seen OSD map \(epoch), the monitors' newest is \(lastCommitted)"
         }
         detail.append(
             isHeld
-                ? "the OSD map stands still, so that no pool is deleted. Stop the monitors, and make a store with the "
+                ? "osdmap updates are frozen, so that no pool is deleted. Stop the monitors, and make a store with the "
                     + "OSDs' maps: monstore-tool recover. To lose the pools made since: "
                     + "ceph config set mon mon_osd_map_may_be_old true"
                 : "mon_osd_map_may_be_old is set: pools that the monitors don't know are deleted")
