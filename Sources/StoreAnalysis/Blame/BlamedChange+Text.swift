@@ -3,7 +3,7 @@ import CephTypes
 
 extension BlamedChange {
     /// Values that must not be shown.
-    private var isSecret: Bool { service == "auth" && part == "key" || SecretText.isSecret(part) }
+    private var isSecret: Bool { SecretText.isSecret(option: part) }
 
     private func shown(_ value: String?) -> String {
         guard let value else { return "none" }

@@ -61,9 +61,19 @@ enum SecretText {
         let words = name.lowercased()
         return [
             "password", "passwd", "secret", "token", "private", "credential", "api_key", "access_key",
-            "ssl_key",
+            "ssl_key", "encryption_key", "passphrase",
         ]
-        .contains(where: words.contains) || words.hasSuffix("/key")
+        .contains(where: words.contains) || isKey(words)
+    }
+
+    /// The same for a configuration option, among which `key` holds a cephx key.
+    static func isSecret(option name: String) -> Bool { name == "key" || isSecret(name) }
+
+    /// Whether a name ends in the word "key", unless the option is a number or a switch.
+    private static func isKey(_ name: String) -> Bool {
+        guard ["/key", "_key", "_keys", ".key"].contains(where: name.hasSuffix) else { return false }
+        let option = name.split(separator: "/").last.flatMap { ConfigOptionTable.option(named: String($0)) }
+        return option.map { $0.type == .str } ?? true
     }
 
     /// The audit log repeats commands as JSON. This removes values of `config-key` and of options with secret
@@ -71,7 +81,9 @@ enum SecretText {
     static func masked(command text: String) -> String {
         guard text.contains("cmd=") else { return text }
         var hidden = ["password", "secret", "secret_key", "access_key", "auth_data", "cephx_secret", "token"]
-        if text.contains("config-key") || isSecret(text) { hidden += ["val", "value"] }
+        if ["config-key", "_key\"", "/key\"", "\"key\","].contains(where: text.contains) || isSecret(text) {
+            hidden += ["val", "value"]
+        }
         return hidden.reduce(text) { masked(field: $1, in: $0) }
     }
 

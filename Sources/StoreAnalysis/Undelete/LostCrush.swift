@@ -17,25 +17,27 @@ enum LostCrush {
 
     private static func mapScript(_ before: OSDMap, _ now: OSDMap, _ lines: [String]) -> RestoreScript {
         var script = RestoreScript()
-        script.remark("This takes back every change of the CRUSH map since; data moves accordingly.")
+        script.remark("This reverts every later change of the CRUSH map. Data will move accordingly.")
         for line in lines.prefix(20) { script.remark("  \(line)") }
         if lines.count > 20 { script.remark("  … and \(lines.count - 20) more") }
-        var crush = before.crush
-        var missing: [String] = []
-        // Pools may use rules that are newer than the map, and a monitor refuses a map without them.
-        for (number, name) in now.crush.ruleNames where crush.rule(named: name) == nil {
-            if (try? crush.adopt(ruleNamed: name, Int(number), from: now.crush)) == nil {
-                missing.append(name)
-            }
+        let (crush, dropped) = before.crush.withRuleIDs(of: now.crush)
+        let used = Set(now.pools.values.map { now.ruleName($0.crushRule) })
+        if let name = dropped.first(where: used.contains) {
+            script.remark(
+                "The old map cannot be restored: pools use rule '\(name)', which needs buckets that the old map lacks. "
+                    + "Move these pools to another rule first.")
+            return script
         }
-        for name in missing {
-            script.remark("Rule '\(name)' is newer, starts where the old map has nothing, and goes.")
+        for name in dropped {
+            script.remark("Rule '\(name)' is removed: it needs buckets that the old map lacks.")
         }
-        script.remark("The map of now is saved first: ceph osd setcrushmap -i brings it back.")
+        script.remark("The current map is saved first; 'ceph osd setcrushmap -i' restores it.")
         script.save("osd", "getcrushmap", as: "crushmap-of-now")
         let bytes = crush.encoded(features: now.encodingFeatures)
+        // With the version, the monitors refuse the map if rule ids may have changed since the state it was made for.
         script.ceph(
-            "osd", "setcrushmap", input: .bytes(.init(name: "crushmap-of-e\(before.epoch)", bytes: bytes)))
+            "osd", "setcrushmap", "\(now.crushVersion)",
+            input: .bytes(.init(name: "crushmap-of-e\(before.epoch)", bytes: bytes)))
         for osd in now.osdNumbers where now.exists(osd) && !before.crush.itemExists(osd) {
             place(osd, now.crush, &script)
         }
@@ -111,6 +113,54 @@ extension CrushMap {
             choice.operation == (choice.argument2 == 0 ? .chooseFirstN : .chooseLeafFirstN)
         else { return nil }
         return (root, domain, start.deviceClass.flatMap { classNames[$0] } ?? "")
+    }
+
+    /// This map plus the newer rules of the current map. Pools refer to rules by id, so each rule gets its current id, and a
+    /// removed rule whose id was reused gets a free one.
+    /// - Returns: also the names of the current rules that do not fit this map.
+    fileprivate func withRuleIDs(of current: CrushMap) -> (map: CrushMap, dropped: [String]) {
+        var map = self
+        map.rules = rules.map { _ in nil }
+        map.ruleNames = [:]
+        var dropped: [String] = []
+        for (id, name) in current.ruleNames {
+            let restored = rule(named: name) == nil ? formerName(ofRule: id, in: current) ?? name : name
+            let old = rule(named: restored).flatMap { self.rule($0) }
+            guard let chosen = old ?? current.rule(Int(id)),
+                let steps = old?.steps ?? current.steps(of: chosen, in: self),
+                map.insert(chosen, steps: steps, named: restored, id: Int(id))
+            else {
+                dropped.append(name)
+                continue
+            }
+        }
+        // Removed rules whose ids are still free are placed first, so that they keep them.
+        let removed = ruleNames.filter { map.rule(named: $0.value) == nil }
+        for keepsID in [true, false] {
+            for (id, name) in removed where map.rule(named: name) == nil {
+                guard let old = rule(Int(id)) else { continue }
+                map.insert(old, steps: old.steps, named: name, id: keepsID ? Int(id) : nil)
+            }
+        }
+        return (map, dropped)
+    }
+
+    /// The old name of a rule that was only renamed.
+    private func formerName(ofRule id: Int32, in current: CrushMap) -> String? {
+        guard let name = ruleNames[id], current.rule(named: name) == nil, let new = current.rule(Int(id)),
+            let old = rule(Int(id)), old.type == new.type, current.steps(of: new, in: self) == old.steps
+        else { return nil }
+        return name
+    }
+
+    /// - Returns: false if the id is taken.
+    @discardableResult
+    private mutating func insert(_ rule: CrushRule, steps: [CrushRule.Step], named name: String, id: Int?)
+        -> Bool
+    {
+        (try? addRule(
+            id, named: name, type: rule.type, minSize: rule.minSize, maxSize: rule.maxSize, steps: steps))
+            != nil
     }
 
     /// Takes over a rule of another map, in which items and types may have other numbers.

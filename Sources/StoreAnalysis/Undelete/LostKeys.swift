@@ -28,8 +28,7 @@ enum LostKeys {
         var script = RestoreScript()
         var plain = keyring
         for (entity, _) in keyring.keys { plain.keys[entity]?.pendingKey = CryptoKey() }
-        // Tabs make a shell complete words while they are pasted.
-        let text = plain.plain.replacing("\n\t", with: "\n    ")
+        let text = text(of: plain)
         // Names and capabilities may have characters for which the text form has no place. Monitors before reef end when text has
         // others than ASCII's, and take bytes; later ones take text alone.
         let isSafe = release >= .reef || text.utf8.allSatisfy { $0 < 0x80 }
@@ -40,5 +39,22 @@ enum LostKeys {
             script.ceph("auth", "import", input: .bytes(file))
         }
         return script
+    }
+
+    /// A keyring in `ceph.conf` syntax, with the characters escaped that mean something there. It is indented with spaces,
+    /// because a pasted tab makes a shell complete words.
+    private static func text(of keyring: KeyRing) -> String {
+        func escaped(_ text: String, delimiter: Character) -> String {
+            text.map { "\\;#".contains($0) || $0 == delimiter ? "\\\($0)" : "\($0)" }.joined()
+        }
+        var text = ""
+        for (name, auth) in keyring.keys {
+            text += "[\(escaped("\(name)", delimiter: "]"))]\n    key = \(auth.key)\n"
+            for (service, cap) in auth.capTexts {
+                let value = escaped(cap, delimiter: "\"")
+                text += "    caps \(service) = \"\(value)\"\n"
+            }
+        }
+        return text
     }
 }

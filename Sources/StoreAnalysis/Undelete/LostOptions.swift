@@ -13,14 +13,17 @@ enum LostOptions {
             let (old, new) = (
                 String(cephBytes: change.old.byteArray), change.new.map { String(cephBytes: $0.byteArray) }
             )
-            let isSecret = SecretText.isSecret(name)
+            let isSecret = SecretText.isSecret(option: name)
             let shown = { (value: String) in isSecret ? SecretText.mask : "'\(value)'" }
             // `config set` refuses a name that the release doesn't know, and takes it with this word.
             let isKnown = ConfigOptionTable.option(named: name) != nil || isOption(name, of: modules)
             var script = RestoreScript()
             if old.utf8.allSatisfy({ $0 < 0x80 }) {
+                // `ceph` takes a word that starts with two dashes for an option, unless the argument is named.
+                let value = old.hasPrefix("-") ? "--value=\(old)" : old
                 script.ceph(
-                    ["config", "set", who.isEmpty ? "global" : who, name, old] + (isKnown ? [] : ["--force"]))
+                    ["config", "set", who.isEmpty ? "global" : who, name, value]
+                        + (isKnown ? [] : ["--force"]))
             } else {
                 script.remark(
                     "'config set' takes ASCII alone. This way, daemons hear of it with the next change of any option."

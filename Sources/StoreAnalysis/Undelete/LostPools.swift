@@ -30,7 +30,7 @@ enum LostPools {
             guard let value = present[setting.name], value != setting.value else { continue }
             // The managers choose these by themselves.
             if scales, ["pg_num", "pgp_num"].contains(setting.name) { continue }
-            add(setting.name, setting.value, value, [setting.words(pool: name)])
+            add(setting.name, setting.value, value, setting.commands(pool: name, flags: new.flags))
         }
         for (application, pairs) in old.applicationMetadata
         where new.applicationMetadata[application] != pairs {

@@ -8,6 +8,8 @@ public struct LostThings {
     public let all: [LostThing]
     /// What could not be compared, and why.
     public let problems: [String]
+    /// The cluster that both states belong to; nil if neither has a readable monmap.
+    package let fsid: CephUUID?
 
     /// Why two states can't be compared at all.
     public struct Failure: Error, CustomStringConvertible {
@@ -51,6 +53,7 @@ public struct LostThings {
             .sorted { (order[$0.element.kind] ?? 0, $0.offset) < (order[$1.element.kind] ?? 0, $1.offset) }
             .map(\.element)
         self.problems = problems
+        fsid = now.fsid ?? before.fsid
     }
 
     /// The things of a name, or those that are parts of it.

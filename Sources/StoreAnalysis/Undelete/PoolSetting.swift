@@ -20,6 +20,19 @@ struct PoolSetting {
         }
     }
 
+    /// The commands that set it on an existing pool. A flag that forbids the change is cleared for the duration.
+    func commands(pool: String, flags: PGPool.Flags) -> [[String]] {
+        let lock: String? =
+            switch name {
+            case "size", "min_size": flags.contains(.noSizeChange) ? "nosizechange" : nil
+            case "pg_num", "pgp_num": flags.contains(.noPGChange) ? "nopgchange" : nil
+            default: nil
+            }
+        guard let lock else { return [words(pool: pool)] }
+        return [PoolSetting(name: lock, value: "false"), self, PoolSetting(name: lock, value: "true")]
+            .map { $0.words(pool: pool) }
+    }
+
     /// All settings of a pool in the order in which they can be made: the number of copies sets the least number too, and
     /// flags forbid later changes.
     static func all(of pool: PGPool, in map: OSDMap) -> [PoolSetting] {

@@ -65,22 +65,29 @@ public struct RestoreScript: Hashable, Sendable {
                 text += "\(Self.command(words)) -o \(ShellWord.quoted(freePath(name)))\n"
             case .ceph(let words, nil): text += "\(Self.command(words))\n"
             case .ceph(let words, .document(let document)?):
-                text += "\(Self.command(words)) -i - <<'\(Self.end(of: document))'\n\(document)"
+                text += "\(Self.command(words, input: "-")) <<'\(Self.end(of: document))'\n\(document)"
                 text += "\(Self.end(of: document))\n"
             case .ceph(let words, .bytes(let file)?):
                 if let value = Self.pasteable(file.bytes) {
                     // Neither the audit log nor a list of processes shows what comes this way.
-                    text += "printf %s \(ShellWord.quoted(value)) | \(Self.command(words)) -i -\n"
+                    text += "printf %s \(ShellWord.quoted(value)) | \(Self.command(words, input: "-"))\n"
                 } else {
-                    text += "\(Self.command(words)) -i \(ShellWord.quoted(try write(file)))\n"
+                    text += "\(Self.command(words, input: try write(file)))\n"
                 }
             }
         }
         return text
     }
 
-    private static func command(_ words: [String]) -> String {
-        (["ceph"] + words).map(ShellWord.quoted).joined(separator: " ")
+    private static func command(_ words: [String], input: String? = nil) -> String {
+        let options = input.map { ["-i", $0] } ?? []
+        func line(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
+        guard words.contains(where: { $0.hasPrefix("-") && !$0.hasPrefix("--") && Double($0) == nil }) else {
+            return line(["ceph"] + words + options)
+        }
+        // After `--`, `ceph` no longer takes a name such as `-f` for one of its own options. It would append CEPH_ARGS there
+        // too, and so connect to another cluster.
+        return "CEPH_ARGS= ceph ${CEPH_ARGS-} " + line(options + ["--"] + words)
     }
 
     private static func comment(_ text: String) -> String {

@@ -1,3 +1,5 @@
+import CephEncoding
+import CephTypes
 import FoundationEssentials
 import Glibc
 import MonitorStore
@@ -36,7 +38,8 @@ struct RestoreRun {
 
     init(_ things: [LostThing], _ scratch: ScratchFolder) { (self.things, self.scratch) = (things, scratch) }
 
-    func run(asking: Bool) throws {
+    /// - Parameter fsid: the cluster that the commands were made for.
+    func run(on fsid: CephUUID?, asking: Bool) throws {
         let folder = try scratch.newPath()
         guard mkdir(folder, 0o700) == 0 else { throw ToolError.file(folder) }
         let text = try RestoreFiles(folder: folder).text(of: things)
@@ -44,13 +47,13 @@ struct RestoreRun {
         try output.write(text)
         try output.finish()
         guard things.contains(where: \.script.hasCommands) else {
-            throw ToolError(status: 1, description: "there is no command that brings it back")
+            throw ToolError(status: 1, description: "no command can restore it")
         }
+        guard !asking || isatty(0) == 1 else {
+            throw ToolError(status: 1, description: "nothing done: no terminal to confirm on; pass --yes")
+        }
+        try Self.verifyCluster(is: fsid, in: folder)
         if asking {
-            guard isatty(0) == 1 else {
-                throw ToolError(
-                    status: 1, description: "nothing done: nobody is there to say yes; --yes does")
-            }
             guard try Terminal.confirms("Run these commands?") else {
                 throw ToolError(status: 1, description: "nothing done")
             }
@@ -62,8 +65,32 @@ struct RestoreRun {
         let status = try ChildProcess.run(["/bin/sh", "-e", script])
         guard status == 0 else {
             throw ToolError(
-                status: 1, description: "a command has failed (status \(status)); those after it were not run"
+                status: 1,
+                description: "a command failed with status \(status); the remaining commands were not run"
             )
+        }
+    }
+
+    /// `ceph` connects to whichever cluster its configuration names, which need not be the store's.
+    private static func verifyCluster(is fsid: CephUUID?, in folder: String) throws {
+        guard let fsid else {
+            throw ToolError(
+                status: 1,
+                description: "nothing done: the store has no readable fsid to compare with the cluster's")
+        }
+        let path = "\(folder)/fsid"
+        let status = try ChildProcess.run(["ceph", "fsid"], input: "/dev/null", outputFile: path)
+        guard status == 0, let output = FileManager.default.contents(atPath: path) else {
+            let cause = status == 127 ? "'ceph' is not installed" : "'ceph fsid' failed with status \(status)"
+            throw ToolError(status: 1, description: "nothing done: cannot identify the cluster: \(cause)")
+        }
+        let found = String(decoding: output, as: UTF8.self)
+        guard found.contains("\(fsid)") else {
+            throw ToolError(
+                status: 1,
+                description:
+                    "nothing done: 'ceph' connects to cluster \(found.filter { !$0.isWhitespace }), but the store "
+                    + "belongs to \(fsid); select that cluster with CEPH_CONF or CEPH_ARGS")
         }
     }
 }

@@ -5,15 +5,15 @@ import StoreAnalysis
 /// `undelete`
 struct Undelete: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "What the cluster had and lacks now, and the 'ceph' commands that bring it back.",
+        abstract: "Lists what was deleted or changed, and prints the 'ceph' commands that restore it.",
         usage: "monstore-tool PATH undelete [WHAT …] --from OLD [--run] [--yes]",
         discussion: """
-            PATH is the state of now, OLD any store or backup of the same cluster from before: 'monctl backup' makes one \
-            of a running cluster. Without WHAT, this lists what could come back, a line each:
+            PATH is the current state. OLD is an older store or backup of the same cluster; 'monctl backup' makes one from \
+            a running cluster. Without WHAT, this lists what can be restored:
 
               monstore-tool PATH undelete --from backup
 
-            With WHAT, it prints the commands. Paste them, or let --run do it:
+            With WHAT, it prints the commands. Paste them, or use --run, which first verifies the cluster's fsid:
 
               monstore-tool PATH undelete auth client.nova --from backup
               monstore-tool PATH undelete config osd.1 debug_ms --from backup --run
@@ -22,25 +22,25 @@ struct Undelete: ParsableCommand {
               monstore-tool PATH undelete pool rbd --from backup
               monstore-tool ARCHIVE undelete crush --from 'yesterday 18:00'
 
-            Names may be cut short at a word: 'config osd.1' is all options of osd.1. Secrets are only in what is asked for by \
-            name. Of a removed pool the objects are another matter: the output says what can still be saved, and it is urgent.
+            Trailing words may be omitted: 'config osd.1' selects all options of osd.1. The list shows no secrets, but the \
+            commands do. The objects of a removed pool are being deleted: the output says how to save the rest, and it is urgent.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "the words of a line in the list") var what: [String] = []
+    @Argument(help: "the object to restore, as the list names it") var what: [String] = []
     @Option(
-        help: ArgumentHelp("a store or a backup of before; of an archive also a time", valueName: "old"),
+        help: ArgumentHelp("an older store or backup, or a time in the archive", valueName: "old"),
         completion: .file())
     var from: String
-    @Flag(name: .customLong("run"), help: "run the commands, after a question; ends at the first that fails")
+    @Flag(name: .customLong("run"), help: "run the commands after a confirmation; stop at the first failure")
     var isToRun = false
-    @Flag(help: "with --run: no question") var yes = false
+    @Flag(help: "with --run: skip the confirmation") var yes = false
     @OptionGroup var format: FormatOption
 
     func validate() throws {
-        if isToRun && what.isEmpty { throw ValidationError("--run needs to know what: a line of the list") }
+        if isToRun && what.isEmpty { throw ValidationError("--run requires WHAT, an object from the list") }
         if isToRun && format.style != nil { throw ValidationError("--run and --format exclude each other") }
-        if yes && !isToRun { throw ValidationError("--yes answers the question of --run") }
+        if yes && !isToRun { throw ValidationError("--yes requires --run") }
     }
 
     func run() throws {
@@ -56,9 +56,10 @@ struct Undelete: ParsableCommand {
         let isList = what.count < 2 && chosen.contains { !$0.name.isEmpty }
         if isToRun {
             guard !isList else {
-                throw ValidationError("'\(what.joined(separator: " "))' is many things: name one of the list")
+                throw ValidationError(
+                    "'\(what.joined(separator: " "))' matches several objects; name one from the list")
             }
-            return try RestoreRun(chosen, scratch).run(asking: !yes)
+            return try RestoreRun(chosen, scratch).run(on: lost.fsid, asking: !yes)
         }
         var output = Output()
         if let style = format.style {
