@@ -105,7 +105,15 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
             // Rook's operator would make them again.
             steps.insert(hosts + retire(former, of: rescue.monMap), at: self == .rook ? 1 : 0)
         }
-        steps.append("\(self == .rook ? "" : "on every host with OSDs: ")\(startOfOSDs(in: rescue.monMap))")
+        if self == .cephadm {
+            // The last step consists of `ceph orch` commands, which hang until a manager runs.
+            steps.insert(
+                "on every host, to start managers and OSDs: \(startOfOSDs(in: rescue.monMap))",
+                at: steps.count - 1)
+        } else {
+            steps.append(
+                "\(self == .rook ? "" : "on every host with OSDs: ")\(startOfOSDs(in: rescue.monMap))")
+        }
         return steps
     }
 
@@ -143,7 +151,7 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
                 "in /etc/ceph/ceph.conf and /var/lib/ceph/\(map.fsid)/*/config of every host: \(monHost)",
                 "systemctl reset-failed \(unit); systemctl start \(unit)",
                 "cephadm shell --fsid \(map.fsid) -- ceph -s", clients,
-                "before the orchestrator acts: ceph orch apply mon --unmanaged; for each monitor that is gone: "
+                "as soon as a manager is active: ceph orch apply mon --unmanaged; for each monitor that is gone: "
                     + "ceph orch daemon rm mon.NAME --force; for new ones: ceph orch apply mon HOST,HOST,HOST",
             ].compactMap { $0 }
         case .microceph:

@@ -6,17 +6,17 @@ import MonitorStore
 /// `gather`
 struct Gather: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Puts what a recovery needs from this host into one file, for 'recover' on another one.",
+        abstract: "Packs what a recovery needs from this host into one file, for 'recover' on another host.",
         usage: "monstore-tool gather FILE",
         discussion: """
-            That is: the stores of its monitors, the maps that its OSDs have seen, keyrings, and backups. Monitors and OSDs \
-            must be stopped. FILE is a tar archive, and holds keys of the cluster.
+            FILE is a tar file with the monitor stores, the OSDs' maps, keyrings, backups and archives. It contains the \
+            cluster's keys. Monitors and OSDs must be stopped.
             """)
 
     @Argument(help: "the new file; - for standard output") var file: String
     @Option(
         help: ArgumentHelp(
-            "where this host's files are, if it was started from another disk", valueName: "dir"))
+            "this host's root directory, if it was booted from another disk", valueName: "dir"))
     var root = "/"
 
     func run() throws {

@@ -39,6 +39,28 @@ struct HostSearch {
         ])
         let files = Self.glob(["\(root)/root/*backup*", "\(root)/var/backups/*", "\(root)/backup/*"])
         stores += files.filter(Self.isCopy)
+        stores += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
+            Archive.isArchive)
+    }
+
+    /// Where the systemd unit and the documented commands and containers put an archive.
+    private static let archives = [
+        "var/lib/ceph-archive", "var/lib/cluster-archive", "var/lib/docker/volumes/ceph-archive/_data",
+        "var/lib/containers/storage/volumes/ceph-archive/_data",
+    ]
+
+    /// Leaves out archives that are empty, corrupt or locked by a key, so that they do not block a recovery without them.
+    mutating func dropUnreadableArchives() {
+        stores.removeAll { path in
+            guard Archive.isArchive(path) else { return false }
+            do {
+                _ = try ArchiveMoment.archive(path).state(at: nil)
+                return false
+            } catch {
+                Terminal.note("not using the archive \(path): \(error)")
+                return true
+            }
+        }
     }
 
     /// A path that somebody gave: what it is, or else what lies below it.

@@ -10,47 +10,49 @@ import StoreAnalysis
 struct Recover: ParsableCommand {
     static let configuration = CommandConfiguration(
         abstract:
-            "From lost monitors to a running one: finds what is left, shows a plan, and carries it out.",
+            "Recovers from the loss of all monitors: finds what is left, shows a plan, and runs it.",
         usage: "monstore-tool recover [FILE …] [--hosts HOST …] [--dry-run] [--yes]",
         discussion: """
-            Finds monitors' stores, backups, OSDs and keyrings on this host, where plain packages, cephadm, Rook, Proxmox \
-            and MicroCeph keep them. With --hosts it looks on other hosts too, over ssh. Or give what comes from them: \
-            files of 'monstore-tool gather', disks, copies of their /var/lib/ceph, backups. OSDs must be stopped, so that \
+            Finds monitor stores, backups, archives, OSDs and keyrings on this host, in the standard locations of packages, \
+            cephadm, Rook, Proxmox and MicroCeph. --hosts searches other hosts over ssh. You can also pass files of \
+            'monstore-tool gather', mounted disks, copies of /var/lib/ceph, and backups. OSDs must be stopped, so that \
             their maps can be read.
 
-            Then it shows what the cluster will have and what not, and waits for a yes. It makes a new store beside the old \
-            one, which stays, puts it in its place, starts that monitor, and waits until it answers.
+            It shows what will be recovered and what is lost, and asks for confirmation. It then replaces the store, keeps \
+            the old one, starts the monitor, and waits until it replies.
             """)
 
-    @Argument(help: "what comes from other hosts, and backups", completion: .directory) var material:
+    @Argument(help: "files from other hosts, backups and archives", completion: .directory) var material:
         [String] =
             []
     @Option(
         parsing: .upToNextOption,
-        help: ArgumentHelp("hosts to look on too, as root or with sudo", valueName: "host"))
+        help: ArgumentHelp("other hosts to search, as root or with sudo", valueName: "host"))
     var hosts: [String] = []
-    @Option(help: ArgumentHelp("reaches these hosts, as 'ssh -p 2222 -l admin'", valueName: "command"))
+    @Option(help: ArgumentHelp("the ssh command, such as 'ssh -p 2222 -l admin'", valueName: "command"))
     var ssh = "ssh"
-    @Option(help: ArgumentHelp("the monitor's data folder (default: that of this host)", valueName: "dir"))
+    @Option(help: ArgumentHelp("the monitor's data directory (default: this host's)", valueName: "dir"))
     var into: String?
     @Option(
-        parsing: .upToNextOption, help: "the monitors that will be, with addresses that no old store knows")
+        parsing: .upToNextOption, help: "the new monitors, as NAME or NAME=ADDRESS")
     var members: [String] = []
     @Option(
         help: ArgumentHelp(
-            "where this host's files are, if it was started from another disk", valueName: "dir"))
+            "this host's root directory, if it was booted from another disk", valueName: "dir"))
     var root = "/"
     @Flag(help: "only show the plan") var dryRun = false
-    @Flag(help: "carry it out without a question") var yes = false
-    @Flag(help: "with --yes: also where OSDs that are not here may know newer pools, which are lost then")
+    @Flag(help: "skip the confirmation") var yes = false
+    @Flag(help: "with --yes: continue even if absent OSDs may have newer pools, which are then lost")
     var withoutNewerMaps = false
-    @Option(help: ArgumentHelp("starts the monitor (default: by the host's kind)", valueName: "command"))
+    @Option(
+        help: ArgumentHelp(
+            "the command that starts the monitor (default: by deployment)", valueName: "command"))
     var start: String?
     @Flag(help: "write the store, and start nothing") var noStart = false
-    @Flag(help: "put the old store back, as long as the new monitor has committed nothing") var undo = false
+    @Flag(help: "restore the old store, unless the new monitor has committed") var undo = false
     @Option(
         name: .customLong("for"),
-        help: "systemd, cephadm, rook, proxmox or microceph (default: by the folder)")
+        help: "systemd, cephadm, rook, proxmox or microceph (default: by the data directory)")
     var deployment: Deployment?
 
     mutating func run() throws {
@@ -59,6 +61,7 @@ struct Recover: ParsableCommand {
         found.keepCluster(of: target)
         let place = MonitorPlace(path: target)
         if undo { return try place.putBack() }
+        found.dropUnreadableArchives()
 
         let scratch = ScratchFolder("\(target).recover")
         defer { withExtendedLifetime(scratch) {} }
@@ -89,6 +92,7 @@ struct Recover: ParsableCommand {
         for folder in try others.fetch(hosts, by: ssh) {
             var more = HostSearch(root: folder)
             more.keepCluster(of: target)
+            more.dropUnreadableArchives()
             found.add(more)
         }
     }
@@ -142,7 +146,9 @@ struct Recover: ParsableCommand {
 
     /// What is in a file or folder from another host.
     private func search(_ path: String, _ others: inout OtherHosts) throws -> HostSearch {
-        let more = HostSearch(given: OtherHosts.isPacked(path) ? try others.unpack(path, from: path) : path)
+        let isPacked = OtherHosts.isPacked(path)
+        var more = HostSearch(given: isPacked ? try others.unpack(path, from: path) : path)
+        if isPacked { more.dropUnreadableArchives() }
         guard more.isEmpty else { return more }
         throw ToolError(
             status: 66, description: "\(path): neither a store, a backup, an OSD nor a keyring is in it")
