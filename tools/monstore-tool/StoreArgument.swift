@@ -8,15 +8,16 @@ import StoreAnalysis
 
 /// The store that a command works on.
 struct StoreArgument: ParsableArguments {
-    @Argument(help: "a monitor's data folder, its store.db, a backup or an archive", completion: .directory)
+    @Argument(
+        help: "a monitor's data directory, its store.db, a backup or an archive", completion: .directory)
     var path: String
     // These two may stand anywhere, so `CephArguments` takes them, and they are here for the help.
     @Option(
         help: ArgumentHelp(
-            "an archive's state of then: '2026-12-22 14:05', 'yesterday 18:00', 2h", valueName: "time"))
+            "the time in an archive: '2026-12-22 14:05', 'yesterday 18:00', 2h", valueName: "time"))
     private var at: String?
     @Option(
-        help: ArgumentHelp("opens an encrypted archive: its passphrase, or a private key", valueName: "file"),
+        help: ArgumentHelp("the passphrase or private key of an encrypted archive", valueName: "file"),
         completion: .file())
     private var archiveKey: String?
 
@@ -45,7 +46,13 @@ struct StoreArgument: ParsableArguments {
     func openForReading() throws -> any KeyValueReader {
         if isArchive { return try ArchiveMoment.open(path) }
         try ArchiveMoment.refuse(for: path)
-        return try isBackup ? BackupStore(path: path) : SnapshotStore(path: directory.database)
+        return try isBackup ? Self.openBackup(path) : SnapshotStore(path: directory.database)
+    }
+
+    private static func openBackup(_ path: String) throws -> BackupStore {
+        let backup = try BackupStore(path: path)
+        if let warning = backup.warning { Terminal.note(warning) }
+        return backup
     }
 
     /// The release in whose forms the cluster's monitors write.
@@ -84,7 +91,7 @@ struct StoreArgument: ParsableArguments {
     static func source(at path: String, named name: String? = nil, scratch: String) throws -> StoreSource {
         let name = name ?? path
         if Archive.isArchive(path) { return try StoreSource(name: name, ArchiveMoment.open(path)) }
-        if BackupFile.isFile(path) { return try StoreSource(name: name, BackupStore(path: path)) }
+        if BackupFile.isFile(path) { return try StoreSource(name: name, openBackup(path)) }
         return try StoreSource.open(name: name, MonitorDirectory(path: path), scratch: scratch)
     }
 

@@ -41,7 +41,7 @@ public enum BackupFile {
             let checksum = record.getInteger(at: end - 4, endianness: .little, as: UInt32.self),
             let content = record.getSlice(at: record.readerIndex, length: record.readableBytes - tailSize),
             CRC32C.checksum(content, seed: mark) == checksum
-        else { throw StoreError(.corruption, "\(name): the checksum is wrong, so this backup is damaged") }
+        else { throw StoreError(.corruption, "\(name): checksum mismatch; the backup is corrupt") }
         return try CephDecoder.decode(StoreTransaction.self, from: record, named: name)
     }
 
@@ -92,13 +92,19 @@ public final class BackupWriter {
         guard ftruncate(file, 0) == 0 else { throw Self.failure(temporary) }
     }
 
-    /// Goes on with a backup after its last whole record.
+    /// Continues a backup after its last complete record. Any bytes after that record are saved in `PATH.corrupt-N` first.
     public init(continuing backup: BackupStore) throws {
         path = backup.path
         temporary = nil
         file = open(path, O_WRONLY | O_CLOEXEC)
         guard file >= 0 else { throw Self.failure(path) }
         try lock(path)
+        guard lseek(file, 0, SEEK_END) == backup.fileSize else {
+            throw StoreError(.locked, "\(path) was changed by another backup; try again")
+        }
+        if backup.fileSize > backup.size {
+            try backup.saveUnreadBytes(to: StoreExchange.freeName("\(path).corrupt"))
+        }
         guard ftruncate(file, off_t(backup.size)) == 0, lseek(file, 0, SEEK_END) >= 0 else {
             throw Self.failure(path)
         }
@@ -114,7 +120,7 @@ public final class BackupWriter {
         var (opened, named) = (stat(), stat())
         guard flock(file, LOCK_EX | LOCK_NB) == 0, fstat(file, &opened) == 0, stat(name, &named) == 0,
             opened.st_ino == named.st_ino
-        else { throw StoreError(.locked, "\(path): another backup to this file is under way") }
+        else { throw StoreError(.locked, "\(path): another backup to this file is running") }
     }
 
     public func append(_ transaction: StoreTransaction) throws {
@@ -140,7 +146,10 @@ public final class BackupWriter {
         guard fsync(file) == 0 else { throw Self.failure(path) }
         guard let temporary else { return }
         if BackupFile.isFile(path) {
-            let old = StoreExchange.freeName("\(path).before")
+            // One generation is kept. A file with bytes that are not understood is never rotated away.
+            let isIntact = (try? BackupStore(path: path)).map { $0.warning == nil } ?? false
+            let old = isIntact ? "\(path).previous" : StoreExchange.freeName("\(path).corrupt")
+            if isIntact { unlink(old) }
             guard link(path, old) == 0 else { throw Self.failure(old) }
             kept = old
         }

@@ -18,6 +18,10 @@ public final class BackupStore {
     public let path: String
     /// Bytes of whole records. An interrupted addition may have left a part of one after them.
     public let size: Int
+    /// The size of the file, including any bytes after the last complete record.
+    let fileSize: Int
+    /// The size of the full copy with which the file begins.
+    private let copySize: Int
     private let file: Int32
     private var entries: [(key: [UInt8], place: Place)] = []
     /// The record that was read last: neighbours lie together.
@@ -32,25 +36,74 @@ public final class BackupStore {
         var status = stat()
         guard fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
             close(file)
-            throw StoreError(.notAStore, "\(path) is no backup of a monitor's store")
+            throw StoreError(.notAStore, "\(path) is not a backup of a monitor's store")
         }
-        (size, entries) = try Self.index(file, path, total: Int(status.st_size))
+        fileSize = Int(status.st_size)
+        do {
+            (size, copySize, entries) = try Self.index(file, path, total: fileSize)
+        } catch {
+            close(file)
+            throw error
+        }
     }
 
     deinit { close(file) }
 
+    /// Says that the end of the file cannot be read, so that the backup may lack commits; nil if all of it can.
+    package var warning: String? {
+        guard size < fileSize else { return nil }
+        return
+            "\(path): the last \(fileSize - size) bytes are incomplete or corrupt; using the state before byte \(size)"
+    }
+
+    /// Whether appending is better than a new full copy. This keeps the file within a few times the size of the store.
+    package var isWorthContinuing: Bool { size - copySize < max(copySize, 64 << 20) }
+
+    /// Copies the bytes after the last complete record to a new file.
+    func saveUnreadBytes(to target: String) throws {
+        let failure = { StoreError(.inputOutput, "\(target): \(String(cString: strerror(errno)))") }
+        let copy = open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
+        guard copy >= 0 else { throw failure() }
+        defer { close(copy) }
+        for offset in stride(from: size, to: fileSize, by: Self.blockSize) {
+            let block = try Self.read(file, path, min(Self.blockSize, fileSize - offset), at: offset)
+            guard
+                block.withUnsafeReadableBytes({ write(copy, $0.baseAddress, $0.count) })
+                    == block.readableBytes
+            else { throw failure() }
+        }
+        guard fsync(copy) == 0 else { throw failure() }
+    }
+
+    private static let blockSize = 1 << 20
+
+    /// Whether a file has only zeros from an offset on, as after a power loss during an append.
+    private static func isZero(_ file: Int32, _ path: String, from start: Int, total: Int) throws -> Bool {
+        try stride(from: start, to: total, by: blockSize).allSatisfy { offset in
+            try read(file, path, min(blockSize, total - offset), at: offset).readableBytesView.allSatisfy {
+                $0 == 0
+            }
+        }
+    }
+
     private static func index(
         _ file: Int32, _ path: String, total: Int
-    ) throws -> (size: Int, entries: [(key: [UInt8], place: Place)]) {
+    ) throws -> (size: Int, copySize: Int, entries: [(key: [UInt8], place: Place)]) {
         var places: [StoreKey: Place] = [:]
-        var offset = 0
+        var (offset, copySize) = (0, 0)
         while offset < total {
             guard let header = try? read(file, path, 6, at: offset),
                 let size = BackupFile.size(ofRecord: header),
                 size <= total - offset
             else { break }
             let record = try read(file, path, size, at: offset)
-            let transaction = try BackupFile.decode(record, named: "\(path), byte \(offset)")
+            let transaction: StoreTransaction
+            do {
+                transaction = try BackupFile.decode(record, named: "\(path), byte \(offset)")
+            } catch {
+                guard try isZero(file, path, from: offset + size - 4, total: total) else { throw error }
+                break
+            }
             for (number, operation) in transaction.operations.enumerated() {
                 switch operation {
                 case .put(let key, _): places[key] = Place(offset: offset, size: size, operation: number)
@@ -63,13 +116,14 @@ public final class BackupStore {
                 }
             }
             offset += size
+            if copySize == 0, places[BackupFile.completed] != nil { copySize = offset }
         }
         guard places.removeValue(forKey: BackupFile.completed) != nil else {
-            throw StoreError(.notAStore, "\(path) is no complete backup of a monitor's store")
+            throw StoreError(.notAStore, "\(path) is not a complete backup of a monitor's store")
         }
         let entries = places.map { (key: $0.key.combined, place: $0.value) }
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
-        return (offset, entries)
+        return (offset, copySize, entries)
     }
 
     private static func read(_ file: Int32, _ path: String, _ count: Int, at offset: Int) throws -> ByteBuffer
@@ -86,7 +140,7 @@ public final class BackupStore {
             return done
         }
         guard buffer.readableBytes == count else {
-            throw StoreError(.inputOutput, "\(path): byte \(offset) can't be read")
+            throw StoreError(.inputOutput, "cannot read \(path) at byte \(offset)")
         }
         return buffer
     }
