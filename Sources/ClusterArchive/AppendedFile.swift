@@ -5,22 +5,18 @@ import NIOCore
     import Glibc
 #endif
 
-/// A file that grows by whole frames: what can't be written whole is taken back.
+/// A file that grows by complete frames. A failed append is rolled back.
 final class AppendedFile {
-    let path: String
+    private(set) var path: String
     private(set) var size: Int
     private let file: Int32
 
-    /// - Parameter size: bytes that count. What an interrupted writer left after them goes.
-    init(_ path: String, keeping size: Int) throws {
-        (self.path, self.size) = (path, size)
-        file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0o600)
+    /// Opens or creates a file.
+    /// - Parameter isTemporary: whether to discard its contents, as for a `.part` file of an interrupted writer.
+    init(_ path: String, isTemporary: Bool = false) throws {
+        let file = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | (isTemporary ? O_TRUNC : 0), 0o600)
         guard file >= 0 else { throw ArchiveError.system(path) }
-        guard ftruncate(file, off_t(size)) == 0 else {
-            let code = errno
-            close(file)
-            throw ArchiveError.system(path, code)
-        }
+        (self.path, self.file, size) = (path, file, Int(lseek(file, 0, SEEK_END)))
     }
 
     deinit { close(file) }
@@ -38,6 +34,12 @@ final class AppendedFile {
         }
         guard fdatasync(file) == 0 else { throw takeBack() }
         size += bytes.readableBytes
+    }
+
+    /// Renames the file, replacing any other of that name.
+    func move(to newPath: String) throws {
+        guard rename(path, newPath) == 0 else { throw ArchiveError.system(newPath) }
+        path = newPath
     }
 
     private func takeBack() -> StoreError {

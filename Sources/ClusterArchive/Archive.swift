@@ -35,11 +35,11 @@ package final class Archive {
         self.path = path
         keys = ArchiveKeys(path, secret)
         guard let text = try? Self.text(of: "\(path)/\(Self.mark)") else {
-            throw StoreError(.notAStore, "\(path) is no archive of a cluster")
+            throw StoreError(.notAStore, "\(path) is not an archive")
         }
         guard text.split(separator: "\n").first.map(String.init) == Self.form else {
             throw StoreError(
-                .unsupported, "\(path) is an archive of a newer form: a newer monstore-tool reads it")
+                .unsupported, "\(path) has an unknown archive format; use a newer monstore-tool")
         }
         (segments, everySegment) = try Self.segments(in: path)
     }
@@ -53,9 +53,21 @@ package final class Archive {
     /// The first and the last state of a segment.
     func ends(of name: SegmentName) throws -> (first: ArchiveMark, last: ArchiveMark) {
         if let known = ends[name.number] { return known }
-        let segment = try sharedSegment(name)
+        let segment = try recent?.name == name ? sharedSegment(name) : segment(name, verifying: false)
         if name != segments.last { ends[name.number] = (segment.first, segment.last) }
         return (segment.first, segment.last)
+    }
+
+    /// The result of reading a segment; nil if the segment is corrupt.
+    func unlessCorrupt<T>(_ read: @autoclosure () throws -> T, report: (String) -> Void = { _ in }) throws
+        -> T?
+    {
+        do {
+            return try read()
+        } catch let error as StoreError where error.kind == .corruption {
+            report(error.description)
+            return nil
+        }
     }
 
     private func sharedSegment(_ name: SegmentName) throws -> Segment {
@@ -73,8 +85,11 @@ package final class Archive {
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
             }
-            if let segment = SegmentName(folder: path, file: name, ending: SegmentName.ending) {
-                found.append(segment)
+            // A tail without its segment file is listed too, so that readers report the loss.
+            if let segment = SegmentName(folder: path, file: name, ending: SegmentName.ending)
+                ?? SegmentName(folder: path, file: name, ending: SegmentName.tailEnding)
+            {
+                if !found.contains(segment) { found.append(segment) }
             } else if let segment = SegmentName(folder: path, file: name, ending: SegmentName.eventsEnding) {
                 told.append(segment)
             }
@@ -97,8 +112,11 @@ package final class Archive {
         guard let folder = opendir(path) else { throw ArchiveError.system(path) }
         defer { closedir(folder) }
         while let entry = readdir(folder) {
-            guard entry.pointee.d_name.0 == UInt8(ascii: ".") else {
-                throw StoreError(.notAStore, "\(path) has other files, and is no archive: give a new folder")
+            let name = withUnsafePointer(to: &entry.pointee.d_name) {
+                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
+            }
+            guard name.hasPrefix(".") || ["lost+found", "\(mark).part"].contains(name) else {
+                throw StoreError(.notAStore, "\(path) is not empty and not an archive; use a new directory")
             }
         }
         try write("\(form)\n", path)
@@ -111,13 +129,13 @@ package final class Archive {
         guard lines[1] == "fsid \(fsid)" else {
             throw StoreError(
                 .notAStore,
-                "\(path) is the archive of another cluster (\(lines[1])), and this is \(fsid): give a new folder"
+                "\(path) is the archive of another cluster (\(lines[1])), but the monitors have fsid \(fsid); use a new directory"
             )
         }
     }
 
     private static func write(_ text: String, _ path: String) throws {
-        let file = try AppendedFile("\(path)/\(mark).part", keeping: 0)
+        let file = try AppendedFile("\(path)/\(mark).part", isTemporary: true)
         try file.append(ByteBuffer(string: text))
         guard rename(file.path, "\(path)/\(mark)") == 0 else { throw ArchiveError.system(path) }
     }
@@ -131,42 +149,76 @@ extension Archive {
         package let store: ArchivedStore
         /// The commit that made it.
         package let mark: ArchiveMark
-        /// Why the cluster may have had another state then; nil if it had this one.
+        /// The segment that holds it.
+        let segment: SegmentName
+        /// Why the cluster may have been in a different state at the requested time; nil if this state is exact.
         package let doubt: String?
     }
 
-    /// The state at a time, or the newest one.
+    /// The state at a time, or the newest one. If corruption hides that state, the result is the last intact state before
+    /// it, with a ``State/doubt``.
     package func state(at time: UTime?) throws -> State {
-        guard let time else { return try newest() }
         var next: ArchiveMark?
+        var skipped: String?
         for name in segments.reversed() {
-            let first = try ends(of: name).first
-            guard first.time <= time else {
-                next = first
+            guard let first = try unlessCorrupt(ends(of: name).first, report: { skipped = $0 }) else {
                 continue
             }
-            let segment = try sharedSegment(name)
-            var mark = segment.first
-            var following: ArchiveMark?
-            try segment.notes { note in
-                let found = ArchiveMark(of: note)
-                if note.time <= time { mark = found } else { following = following ?? found }
+            if let time, first.time > time {
+                (next, skipped) = (first, nil)
+            } else if let segment = try unlessCorrupt(sharedSegment(name), report: { skipped = $0 }) {
+                return try state(at: time, in: segment, next: next, loss: segment.loss ?? skipped)
             }
-            let store = try segment.store(upTo: { $0.version <= mark.version })
-            return State(
-                store: store, mark: mark, doubt: Self.doubt(mark, following ?? next, at: time))
         }
-        guard let next else { throw nothing }
+        if let skipped {
+            throw StoreError(
+                .corruption,
+                "\(skipped); 'monstore-tool \(ShellWord.quoted(path)) check' lists the affected times")
+        }
+        guard let next, let time else {
+            throw StoreError(.notAStore, "\(path) has no full copy yet; 'monctl follow' makes the first one")
+        }
         throw StoreError(
             .notAStore, "\(path) begins at \(next.time.toTheSecond) UTC, after \(time.toTheSecond)")
     }
 
-    /// Nil for an empty archive.
-    package var lastCommit: ArchiveMark? {
-        get throws { try segments.last.map { try ends(of: $0).last } }
+    /// - Parameters:
+    ///   - next: the first state of the next readable segment.
+    ///   - loss: the corruption between the end of the segment and `next`.
+    private func state(at time: UTime?, in segment: Segment, next: ArchiveMark?, loss: String?) throws
+        -> State
+    {
+        var mark = segment.last
+        var following: ArchiveMark?
+        if let time {
+            mark = segment.first
+            try segment.notes { note in
+                let found = ArchiveMark(of: note)
+                if note.time <= time { mark = found } else { following = following ?? found }
+            }
+        }
+        var doubt = time.flatMap { Self.doubt(mark, following ?? next, at: $0) }
+        if let loss, following == nil {
+            let end = next.map { "\($0.time.toTheSecond) UTC" } ?? "the end of the archive"
+            doubt =
+                "changes between \(mark.time.toTheSecond) UTC and \(end) cannot be read (\(loss)); "
+                + "using the last intact state"
+        }
+        let store = try segment.store(upTo: { $0.version <= mark.version })
+        return State(store: store, mark: mark, segment: segment.name, doubt: doubt)
     }
 
-    /// Every commit that is kept by itself, in order. Copies are none.
+    /// The last commit of the newest readable segment; nil if there is none.
+    package var lastCommit: ArchiveMark? {
+        get throws {
+            for name in segments.reversed() {
+                if let last = try unlessCorrupt(ends(of: name).last) { return last }
+            }
+            return nil
+        }
+    }
+
+    /// Every commit that is stored individually, in order. Full copies are not included.
     package func commits() throws -> [ArchiveMark] {
         var commits: [ArchiveMark] = []
         for name in segments {
@@ -177,23 +229,17 @@ extension Archive {
         return commits
     }
 
-    func segment(_ name: SegmentName) throws -> Segment { try Segment(name, keys) }
-
-    private func newest() throws -> State {
-        guard let name = segments.last else { throw nothing }
-        let segment = try sharedSegment(name)
-        return State(store: try segment.store(), mark: segment.last, doubt: nil)
-    }
-
-    private var nothing: StoreError {
-        StoreError(.notAStore, "\(path) has no copy of a cluster yet: 'monctl follow' makes the first one")
+    func segment(_ name: SegmentName, verifying: Bool = true) throws -> Segment {
+        try Segment(name, keys, verifying: verifying)
     }
 
     /// - Parameter next: the state that the archive has after this one.
     private static func doubt(_ mark: ArchiveMark, _ next: ArchiveMark?, at time: UTime) -> String? {
-        guard let next, next.version > mark.version + 1, time > mark.time else { return nil }
+        guard let next, time > mark.time else { return nil }
+        let isSame = next.version == mark.version && next.checksum == mark.checksum
+        guard !isSame, next.version != mark.version &+ 1 else { return nil }
         return
-            "there is no state between \(mark.time.toTheSecond) and \(next.time.toTheSecond) UTC (old ones are "
-            + "thinned out, or no monitor was reached): this is the first of them"
+            "there is no state between \(mark.time.toTheSecond) and \(next.time.toTheSecond) UTC (old states were "
+            + "thinned out, or no monitor was reachable); using the earlier one"
     }
 }

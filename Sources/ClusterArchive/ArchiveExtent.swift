@@ -20,7 +20,7 @@ extension Archive {
         var gaps: [Gap] = []
         var before: ArchiveMark?
         for name in segments {
-            let (first, last) = try ends(of: name)
+            guard let (first, last) = try unlessCorrupt(ends(of: name)) else { continue }
             if let before, first.version > before.version {
                 gaps.append(Gap(from: before.time, to: first.time, versions: first.version - before.version))
             }
@@ -31,7 +31,12 @@ extension Archive {
 
     /// That of the first state; nil for an empty archive.
     package var firstTime: UTime? {
-        get throws { try segments.first.map { try ends(of: $0).first.time } }
+        get throws {
+            for name in segments {
+                if let time = try unlessCorrupt(ends(of: name).first.time) { return time }
+            }
+            return nil
+        }
     }
 
     /// Bytes of an archive's files.

@@ -44,6 +44,17 @@ struct FrameHead: Equatable {
     /// A head of more is damaged: it has no values.
     static let largest = 1 << 28
 
+    /// The size at which a writer starts a new frame. Readers and writers hold whole frames, so this bounds their memory.
+    static let contentLimit = 32 << 20
+    /// The length of the versioned envelope at the start of a head.
+    static let envelopeSize = 6
+
+    /// Whether the length in a prefix matches the length in the envelope that follows it.
+    static func isConsistent(size: Int, envelope: ByteBuffer) -> Bool {
+        envelope.getInteger(at: envelope.readerIndex + 2, endianness: .little, as: UInt32.self)
+            .map { Int($0) + envelopeSize + 4 == size } ?? true
+    }
+
     /// The head with its prefix and checksum.
     func encoded() -> ByteBuffer {
         var encoder = CephEncoder()
@@ -82,7 +93,7 @@ struct FrameHead: Equatable {
         let bytes = try Zstandard.expand(keys.open(notes, key), size: Int(clamping: notesSize))
         let records = try CephDecoder.decode([RecordNote].self, from: bytes, named: "notes")
         guard records.reduce(0, { $0 + UInt64($1.size) }) == contentSize else {
-            throw StoreError(.corruption, "a frame's notes are of other records")
+            throw StoreError(.corruption, "the index of a frame does not match its records")
         }
         return records
     }

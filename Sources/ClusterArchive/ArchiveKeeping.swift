@@ -25,70 +25,98 @@ package struct ArchiveKeeping: Equatable, Sendable {
             ? .all : age <= max(all, hourly) ? .hourly : age <= max(all, hourly, daily) ? .daily : .nothing
     }
 
-    /// Tells the events of segments that are complete, and thins out old ones. A writer may go on meanwhile: it only
-    /// touches the newest segment, which this leaves alone.
+    /// A segment normally covers a day. A longer one means downtime or a clock jump, and ages the others by this much only.
+    private static let longestSegment: UInt32 = 2 * 86400
+
+    /// Extracts the events of complete segments, and thins out old segments. A writer may continue meanwhile, because it
+    /// only touches the newest segment.
     ///
-    /// Of segments that can't be read for want of a key nobody can tell the events. So they stay whole.
+    /// Segments that are corrupt, or sealed with a key that this process lacks, are left as they are.
     package func apply(to path: String, secret: ArchiveKeys.Secret?, now: UTime) throws {
         let archive = try Archive(path: path, secret: secret)
-        let names = archive.segments
-        var known: [String: UInt64] = [:]
-        for (name, next) in zip(names, names.dropFirst()) {
-            let segment = try archive.segment(name)
-            guard segment.isReadable else { continue }
-            if access(name.eventsPath, F_OK) != 0 {
-                try ToldEvents.write(segment, after: known, archive.keys)
-            }
-            // A long archive has hundreds of segments, and most have been told.
-            let mustTellNext = next != names.last && access(next.eventsPath, F_OK) != 0
-            known = mustTellNext ? try segment.store().newestVersions() : [:]
-            // A day counts from its end, which is where the next segment begins.
-            let end = try archive.segment(next).first.time.seconds
-            switch form(atAge: now.seconds - min(end, now.seconds)) {
-            case .all: break
-            case .hourly: try segment.thinOut(archive.keys, Self.hours)
-            case .daily: try segment.thinOut(archive.keys, nil)
-            case .nothing:
-                unlink(name.path)
+        let segments = try ages(in: archive, now: now)
+        // Events come first, because extracting them compares a segment with the one before it.
+        for (name, _) in segments where access(name.eventsPath, F_OK) != 0 {
+            if let segment = try Self.intact(name, in: archive) { try ToldEvents.write(segment, in: archive) }
+        }
+        for (name, age) in segments {
+            let form = form(atAge: age)
+            guard try needsChange(name, to: form, in: archive),
+                let segment = try Self.intact(name, in: archive),
+                try archive.unlessCorrupt(ToldEvents(name, archive.keys)) ?? nil != nil
+            else { continue }
+            if form == .nothing {
                 unlink(name.tailPath)
+                unlink(name.path)
+            } else {
+                try segment.thinOut(archive.keys, keepingHours: form == .hourly)
             }
         }
     }
 
-    /// What the commits of each hour came to.
-    private static func hours(of records: [ArchivedRecord]) throws -> [ArchivedRecord] {
-        var sums: [ArchivedRecord] = []
-        var rest = records[...]
-        while let first = rest.first {
-            let hour = rest.prefix { $0.note.time.seconds / 3600 == first.note.time.seconds / 3600 }
-            rest = rest.dropFirst(hour.count)
-            if let sum = try CommitSum.record(of: Array(hour)) { sums.append(sum) }
+    /// The segments before the newest readable one, oldest first, each with the time since it ended.
+    private func ages(in archive: Archive, now: UTime) throws -> [(name: SegmentName, age: UInt32)] {
+        var ages: [(name: SegmentName, age: UInt32)] = []
+        var (end, age): (UInt32, UInt32?) = (now.seconds, nil)
+        for name in archive.segments.reversed() {
+            guard let start = try archive.unlessCorrupt(archive.ends(of: name))?.first.time.seconds else {
+                continue
+            }
+            if let age { ages.append((name, age)) }
+            age = UInt32(clamping: UInt64(age ?? 0) + UInt64(min(end - min(start, end), Self.longestSegment)))
+            end = start
         }
-        return sums
+        return ages.reversed()
+    }
+
+    private func needsChange(_ name: SegmentName, to form: Form, in archive: Archive) throws -> Bool {
+        guard form != .all, form != .nothing else { return form == .nothing }
+        return try archive.segment(name, verifying: false).parts.contains {
+            $0.head.kind == .commits || form == .daily && $0.head.kind == .sums
+        }
+    }
+
+    /// A segment of which this process understands every byte.
+    private static func intact(_ name: SegmentName, in archive: Archive) throws -> Segment? {
+        guard let segment = try archive.unlessCorrupt(archive.segment(name)), segment.isReadable,
+            segment.loss == nil, segment.parts.allSatisfy({ $0.file.damage == nil })
+        else { return nil }
+        return segment
     }
 }
 
 extension Segment {
-    /// Keeps the copy, and of the commits what `sum` makes of them; nothing where that is nil.
-    fileprivate func thinOut(
-        _ keys: ArchiveKeys, _ sum: (([ArchivedRecord]) throws -> [ArchivedRecord])?
-    ) throws {
-        // What was summed up before stays so.
-        guard parts.contains(where: { $0.head.kind == .commits || sum == nil && $0.head.kind == .sums })
-        else {
-            return
-        }
-        let commits =
-            try sum == nil
-            ? [] : parts.filter { $0.head.kind != .copy }.flatMap { try $0.frame.records(in: $0.file) }
-        let key = parts.map(\.head.key).max() ?? 0
-        let file = try AppendedFile(name.unfinishedPath, keeping: 0)
+    /// Rewrites the segment with its full copy and, optionally, the net effect of each hour's commits.
+    fileprivate func thinOut(_ keys: ArchiveKeys, keepingHours: Bool) throws {
+        let file = try AppendedFile(name.unfinishedPath, isTemporary: true)
+        defer { unlink(name.unfinishedPath) }
         for part in parts where part.head.kind == .copy { try file.append(part.file.bytes(of: part.frame)) }
-        for record in try sum?(commits) ?? [] {
-            try file.append(NewFrame(.sums, [record], level: 9, keys, key).bytes)
-        }
+        if keepingHours { try appendHours(to: file, keys) }
         guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }
         unlink(name.tailPath)
         try name.syncFolder()
+    }
+
+    /// An hour with more than a frame of commits is summed in several parts, to bound memory.
+    private func appendHours(to file: AppendedFile, _ keys: ArchiveKeys) throws {
+        let key = parts.map(\.head.key).max() ?? 0
+        var (hour, size): ([ArchivedRecord], Int) = ([], 0)
+        func flush() throws {
+            if let sum = try CommitSum.record(of: hour) {
+                try file.append(NewFrame(.sums, [sum], level: 9, keys, key).bytes)
+            }
+            (hour, size) = ([], 0)
+        }
+        for part in parts where part.head.kind != .copy {
+            for record in try part.frame.records(in: part.file) {
+                let isSameHour = hour.last.map {
+                    $0.note.time.seconds / 3600 == record.note.time.seconds / 3600
+                }
+                if isSameHour == false || size >= FrameHead.contentLimit { try flush() }
+                hour.append(record)
+                size += record.bytes.readableBytes
+            }
+        }
+        try flush()
     }
 }

@@ -15,13 +15,48 @@ package final class ArchiveKeys {
         case passphrase([UInt8])
         /// In PEM form.
         case privateKey([UInt8])
+        /// A binary file, used in full.
+        case keyFile([UInt8])
 
-        /// The contents of a file: a private key, or a passphrase in its first line.
+        /// The contents of a file: a private key, a binary key, or text with a passphrase in its first line.
         package init(contents: [UInt8]) {
+            let isText =
+                String(validating: contents, as: UTF8.self) != nil
+                && contents.allSatisfy { $0 >= 0x20 || [0x09, 0x0a, 0x0d].contains($0) }
             if contents.firstRange(of: Array("PRIVATE KEY-----".utf8)) != nil {
                 self = .privateKey(contents)
             } else {
-                self = .passphrase(Array(contents.prefix { $0 != 0x0a && $0 != 0x0d }))
+                self = isText ? .passphrase(Self.firstLine(of: contents)) : .keyFile(contents)
+            }
+        }
+
+        private static func firstLine(of bytes: [UInt8]) -> [UInt8] {
+            Array(bytes.prefix { $0 != 0x0a && $0 != 0x0d })
+        }
+
+        fileprivate func open(_ sealed: ByteBuffer) throws -> ByteBuffer {
+            switch self {
+            case .passphrase(let text): return try SealedBytes.open(sealed, .passphrase(text))
+            case .privateKey(let text): return try SealedBytes.open(sealed, .privateKey(text))
+            case .keyFile(let bytes):
+                // Older archives were sealed with the first line of a binary key only.
+                return try (try? SealedBytes.open(sealed, .passphrase(bytes)))
+                    ?? SealedBytes.open(sealed, .passphrase(Self.firstLine(of: bytes)))
+            }
+        }
+
+        /// The lock for a new key.
+        fileprivate func lock() throws -> SealedBytes.Lock {
+            switch self {
+            case .passphrase(let bytes) where bytes.isEmpty:
+                throw StoreError(
+                    .unsupported,
+                    "the passphrase is empty; put it in the first line of the --archive-key file")
+            case .passphrase(let bytes), .keyFile(let bytes): return .passphrase(bytes)
+            case .privateKey:
+                throw StoreError(
+                    .unsupported,
+                    "a private key cannot encrypt an archive; pass its certificate with --recipient")
             }
         }
     }
@@ -51,15 +86,11 @@ package final class ArchiveKeys {
         guard let secret else {
             throw StoreError(
                 .unsupported,
-                "\(folder) is encrypted: --archive-key FILE opens it, with a file of the passphrase or the private key"
+                "\(folder) is encrypted; pass the file with its passphrase or private key with --archive-key"
             )
         }
         let sealed = ByteBuffer(bytes: try FileBytes.read(path(number)))
-        let key =
-            switch secret {
-            case .passphrase(let text): try SealedBytes.open(sealed, .passphrase(text))
-            case .privateKey(let text): try SealedBytes.open(sealed, .privateKey(text))
-            }
+        let key = try secret.open(sealed)
         known[number] = Array(key.readableBytesView)
         return Array(key.readableBytesView)
     }
@@ -71,13 +102,13 @@ package final class ArchiveKeys {
         let lock: SealedBytes.Lock
         if !recipients.isEmpty {
             lock = .recipients(recipients)
-        } else if case .passphrase(let text)? = secret {
-            lock = .passphrase(text)
+        } else if let secret {
+            lock = try secret.lock()
         } else {
             throw StoreError(.unsupported, "a new key needs a passphrase or recipients")
         }
         let number = newest + 1
-        let file = try AppendedFile(path(number) + ".part", keeping: 0)
+        let file = try AppendedFile(path(number) + ".part", isTemporary: true)
         try file.append(SealedBytes.seal(ByteBuffer(bytes: key), lock))
         guard rename(file.path, path(number)) == 0 else { throw ArchiveError.system(path(number)) }
         known[number] = key

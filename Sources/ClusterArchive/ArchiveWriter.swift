@@ -15,6 +15,8 @@ package final class ArchiveWriter {
     package private(set) var last: ArchiveMark?
     /// When the newest segment's copy was made.
     package private(set) var copied: UTime?
+    /// The corruption that was found on opening, for the operator.
+    package private(set) var warnings: [String] = []
     private var segment: SegmentWriter?
     private var number: Int
     private let keys: ArchiveKeys
@@ -35,36 +37,56 @@ package final class ArchiveWriter {
         guard lock >= 0 else { throw ArchiveError.system(path) }
         guard flock(lock, LOCK_EX | LOCK_NB) == 0 else {
             close(lock)
-            throw StoreError(.locked, "\(path): another 'monctl follow' writes there")
+            throw StoreError(.locked, "cannot open \(path): another 'monctl follow' is writing to it")
         }
-        let names = try Archive(path: path).segments
+        let archive = try Archive(path: path)
         keys = ArchiveKeys(path, secret)
-        key = try Self.key(keys, isNew: names.isEmpty, secret, recipients)
-        number = names.last?.number ?? 0
-        if let name = names.last {
-            segment = try SegmentWriter(name, keys, key)
+        key = try Self.key(keys, of: archive, secret, recipients)
+        number = archive.everySegment.last?.number ?? 0
+        guard let name = archive.everySegment.last else { return }
+        do {
+            guard archive.segments.last == name else {
+                throw StoreError(.corruption, "\(name.path) is missing")
+            }
             let found = try Segment(name, keys)
-            (last, copied) = (found.last, found.first.time)
+            segment = try SegmentWriter(name, keys, key)
+            (last, copied, warnings) = (found.last, found.first.time, segment?.warnings ?? [])
+        } catch let error as StoreError where error.kind == .corruption {
+            warnings = ["\(error); starting a new segment"]
         }
     }
 
+    /// Whether the newest segment is missing or corrupt, so that a full copy is due.
+    package var needsCopy: Bool { segment?.isIntact != true }
+
     /// The key for what is written from now on.
     private static func key(
-        _ keys: ArchiveKeys, isNew: Bool, _ secret: ArchiveKeys.Secret?, _ recipients: [[UInt8]]
+        _ keys: ArchiveKeys, of archive: Archive, _ secret: ArchiveKeys.Secret?, _ recipients: [[UInt8]]
     ) throws -> UInt32 {
         let newest = keys.newest
+        let used = archive.segments.reversed().lazy.compactMap {
+            (try? archive.segment($0, verifying: false))?.parts.last?.head.key
+        }.first
+        // Continuing would write plaintext, or reuse the number of the lost key.
+        if let used, used > newest {
+            throw StoreError(
+                .corruption,
+                "\(archive.path)/key-\(newest + 1) is missing; restore it, or start a new archive in another directory"
+            )
+        }
         if newest == 0 {
             guard secret != nil || !recipients.isEmpty else { return 0 }
-            guard isNew else {
+            guard archive.segments.isEmpty else {
                 throw StoreError(
-                    .unsupported, "this archive is not encrypted: an encrypted one needs a new folder")
+                    .unsupported,
+                    "\(archive.path) is not encrypted; use a new directory for an encrypted archive")
             }
         } else if keys.canOpen(newest) {
             return newest
         } else if recipients.isEmpty {
             throw StoreError(
                 .unsupported,
-                "this archive is encrypted: give the passphrase that opens it, or the recipients")
+                "\(archive.path) is encrypted; pass its passphrase with --archive-key, or use --recipient")
         }
         return try keys.make(for: recipients)
     }
@@ -74,7 +96,8 @@ package final class ArchiveWriter {
     /// Returns once the commits are durable.
     /// - Parameter commits: those that follow ``last``, in order, each with its Paxos value first.
     package func append(_ commits: [(version: UInt64, time: UTime, transaction: StoreTransaction)]) throws {
-        guard let segment, !commits.isEmpty else { return }
+        guard !commits.isEmpty else { return }
+        guard let segment else { throw StoreError(.inputOutput, "\(path) has no open segment") }
         let records = commits.map { ArchivedRecord($0.transaction, version: $0.version, time: $0.time) }
         try segment.append(records)
         if let note = records.last?.note {
@@ -91,10 +114,12 @@ package final class ArchiveWriter {
     /// - Throws: ``StoreError`` also for a copy of another cluster.
     package func finish(_ copy: SegmentBuilder, version: UInt64, time: UTime) throws {
         if let cluster = try copy.cluster { try Archive.note(cluster: cluster, in: path) }
-        try segment?.gather()
+        // A tail that cannot be compressed stays readable, and must not block the new segment.
+        try? segment?.gather()
         last = try copy.finish(version: version, time: time)
         copied = time
         number += 1
+        segment = nil
         segment = try SegmentWriter(copy.name, keys, key)
     }
 }

@@ -51,8 +51,12 @@ package final class ArchivedStore {
             let record = content.getSlice(
                 at: content.readerIndex + Int(place.offset), length: Int(place.size))
         else { throw StoreError(.corruption, "\(name): a frame with fewer records than it says") }
-        let transaction = try BackupFile.decode(record, named: name)
-        if recent.count >= Self.mostRecent { recent.removeFirst() }
+        // A slice would keep the entire frame in memory after the cache has dropped it.
+        let copy = record.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }
+        let transaction = try BackupFile.decode(copy, named: name)
+        while recent.count >= Self.mostRecent
+            || recent.reduce(0, { $0 + $1.transaction.byteCount }) > FrameHead.contentLimit / 2
+        { recent.removeFirst() }
         recent.append((place.part, place.offset, transaction))
         return transaction
     }
@@ -76,10 +80,12 @@ extension ArchivedStore: SortedEntries {
 final class PartContents {
     let parts: [Segment.Part]
     private var cache: [(part: UInt32, content: ByteBuffer)] = []
-    /// Bytes of records that are kept: neighbours lie together, but a store's order goes to and fro between some frames.
-    private static let cacheSize = 256 << 20
+    /// Two full frames fit, because key order alternates between the copy and the commits.
+    private static let cacheSize = FrameHead.contentLimit * 5 / 2
 
     init(_ parts: [Segment.Part]) { self.parts = parts }
+
+    func dropCache() { cache = [] }
 
     func content(of part: UInt32) throws -> ByteBuffer {
         if let index = cache.firstIndex(where: { $0.part == part }) {
@@ -88,11 +94,12 @@ final class PartContents {
             return found.content
         }
         let place = parts[Int(part)]
-        let content = try place.file.content(of: place.frame)
-        cache.append((part, content))
-        while cache.count > 1, cache.reduce(0, { $0 + $1.content.readableBytes }) > Self.cacheSize {
+        let room = Self.cacheSize - Int(clamping: place.head.contentSize)
+        while !cache.isEmpty, cache.reduce(0, { $0 + $1.content.readableBytes }) > room {
             cache.removeFirst()
         }
+        let content = try place.file.content(of: place.frame)
+        cache.append((part, content))
         return content
     }
 }

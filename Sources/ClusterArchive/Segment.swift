@@ -27,31 +27,36 @@ package final class Segment {
     /// The copy.
     package let first: ArchiveMark
     package let last: ArchiveMark
-    /// Bytes of its files.
-    package let size: Int
+    /// Why commits after ``last`` may be missing; nil if both files are intact.
+    let loss: String?
 
-    init(_ name: SegmentName, _ keys: ArchiveKeys) throws {
+    /// Opens the longest run of consecutive commits that follows the copy.
+    /// - Parameter verifying: false reads frame headers only, which is enough to find a time.
+    /// - Throws: ``StoreError`` of kind `corruption` if the copy is incomplete.
+    init(_ name: SegmentName, _ keys: ArchiveKeys, verifying: Bool = true) throws {
         self.name = name
-        // In this order, so that what a writer moves meanwhile from one to the other is seen at least once.
-        let tail = try SegmentFile.open(name.tailPath, keys)
-        guard let segment = try SegmentFile.open(name.path, keys) else {
-            throw StoreError(.inputOutput, "\(name.path) is gone")
+        // The tail is opened first, so that commits that a writer moves to the segment meanwhile are seen at least once.
+        let tail = try SegmentFile.open(name.tailPath, keys, verifying: verifying)
+        guard let segment = try SegmentFile.open(name.path, keys, verifying: verifying) else {
+            throw StoreError(tail == nil ? .inputOutput : .corruption, "\(name.path) is missing")
         }
         var parts = segment.frames.map { Part(file: segment, frame: $0) }
         guard let copy = parts.last(where: { $0.head.kind == .copy }), copy.head.versions.upperBound > 0
         else {
-            throw StoreError(.corruption, "\(name.path) has no whole copy of a store")
+            throw StoreError(
+                .corruption, segment.damage?.description ?? "\(name.path) ends within its full copy")
         }
-        let moved = parts.last?.head.versions.upperBound ?? 0
+        var loss = segment.damage?.description
         if let tail {
-            parts += tail.frames.filter { $0.head.versions.upperBound > moved }.map {
-                Part(file: tail, frame: $0)
-            }
+            let (frames, gap) = tail.frames(after: (parts.last ?? copy).head.versions.upperBound)
+            parts += frames.map { Part(file: tail, frame: $0) }
+            // A write to the segment that was interrupted loses nothing: the tail still has its commits.
+            loss = frames.isEmpty ? loss ?? gap : gap
         }
+        self.loss = loss
         contents = PartContents(parts)
         first = ArchiveMark(of: copy.head)
         last = ArchiveMark(of: (parts.last ?? copy).head)
-        size = segment.size + (tail?.size ?? 0)
     }
 
     /// Whether this process has all its keys.
@@ -69,7 +74,32 @@ package final class Segment {
     }
 }
 
+extension SegmentFile {
+    /// The frames of a tail that continue from a Paxos version without a gap, and why any others are unusable.
+    func frames(after version: UInt64) -> (frames: [Frame], loss: String?) {
+        var usable: [Frame] = []
+        var last = version
+        for frame in frames where frame.head.versions.upperBound > version {
+            let first = frame.head.versions.lowerBound
+            guard first == last &+ 1 else {
+                return (
+                    usable,
+                    "\(path) continues at Paxos version \(first), but the commits before it end at \(last)"
+                )
+            }
+            usable.append(frame)
+            last = frame.head.versions.upperBound
+        }
+        return (usable, damage?.description)
+    }
+}
+
 extension ArchiveMark {
+    /// - Parameter commit: a transaction that begins with its Paxos value.
+    package init(_ commit: StoreTransaction, version: UInt64, time: UTime) {
+        self.init(of: RecordNote(version: version, time: time, size: 0, commit))
+    }
+
     init(of note: RecordNote) {
         self.init(version: note.version, time: note.time, checksum: note.checksum)
     }

@@ -15,68 +15,98 @@ final class SegmentFile {
         let place: Int
     }
 
+    /// The point at which a file stops being readable.
+    struct Damage: CustomStringConvertible {
+        let path: String
+        let offset: Int
+        let reason: String
+
+        var description: String { "\(path), byte \(offset): \(reason)" }
+    }
+
     let path: String
-    /// In the file's order.
-    let frames: [Frame]
-    /// Bytes of whole frames. A writer that was interrupted may have left a part of one after them.
-    let size: Int
+    /// The frames before ``damage``, in file order.
+    private(set) var frames: [Frame] = []
+    /// The total size of ``frames``.
+    private(set) var size = 0
+    /// Nil if the file consists of complete frames only.
+    private(set) var damage: Damage?
     private let file: Int32
     private let keys: ArchiveKeys
 
+    /// - Parameter verifying: whether to verify the checksums of bodies too, which reads the entire file.
     /// - Returns: nil if there is no such file.
-    static func open(_ path: String, _ keys: ArchiveKeys) throws -> SegmentFile? {
-        let file = Glibc.open(path, O_RDONLY | O_CLOEXEC)
-        if file < 0, errno == ENOENT { return nil }
-        guard file >= 0 else { throw ArchiveError.system(path) }
-        return try SegmentFile(path, file, keys)
+    static func open(_ path: String, _ keys: ArchiveKeys, verifying: Bool = true) throws -> SegmentFile? {
+        let descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
+        if descriptor < 0, errno == ENOENT { return nil }
+        guard descriptor >= 0 else { throw ArchiveError.system(path) }
+        let file = SegmentFile(path, descriptor, keys)
+        try file.scan(verifying: verifying)
+        return file
     }
 
-    private init(_ path: String, _ file: Int32, _ keys: ArchiveKeys) throws {
+    private init(_ path: String, _ file: Int32, _ keys: ArchiveKeys) {
         (self.path, self.file, self.keys) = (path, file, keys)
-        var status = stat()
-        guard fstat(file, &status) == 0 else {
-            close(file)
-            throw ArchiveError.system(path)
-        }
-        do {
-            (frames, size) = try Self.frames(of: file, path, total: Int(status.st_size))
-        } catch {
-            close(file)
-            throw error
-        }
     }
 
     deinit { close(file) }
 
-    private static func frames(of file: Int32, _ path: String, total: Int) throws -> ([Frame], Int) {
-        var frames: [Frame] = []
-        var place = 0
-        while total - place >= FrameHead.prefixSize {
-            let prefix = try read(file, path, FrameHead.prefixSize, at: place)
-            guard let size = FrameHead.size(afterPrefix: prefix) else {
-                throw damage(path, place, "no frame begins here")
+    private func scan(verifying: Bool) throws {
+        var status = stat()
+        guard fstat(file, &status) == 0 else { throw ArchiveError.system(path) }
+        let total = Int(status.st_size)
+        while size < total {
+            do {
+                let frame = try frame(at: size, total: total)
+                if verifying { _ = try body(of: frame) }
+                frames.append(frame)
+                size = frame.place + Int(frame.head.bodySize)
+            } catch let error as BadFrame {
+                damage = Damage(path: path, offset: size, reason: error.reason)
+                return
             }
-            let body = place + FrameHead.prefixSize + size
-            guard body <= total else { break }
-            let bytes = try read(file, path, size, at: place + FrameHead.prefixSize)
-            guard let head = try FrameHead.decode(bytes, named: "\(path), byte \(place)") else {
-                throw damage(path, place, "the checksum of a frame's head is wrong")
-            }
-            guard head.bodySize <= total - body else { break }
-            frames.append(Frame(head: head, place: body))
-            place = body + Int(head.bodySize)
         }
-        return (frames, place)
+    }
+
+    private struct BadFrame: Error {
+        static let incomplete = BadFrame(reason: "the file ends in the middle of a frame")
+        let reason: String
+    }
+
+    private func frame(at offset: Int, total: Int) throws -> Frame {
+        let start = offset + FrameHead.prefixSize
+        guard start + FrameHead.envelopeSize <= total else { throw BadFrame.incomplete }
+        guard let size = FrameHead.size(afterPrefix: try read(FrameHead.prefixSize, at: offset)),
+            FrameHead.isConsistent(size: size, envelope: try read(FrameHead.envelopeSize, at: start))
+        else { throw BadFrame(reason: "invalid frame header") }
+        guard size <= total - start else { throw BadFrame.incomplete }
+        guard let head = try FrameHead.decode(read(size, at: start), named: "\(path), byte \(offset)") else {
+            throw BadFrame(reason: "checksum mismatch in a frame header")
+        }
+        guard head.bodySize <= total - start - size else { throw BadFrame.incomplete }
+        return Frame(head: head, place: start + size)
+    }
+
+    private func body(of frame: Frame) throws -> ByteBuffer {
+        let body = try read(Int(frame.head.bodySize), at: frame.place)
+        guard CRC32C.checksum(body, seed: 0) == frame.head.bodyChecksum else {
+            throw BadFrame(reason: "checksum mismatch in a frame body")
+        }
+        return body
+    }
+
+    private func verifiedBody(of frame: Frame) throws -> ByteBuffer {
+        do {
+            return try body(of: frame)
+        } catch let error as BadFrame {
+            throw StoreError(.corruption, "\(path), byte \(frame.place): \(error.reason)")
+        }
     }
 
     /// The records of a frame, one after the other.
     func content(of frame: Frame) throws -> ByteBuffer {
-        let body = try Self.read(file, path, Int(frame.head.bodySize), at: frame.place)
-        guard CRC32C.checksum(body, seed: 0) == frame.head.bodyChecksum else {
-            throw Self.damage(path, frame.place, "the checksum of a frame's records is wrong")
-        }
-        return try Zstandard.expand(
-            keys.open(body, frame.head.key), size: Int(clamping: frame.head.contentSize))
+        try Zstandard.expand(
+            keys.open(verifiedBody(of: frame), frame.head.key), size: Int(clamping: frame.head.contentSize))
     }
 
     func notes(of frame: Frame) throws -> [RecordNote] { try frame.head.readNotes(keys) }
@@ -87,13 +117,12 @@ final class SegmentFile {
     /// A frame as it stands in the file.
     func bytes(of frame: Frame) throws -> ByteBuffer {
         var bytes = frame.head.encoded()
-        var body = try Self.read(file, path, Int(frame.head.bodySize), at: frame.place)
+        var body = try verifiedBody(of: frame)
         bytes.writeBuffer(&body)
         return bytes
     }
 
-    private static func read(_ file: Int32, _ path: String, _ count: Int, at offset: Int) throws -> ByteBuffer
-    {
+    private func read(_ count: Int, at offset: Int) throws -> ByteBuffer {
         var buffer = ByteBuffer()
         buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { space in
             var done = 0
@@ -106,16 +135,9 @@ final class SegmentFile {
             return done
         }
         guard buffer.readableBytes == count else {
-            throw StoreError(.inputOutput, "\(path): byte \(offset) can't be read")
+            throw StoreError(.inputOutput, "cannot read \(path) at byte \(offset)")
         }
         return buffer
-    }
-
-    private static func damage(_ path: String, _ place: Int, _ reason: String) -> StoreError {
-        StoreError(
-            .corruption,
-            "\(path), byte \(place): \(reason). Older and newer segments of the archive are not touched by this: "
-                + "move this one away to read them")
     }
 }
 

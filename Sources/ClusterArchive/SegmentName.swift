@@ -8,6 +8,7 @@ import MonitorStore
 /// The files of a segment: `000012-2026-12-24T081452Z.zst` and others beside it.
 package struct SegmentName: Equatable, Sendable {
     static let ending = ".zst"
+    static let tailEnding = ".tail"
     static let eventsEnding = ".events"
 
     let folder: String
@@ -36,7 +37,7 @@ package struct SegmentName: Equatable, Sendable {
     /// The copy, and the commits that are compressed together.
     var path: String { "\(folder)/\(text)\(Self.ending)" }
     /// The newest commits.
-    var tailPath: String { "\(folder)/\(text).tail" }
+    var tailPath: String { "\(folder)/\(text)\(Self.tailEnding)" }
     /// A segment that is being made.
     var unfinishedPath: String { "\(folder)/\(text).part" }
     /// What happened, told when the segment was complete.

@@ -10,31 +10,72 @@ import StoreAnalysis
 
 /// Adds commits to a segment.
 ///
-/// Each batch is durable at once, in a small frame of the segment's tail. What has gathered there is compressed together
-/// from time to time: maps differ little from one commit to the next, so that takes a fraction of the room.
+/// Each batch is durable at once, in a small frame of the segment's tail. From time to time the tail is compressed into the
+/// segment as one frame: consecutive maps differ little, so this takes a fraction of the space.
 final class SegmentWriter {
-    /// When a tail is long enough.
+    /// The tail is compressed at this size and number of records, or at this age.
     private static let enough = (bytes: 16 << 20, records: 32, seconds: UInt32(3600))
-    /// Records of that many bytes are compressed together, however few they are.
-    private static let tooMuch = 256 << 20
 
     let name: SegmentName
-    private let segment: AppendedFile
+    /// Nil if the segment file is corrupt. It is then left as it is, and commits stay in the tail.
+    private let segment: AppendedFile?
+    /// The last Paxos version in the segment file.
+    private var moved: UInt64
     private var tail: AppendedFile
     private let keys: ArchiveKeys
     /// The number of the key that new frames are sealed with; 0 for none.
     private let key: UInt32
-    /// What the tail has.
+    /// The contents of the tail.
     private var waiting = (bytes: 0, records: 0, since: UTime.zero)
     private var nextGathering = UTime.zero
+    /// The corruption that was found on opening, for the operator.
+    private(set) var warnings: [String] = []
 
-    /// Goes on with a segment after its last whole frame.
+    /// Whether the segment file is intact.
+    var isIntact: Bool { segment != nil }
+
+    /// Continues a segment after its last usable commit.
     init(_ name: SegmentName, _ keys: ArchiveKeys, _ key: UInt32) throws {
         (self.name, self.keys, self.key) = (name, keys, key)
-        segment = try AppendedFile(name.path, keeping: SegmentFile.open(name.path, keys)?.size ?? 0)
-        let before = try SegmentFile.open(name.tailPath, keys)
-        tail = try AppendedFile(name.tailPath, keeping: before?.size ?? 0)
-        for frame in before?.frames ?? [] { count(frame.head) }
+        guard let file = try SegmentFile.open(name.path, keys) else {
+            throw StoreError(.inputOutput, "\(name.path) is missing")
+        }
+        moved = file.frames.last?.head.versions.upperBound ?? 0
+        segment = file.damage == nil ? try AppendedFile(name.path) : nil
+        if let damage = file.damage { warnings.append("\(damage); starting a new segment") }
+        var frames: [SegmentFile.Frame] = []
+        if let old = try SegmentFile.open(name.tailPath, keys) {
+            let found = old.frames(after: moved)
+            frames = found.frames
+            if let loss = found.loss {
+                let kept = try Self.replace(old, of: name, keeping: frames)
+                warnings.append("\(loss); the file was kept as \(kept)")
+            }
+        }
+        tail = try AppendedFile(name.tailPath)
+        try name.syncFolder()
+        for frame in frames { count(frame.head) }
+    }
+
+    /// Replaces a corrupt tail with its usable frames.
+    /// - Returns: the new name of the old file.
+    private static func replace(
+        _ tail: SegmentFile, of name: SegmentName, keeping frames: [SegmentFile.Frame]
+    ) throws -> String {
+        let new = try AppendedFile(tail.path + ".part", isTemporary: true)
+        var bytes = ByteBuffer()
+        for frame in frames {
+            bytes.writeImmutableBuffer(try tail.bytes(of: frame))
+            guard bytes.readableBytes >= enough.bytes else { continue }
+            try new.append(bytes)
+            bytes.clear()
+        }
+        try new.append(bytes)
+        let kept = StoreExchange.freeName(tail.path + ".corrupt")
+        guard rename(tail.path, kept) == 0, rename(new.path, tail.path) == 0 else {
+            throw ArchiveError.system(tail.path)
+        }
+        return kept
     }
 
     private func count(_ head: FrameHead) {
@@ -52,14 +93,15 @@ final class SegmentWriter {
         let end = frame.head.times.upperBound.seconds
         let age = end - min(waiting.since.seconds, end)
         let now = frame.head.times.upperBound
-        guard isLong || waiting.bytes >= Self.tooMuch || age >= Self.enough.seconds, now >= nextGathering
+        guard isLong || waiting.bytes >= FrameHead.contentLimit || age >= Self.enough.seconds,
+            now >= nextGathering
         else {
             return
         }
         do {
             try gather()
         } catch {
-            // The records are durable all the same. Where there is no room for this, there may be some in a minute.
+            // The records are durable all the same. A full disk may have free space again in a minute.
             nextGathering = UTime(seconds: now.seconds + 60)
         }
     }
@@ -67,33 +109,39 @@ final class SegmentWriter {
     /// Moves the tail's records into the segment, compressed together. If this is interrupted, they stand in both, and
     /// readers take them once.
     func gather() throws {
-        guard waiting.records > 0, let file = try SegmentFile.open(name.tailPath, keys) else { return }
-        let last = try SegmentFile.open(name.path, keys)?.frames.last?.head.versions.upperBound ?? 0
-        var rest = file.frames.filter { $0.head.versions.upperBound > last }[...]
+        guard let segment, waiting.records > 0, let file = try SegmentFile.open(name.tailPath, keys) else {
+            return
+        }
+        let (frames, loss) = file.frames(after: moved)
+        if let loss { throw StoreError(.corruption, loss) }
+        var rest = frames[...]
         while let first = rest.first {
-            let readable = rest.prefix { file.canRead($0) }
+            var size: UInt64 = 0
+            let readable = rest.prefix { frame in
+                defer { size += frame.head.contentSize }
+                return size < FrameHead.contentLimit && file.canRead(frame)
+            }
             if readable.isEmpty {
-                // Written before a restart, for recipients alone.
+                // The frame was sealed before a restart, with a key that only the recipients have.
                 try segment.append(file.bytes(of: first))
-                rest.removeFirst()
             } else {
                 let records = try readable.flatMap { try $0.records(in: file) }
                 try segment.append(NewFrame(.commits, records, level: 3, keys, key).bytes)
-                rest.removeFirst(readable.count)
             }
+            moved = (readable.last ?? first).head.versions.upperBound
+            rest.removeFirst(max(1, readable.count))
         }
-        // A new file: whoever reads the old one may go on.
-        unlink(name.tailPath)
-        tail = try AppendedFile(name.tailPath, keeping: 0)
+        // Readers of the old tail can continue, because the new one is a different file.
+        let empty = try AppendedFile(name.tailPath + ".part", isTemporary: true)
+        try empty.move(to: name.tailPath)
+        tail = empty
         waiting = (0, 0, .zero)
+        try name.syncFolder()
     }
 }
 
 /// Makes a segment from a copy of a whole store. It has another name until the copy is complete.
 package final class SegmentBuilder {
-    /// Records of that many bytes are compressed together.
-    private static let enough = 64 << 20
-
     let name: SegmentName
     private let file: AppendedFile
     private let time: UTime
@@ -110,7 +158,7 @@ package final class SegmentBuilder {
     /// - Parameter time: that of the copy.
     init(_ name: SegmentName, time: UTime, _ keys: ArchiveKeys, _ key: UInt32) throws {
         (self.name, self.time, self.keys, self.key) = (name, time, keys, key)
-        file = try AppendedFile(name.unfinishedPath, keeping: 0)
+        file = try AppendedFile(name.unfinishedPath, isTemporary: true)
     }
 
     deinit { if !isComplete { unlink(name.unfinishedPath) } }
@@ -125,7 +173,7 @@ package final class SegmentBuilder {
         let record = ArchivedRecord(transaction, version: 0, time: time)
         waiting.append(record)
         bytes += record.bytes.readableBytes
-        if bytes >= Self.enough { try flush() }
+        if bytes >= FrameHead.contentLimit { try flush() }
     }
 
     private func flush() throws {
@@ -147,6 +195,8 @@ package final class SegmentBuilder {
         end.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
         var record = ArchivedRecord(end, version: version, time: time)
         record.note.checksum = checksums[version] ?? 0
+        // The header of the last frame dates the copy, and the clock may have been corrected since the copy began.
+        for index in waiting.indices { waiting[index].note.time = time }
         waiting.append(record)
         try flush()
         guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }

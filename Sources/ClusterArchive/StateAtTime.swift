@@ -26,21 +26,18 @@ extension Segment {
     ///
     /// - Parameter prefixes: what to leave out.
     package func everyVersion(without prefixes: Set<String>) throws -> ArchivedStore {
-        try NewestValues.everyVersion(in: contents, without: prefixes)
+        try ArchivedStore.everyVersion(in: contents, without: prefixes)
     }
+
+    /// The full copy with which the segment begins.
+    func copy() throws -> ArchivedStore { try store(upTo: { _ in false }) }
 }
 
-extension Archive {
-    /// The same of all segments.
-    package func everyVersion(without prefixes: Set<String>) throws -> ArchivedStore {
-        let parts = try segments.flatMap { try segment($0).parts }
-        return try NewestValues.everyVersion(in: PartContents(parts), without: prefixes)
-    }
-}
-
-extension NewestValues {
-    fileprivate static func everyVersion(
-        in contents: PartContents, without prefixes: Set<String>
+extension ArchivedStore {
+    /// - Parameter isWanted: selects records by the index of their part and their note.
+    static func everyVersion(
+        in contents: PartContents, without prefixes: Set<String>,
+        where isWanted: (Int, RecordNote) -> Bool = { _, _ in true }
     ) throws -> ArchivedStore {
         var search = NewestValues()
         search.keepsVersions = true
@@ -49,6 +46,7 @@ extension NewestValues {
             var offset = part.head.contentSize
             for note in try part.notes.reversed() {
                 offset -= UInt64(note.size)
+                guard isWanted(number, note) else { continue }
                 search.take(note, part: number, offset: offset)
             }
         }

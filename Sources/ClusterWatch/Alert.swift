@@ -14,6 +14,7 @@ struct Alert: Codable, Equatable, Sendable {
         case mapGrows = "map_grows"
         case healthError = "health_error"
         case noQuorum = "no_quorum"
+        case archiveUnwritable = "archive_unwritable"
     }
 
     var kind: Kind
@@ -152,7 +153,7 @@ enum AlertRules {
                 (["auth add", "auth caps", "auth get-or-create", "auth get-or-create-key"], alert.subject)
             case .minSize: (["osd pool set", "osd pool create"], alert.subject)
             case .flag: (["osd set", "osd pause"], alert.subject.hasPrefix("pause") ? nil : alert.subject)
-            case .monitorDown, .mapGrows, .healthError, .noQuorum: ([], nil)
+            case .monitorDown, .mapGrows, .healthError, .noQuorum, .archiveUnwritable: ([], nil)
             }
         let command = commands.last { command in
             guard prefixes.contains(command.prefix) else { return false }

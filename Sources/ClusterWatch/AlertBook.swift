@@ -51,6 +51,7 @@ struct AlertBook: Codable, Equatable, Sendable {
     static let mostWaiting = 1000
     /// Monitors write a command down a moment after it has had its effect.
     private static let auditDelay = 5.0
+    private static let ownKinds: Set<Alert.Kind> = [.noQuorum, .archiveUnwritable]
     private static let mapAge = 7 * 86400.0
 
     /// When the cluster was looked at last.
@@ -79,8 +80,8 @@ struct AlertBook: Codable, Equatable, Sendable {
         for alert in old.map({ AlertRules.happenings(from: $0, to: facts) }) ?? [] {
             tell(alert, .happened, now)
         }
-        // That there are none is nothing that a commit says.
-        let kept = open.values.filter { $0.alert.kind == .noQuorum }.map(\.alert)
+        // Commits say nothing about the alerts that the follower raises itself.
+        let kept = open.values.filter { Self.ownKinds.contains($0.alert.kind) }.map(\.alert)
         update(AlertRules.conditions(facts, mapSizeBefore: map.size) + kept, now)
         // The line in the log is a little older than what it caused.
         let earliest = old == nil ? 0 : time - 60
@@ -88,10 +89,18 @@ struct AlertBook: Codable, Equatable, Sendable {
         time = now
     }
 
-    /// - Parameter trouble: why nobody knows how the cluster is; nil if all is well.
-    mutating func look(_ trouble: String?, now: Double) {
-        var present = open.values.map(\.alert).filter { $0.kind != .noQuorum }
+    /// - Parameters:
+    ///   - trouble: why the cluster's state is unknown; nil if it is known.
+    ///   - writeFailure: why the archive cannot be written; nil if it can.
+    mutating func look(_ trouble: String?, writeFailure: String? = nil, now: Double) {
+        var present = open.values.map(\.alert).filter { !Self.ownKinds.contains($0.kind) }
         if let trouble { present.append(Alert(kind: .noQuorum, subject: "cluster", text: trouble)) }
+        if let writeFailure {
+            present.append(
+                Alert(
+                    kind: .archiveUnwritable, subject: "archive",
+                    text: "cannot write the archive: \(writeFailure)"))
+        }
         update(present, now)
     }
 

@@ -20,6 +20,7 @@ final class AlertDesk {
     /// The last version that `facts` has seen.
     private var version: UInt64 = 0
     private var saved = AlertBook()
+    private var isSaveFailing = false
 
     private var file: String { "\(place.path)/alerts.json" }
 
@@ -33,7 +34,7 @@ final class AlertDesk {
             do {
                 saved = try JSONDecoder().decode(AlertBook.self, from: data)
             } catch {
-                say("\(file) can't be read, so alerts may come a second time: \(error)")
+                say("cannot read \(file), so alerts may be repeated: \(error)")
             }
         }
         let saved = saved
@@ -63,7 +64,7 @@ final class AlertDesk {
             book.withLockedValue { $0.look(at: now, after: before, now: newest.mark.time.seconds1970) }
             save()
         } catch {
-            say("\(place.path): no alerts until this can be read: \(error)")
+            say("alerts are suspended because \(place.path) cannot be read: \(error)")
         }
     }
 
@@ -85,9 +86,9 @@ final class AlertDesk {
         save()
     }
 
-    /// - Parameter trouble: why nobody knows how the cluster is.
-    func look(_ trouble: String?) {
-        book.withLockedValue { $0.look(trouble, now: UTime.now.seconds1970) }
+    /// Updates the alerts that concern the follower itself.
+    func look(_ trouble: String?, writeFailure: String? = nil) {
+        book.withLockedValue { $0.look(trouble, writeFailure: writeFailure, now: UTime.now.seconds1970) }
         save()
     }
 
@@ -97,9 +98,12 @@ final class AlertDesk {
         guard !book.isLike(saved) || book.time - saved.time > 60 else { return }
         do {
             try JSONEncoder().encode(book).write(to: URL(fileURLWithPath: file), options: .atomic)
-            saved = book
+            (saved, isSaveFailing) = (book, false)
         } catch {
-            say("\(file) can't be written, so alerts may come a second time after a restart: \(error)")
+            if !isSaveFailing {
+                say("cannot write \(file), so alerts may be repeated after a restart: \(error)")
+            }
+            isSaveFailing = true
         }
     }
 }

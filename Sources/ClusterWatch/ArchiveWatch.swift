@@ -56,7 +56,7 @@ package final class ArchiveWatch: Sendable {
         pulse.change { ($0.missed, $0.heard) = (missed, .now()) }
         watching.execute { [desk] in desk.value.catchUp() }
         _ = watching.scheduleRepeatedTask(initialDelay: .seconds(5), delay: .seconds(5)) { [desk, pulse] _ in
-            desk.value.look(pulse.trouble)
+            desk.value.look(pulse.trouble, writeFailure: pulse.current.writeFailure)
         }
         if let webhook = settings.webhook { sendNext(to: webhook, after: .seconds(1), failures: 0) }
         guard let address = settings.address else { return nil }
@@ -88,6 +88,12 @@ package final class ArchiveWatch: Sendable {
             if !isTooMuch { desk.value.take(commits) }
             waiting.withLockedValue { $0 -= size }
         }
+    }
+
+    /// - Parameter reason: why the archive cannot be written; nil once it can be written again.
+    package func writeFailed(_ reason: String?) {
+        // The follower only writes what a monitor has sent.
+        pulse.change { ($0.writeFailure, $0.heard) = (reason, .now()) }
     }
 
     /// The archive has a new copy of the whole store.

@@ -18,6 +18,8 @@ final class Pulse: Sendable {
         var reported: UTime?
         /// Commits that no monitor had any more.
         var missed: UInt64 = 0
+        /// Why the archive cannot be written.
+        var writeFailure: String?
     }
 
     /// A monitor is asked twice a second, and a manager has something to commit every few seconds.

@@ -53,7 +53,8 @@ struct TimeLine: Sendable {
     }
 
     private mutating func take(_ event: HistoryEvent) {
-        told[event.service] = max(told[event.service] ?? 0, event.version)
+        // Not the maximum: versions go back after a recovery.
+        told[event.service] = event.version
         if event.service == "logm", let time = event.time?.seconds1970 {
             for line in event.changes {
                 let level = String(line.prefix { $0 != " " })

@@ -44,6 +44,24 @@ import Testing
         #expect(try Data(contentsOf: URL(fileURLWithPath: "\(scratch.path)/opened")).count == 32)
     }
 
+    @Test func `An empty passphrase is refused`() {
+        #expect(throws: StoreError.self) {
+            try ArchiveWriter(path: scratch.path, secret: .init(contents: [0x0a]))
+        }
+    }
+
+    @Test func `A binary key counts in full, and opens an archive that was sealed with its first line`()
+        throws
+    {
+        let binary: [UInt8] = [0xff, 0x0a, 1, 2, 3]
+        try Archive.create(scratch.path)
+        let old = try ArchiveKeys(scratch.path, .passphrase([0xff])).make(for: [])
+        let new = try ArchiveKeys(scratch.path, .init(contents: binary)).make(for: [])
+        let keys = ArchiveKeys(scratch.path, .init(contents: binary))
+        #expect(keys.canOpen(old) && keys.canOpen(new))
+        #expect(!ArchiveKeys(scratch.path, .init(contents: [0xff, 0x0a, 9])).canOpen(new))
+    }
+
     @Test func `What is written for a recipient only he reads, and a writer without his key goes on`() throws
     {
         let folder = Scratch()

@@ -140,6 +140,20 @@ import Testing
         #expect(try Archive(path: scratch.path).everySegment.count == 3)
     }
 
+    @Test func `No frame of a large copy or backlog exceeds the limit by more than a record`() throws {
+        let writer = try ArchiveWriter(path: scratch.path)
+        var large = StoreTransaction()
+        large.put("osdmap", "full_1", ByteBuffer(repeating: 7, count: 4 << 20))
+        let copy = try writer.beginCopy(at: .zero)
+        for _ in 0..<12 { try copy.append(large) }
+        try writer.finish(copy, version: 1, time: .zero)
+        for version: UInt64 in 2..<14 { try writer.append([(version, .zero, large)]) }
+        let archive = try Archive(path: scratch.path)
+        let heads = try archive.segment(archive.segments[0]).parts.map(\.head)
+        #expect(heads.allSatisfy { $0.contentSize < 37 << 20 })
+        #expect(heads.contains { $0.kind == .commits && $0.contentSize >= 32 << 20 })
+    }
+
     @Test func `A gap in the record is told, not filled`() throws {
         var cluster = RecordedCluster(seed: 6)
         try record(&cluster)
@@ -171,6 +185,8 @@ import Testing
             do {
                 let found = try Archive(path: scratch.path).state(at: time)
                 #expect(try found.store.contents() == cluster.states[Int(found.mark.version) - 1].contents)
+                #expect(found.mark.version == cluster.states[20].version || found.doubt != nil)
+                if found.doubt != nil { refused += 1 }
             } catch {
                 refused += 1
             }

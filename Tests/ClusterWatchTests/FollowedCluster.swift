@@ -13,17 +13,18 @@ final class FollowedCluster {
     let monitor: Monitor
     let environment: SteppedEnvironment
     let folder: TemporaryFolder
-    private let writer: ArchiveWriter
+    let writer: ArchiveWriter
 
     var path: String { folder.path }
     var now: UTime { environment.now }
 
-    init() throws {
+    /// - Parameter shared: the writer of another cluster, whose archive this one continues with `copyAll`.
+    init(writer shared: ArchiveWriter? = nil) throws {
         (monitor, environment) = try SteppedEnvironment.newCluster()
         folder = try TemporaryFolder()
-        writer = try ArchiveWriter(path: folder.path)
+        writer = try shared ?? ArchiveWriter(path: folder.path)
         try environment.advance(by: .seconds(5))
-        try copyAll()
+        if shared == nil { try copyAll() }
     }
 
     /// As when the monitors don't have what is missing any more.

@@ -1,6 +1,8 @@
 import ArgumentParser
+import CephEncoding
 import CephTypes
 import Messenger
+import Monitor
 import MonitorStore
 import NIOPosix
 import StoreAnalysis
@@ -10,11 +12,14 @@ struct Backup: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monctl backup", abstract: "Copies the whole store of a live cluster into one file.",
         discussion: """
-            It needs the monitors' own key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). The file has every key of the \
-            cluster: keep it safe. 'monstore-tool FILE' reads it (summary, ask, history, rescue --old).
+            Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). The file contains every key of the \
+            cluster, so keep it safe. 'monstore-tool FILE' reads it (summary, ask, history, rescue --old).
+
+            If FILE is a backup already, the commits since then are appended. When that is not possible, or the file has \
+            grown large, a full copy replaces it and the old file becomes FILE.previous.
             """)
 
-    @Option(help: "The file. If it is a backup already, only what was committed since is added.")
+    @Option(help: "The backup file to create or update.")
     var to: String
 
     func run(_ cluster: MonClientConfiguration) async throws {
@@ -31,36 +36,57 @@ struct Backup: ParsableCommand {
     private func copy(_ cluster: MonClientConfiguration, _ group: MultiThreadedEventLoopGroup) async throws
         -> String
     {
-        if BackupFile.isFile(to) {
-            // Anything else than a backup is left alone.
-            let old = try BackupStore(path: to)
-            let known = max(1, try old.version("paxos", "last_committed") ?? 0)
-            var changes: [StoreTransaction] = []
-            // The last one that is known comes again, which shows whether this is the same cluster.
-            if let result = try await StoreDownload.run(
-                cluster, group, after: known - 1, write: { changes.append($0) })
-            {
-                let key = StoreKey("paxos", "\(known)")
-                guard case .put(key, let again)? = changes.first?.operations.first,
-                    try old.value(of: key) == again
-                else {
-                    throw ValidationError(
-                        "\(to) is a backup of another cluster, or this one was rescued since: give a new file"
-                    )
-                }
-                changes.removeFirst()
-                let writer = try BackupWriter(continuing: old)
-                for change in changes { try writer.append(change) }
-                try writer.finish()
-                return "\(to): \(changes.count) commits added, now at Paxos version \(result.version)"
-            }
+        // Opening fails for anything other than a backup, which is then left alone.
+        let old = BackupFile.isFile(to) ? try BackupStore(path: to) : nil
+        if let warning = old?.warning { AnswerOutput.note(warning) }
+        if let old, old.isWorthContinuing, let summary = try await update(old, cluster, group) {
+            return summary
         }
         let writer = try BackupWriter(new: to)
-        guard let result = try await StoreDownload.run(cluster, group, after: nil, write: writer.append)
-        else { return "" }
+        let fsid = old.flatMap { try? MonMap.stored(in: $0).fsid }
+        let result = try await StoreDownload.run(cluster, group, after: nil) { part in
+            for case .put(let key, let value) in part.operations
+            where key.prefix == "monmap" && UInt64(key.key) != nil {
+                if let fsid, try MonMap.decode(from: value).fsid != fsid { throw otherCluster }
+            }
+            try writer.append(part)
+        }
+        guard let result else { throw SyncSession.Failure(description: "no monitor provided a copy") }
         try writer.finish()
-        let kept = writer.kept.map { "; the old backup, which was too old to go on with: \($0)" } ?? ""
+        let kept = writer.kept.map { "; the previous backup is \($0)" } ?? ""
         return
             "\(to): the whole store at Paxos version \(result.version), \(CephUnits.bytes(UInt64(result.bytes)))\(kept)"
+    }
+
+    private var otherCluster: ValidationError {
+        ValidationError(
+            "\(to) is a backup of another cluster, or this cluster was recovered since; use a new file")
+    }
+
+    /// Appends the commits since a backup.
+    /// - Returns: nil if no monitor has them any more.
+    private func update(
+        _ old: BackupStore, _ cluster: MonClientConfiguration, _ group: MultiThreadedEventLoopGroup
+    ) async throws -> String? {
+        let known = max(1, try old.version("paxos", "last_committed") ?? 0)
+        var writer: BackupWriter?
+        var last = known
+        // The last known commit is fetched again, to verify that the cluster's history continues the backup's.
+        let result = try await StoreDownload.run(cluster, group, after: known - 1) { commit in
+            guard case .put(let key, let value)? = commit.operations.first, let version = UInt64(key.key)
+            else { return }
+            if version == known {
+                guard try old.value(of: key) == value else { throw otherCluster }
+                if writer == nil { writer = try BackupWriter(continuing: old) }
+            } else if version > last {
+                // A second monitor repeats the commits that a failed one has sent.
+                try writer?.append(commit)
+                last = version
+            }
+        }
+        try writer?.finish()
+        guard result != nil else { return nil }
+        guard writer != nil else { throw otherCluster }
+        return "\(to): \(last - known) commits added, now at Paxos version \(last)"
     }
 }

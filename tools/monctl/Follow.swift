@@ -13,54 +13,54 @@ import WebPort
 struct Follow: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monctl follow",
-        abstract: "Keeps every state that a cluster's monitors have, as long as it runs.",
+        abstract: "Records every state of a cluster's monitors in an archive.",
         discussion: """
-            It needs the monitors' own key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring), changes nothing, and goes on where \
-            it was when it is started again. 'monstore-tool ARCHIVE' answers from what it writes:
+            Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). It changes nothing in the cluster, and \
+            resumes where it stopped when it is restarted. 'monstore-tool ARCHIVE' queries the archive:
 
-              monctl follow /var/lib/cluster-archive
-              monstore-tool /var/lib/cluster-archive ask --at '2026-12-22 14:05' osd tree
-              monstore-tool /var/lib/cluster-archive history --since 30d --audit
+              monctl follow /var/lib/ceph-archive
+              monstore-tool /var/lib/ceph-archive ask --at '2026-12-22 14:05' osd tree
+              monstore-tool /var/lib/ceph-archive history --since 30d --audit
             """)
 
-    @Argument(help: "The archive's folder. If there is none, it is made.")
+    @Argument(help: "The archive directory. It is created if necessary.")
     var archive: String
     @Option(help: "How long every state is kept: 12h, 7d, 4w.")
     var keep = "7d"
-    @Option(help: "How long, after that, a state an hour is kept.")
+    @Option(help: "The age up to which one state per hour is kept.")
     var keepHourly = "30d"
-    @Option(help: "How long, after that, a state a day is kept. What happened is kept for ever.")
+    @Option(help: "The age up to which one state per day is kept. Events are kept forever.")
     var keepDaily = "366d"
 
     @Option(
         help: ArgumentHelp(
-            "Encrypt a new archive with the passphrase in this file, or go on with one that is.",
+            "A file with the passphrase or binary key that encrypts the archive.",
             valueName: "file"))
     var archiveKey: String?
     @Option(
         help: ArgumentHelp(
-            "Encrypt for the holder of this certificate's private key; may be repeated. Nobody else can read it then, "
-                + "this program neither.", valueName: "file"))
+            "Encrypt for the holder of this certificate's private key; may be repeated. Nobody else can read the archive, "
+                + "including this program.", valueName: "file"))
     var recipient: [String] = []
 
     @Option(
         help: ArgumentHelp(
-            "Where a page shows the cluster at any time, and /metrics how it is: 127.0.0.1:9289.",
+            "Serve the timeline page and /metrics at this address, such as 127.0.0.1:9289.",
             valueName: "host:port"))
     var listen: String?
-    @Flag(help: "Show the page to other hosts too. It has no keys and no options of the cluster.")
+    @Flag(help: "Serve the page to other hosts too. It contains no keys or configuration.")
     var statusPage = false
     @Option(
         help: ArgumentHelp(
-            "Where alerts are sent: a POST with JSON for each, over http or https.", valueName: "url"))
+            "POST each alert as JSON to this http or https URL.", valueName: "url"))
     var webhook: String?
 
-    /// - Returns: nil where nobody wants to look or to be told.
+    /// - Returns: nil if neither a page nor alerts are requested.
     private func startWatch(_ secret: ArchiveKeys.Secret?) async throws -> ArchiveWatch? {
         guard listen != nil || webhook != nil else { return nil }
         guard secret != nil || recipient.isEmpty else {
             throw ValidationError(
-                "--listen and --webhook read the archive, which only its recipients can: leave out --recipient"
+                "--listen and --webhook must read the archive, which only its recipients can; remove --recipient"
             )
         }
         var settings = ArchiveWatch.Settings(archive: ArchivePlace(archive, secret))

@@ -2,37 +2,40 @@ import CephEncoding
 import CephTypes
 import ClusterArchive
 import ClusterWatch
-import FoundationEssentials
 import Messenger
 import MonitorStore
 import NIOCore
 import NIOPosix
+import StoreAnalysis
 
-/// Brings an archive every commit of a cluster, from whichever monitor answers.
+/// Fetches every commit of a cluster for an archive, from whichever monitor replies.
 final class Follower {
-    /// How often a monitor is asked for what is new.
+    /// How often a monitor is polled.
     private static let interval = Duration.milliseconds(500)
-    /// A segment begins with a whole copy, after which its commits are read: so it is for a day at most.
+    /// Readers replay a segment's commits on top of its full copy, so a segment covers a day at most.
     private static let copyAge: UInt32 = 86400
-
-    /// A monitor that has had nothing new for so long is not asked alone.
-    private static let patience = Duration.seconds(15)
+    /// After this long without a commit, the next monitor is tried.
+    private static let idleTimeout = Duration.seconds(15)
+    /// The delay after a failed full copy doubles within these bounds.
+    private static let copyDelays = Duration.seconds(60)...Duration.seconds(960)
 
     private let writer: ArchiveWriter
+    private let recorder: CommitRecorder
     private let session: SyncSession
     private let keeping: ArchiveKeeping
     private let secret: ArchiveKeys.Secret?
     private let watch: ArchiveWatch?
     private let care = NIOThreadPool(numberOfThreads: 1)
     private var monitors: [EntityAddressVector]
-    private var times: CommitTimes
-    /// When a monitor last said that nothing was missing.
-    private var upToDate: ContinuousClock.Instant?
-    /// Since when all monitors have been behind the archive.
+    /// Whether the current monitor's Paxos log is known to continue the archive. Only then may commits be appended.
+    private var isContinuous = false
+    /// Since when every reachable monitor has been older than the archive.
     private var behindSince: ContinuousClock.Instant?
     private var nextCopy = ContinuousClock.now
+    private var nextDailyCopy = ContinuousClock.now
+    private var copyDelay = Follower.copyDelays.lowerBound
     private var complaints: Set<String> = []
-    /// Whether the archive was asked for the monitors' addresses.
+    /// Whether the monitors' addresses were read from the archive.
     private var hasLearnt = false
 
     init(
@@ -44,9 +47,10 @@ final class Follower {
         self.keeping = keeping
         self.watch = watch
         monitors = cluster.monitors
-        session = try SyncSession(cluster, group)
+        recorder = CommitRecorder(writer, watch)
+        session = try SyncSession(cluster, group, for: .follow)
         care.start()
-        times = CommitTimes(after: writer.last?.time ?? .zero)
+        for warning in writer.warnings { say(warning) }
     }
 
     func close() async {
@@ -54,7 +58,7 @@ final class Follower {
         try? await care.shutdownGracefully()
     }
 
-    /// Goes on until the archive is of another cluster, or the key is wrong from the beginning.
+    /// Runs until the archive turns out to be another cluster's, or the key is rejected before the first copy.
     func run() async throws {
         while true {
             for monitor in monitors {
@@ -62,7 +66,7 @@ final class Follower {
                     try await follow(monitor)
                 } catch let error as StoreError {
                     guard error.kind == .inputOutput else { throw error }
-                    complain("\(error); this goes on by itself once that is over")
+                    complain("\(error); retrying")
                 } catch {
                     if writer.last == nil, (error as? SyncSession.Failure)?.isFinal == true { throw error }
                     complain("\(monitor): \(error)")
@@ -73,20 +77,17 @@ final class Follower {
         }
     }
 
-    /// Takes what a monitor has until it fails, or has had nothing new for a while: it may be alone, and not know it.
+    /// Polls a monitor until it fails or stays idle. An idle monitor may be out of quorum.
     private func follow(_ monitor: EntityAddressVector) async throws {
+        isContinuous = false
         try await session.open(monitor)
-        if let last = writer.last, try await !isKnown(last) { try await copyAll(from: monitor) }
+        isContinuous = try await continuesArchive()
         var newest = ContinuousClock.now
-        while .now - newest < Self.patience {
-            let before = writer.last
-            if try await !takeNews() { try await copyAll(from: monitor) }
-            if let copied = writer.copied,
-                Self.now.seconds - min(copied.seconds, Self.now.seconds) >= Self.copyAge
-            {
-                try await copyAll(from: monitor)
-            }
-            if writer.last != before {
+        while .now - newest < Self.idleTimeout {
+            let before = recorder.newest
+            let isUpToDate = try await fetchCommits()
+            if !isUpToDate || isCopyDue { try await copyAll(from: monitor) }
+            if recorder.newest != before {
                 newest = .now
                 if !complaints.isEmpty { say("\(monitor): following again") }
                 complaints = []
@@ -95,105 +96,134 @@ final class Follower {
         }
     }
 
-    /// Whether the monitor's log goes on from the archive's last commit.
-    /// - Throws: `SyncSession.Failure` for a monitor that is behind.
-    private func isKnown(_ last: ArchiveMark) async throws -> Bool {
-        let version = try await session.version()
-        if version < last.version {
-            // A monitor catches up within seconds. If none does, the cluster has gone back.
-            let since = behindSince ?? .now
-            behindSince = since
-            guard .now - since > .seconds(60) else {
-                throw SyncSession.Failure(
-                    description: "its Paxos version \(version) is older than the archive's \(last.version)")
+    private var isCopyDue: Bool {
+        guard !writer.needsCopy, !recorder.isArchiveAhead, let copied = writer.copied?.seconds else {
+            return true
+        }
+        let now = recorder.now.seconds
+        return .now >= nextDailyCopy && now - min(copied, now) >= Self.copyAge
+    }
+
+    /// Whether the monitor has the last known commit, with the same value.
+    /// - Throws: `SyncSession.Failure` for a monitor that is catching up.
+    private func continuesArchive() async throws -> Bool {
+        // While the archive cannot be written, alerts continue from a later commit than the archive's last.
+        for last in recorder.marks {
+            var checksum: UInt32?
+            let result = try await session.copy(after: max(1, last.version) - 1) { commit in
+                guard checksum == nil, case .put(_, let value)? = commit.operations.first else { return }
+                checksum = CRC32C.checksum(value, seed: 0)
             }
-            say("the cluster has gone back to Paxos version \(version): it was rescued, or restored")
+            guard result != nil else { continue }
+            if checksum == nil {
+                // A monitor catches up within seconds. If none does, the cluster was rolled back.
+                let since = behindSince ?? .now
+                behindSince = since
+                guard .now - since > .seconds(60) else {
+                    throw SyncSession.Failure(
+                        description:
+                            "the monitor does not have the archive's Paxos version \(last.version) yet")
+                }
+            } else {
+                behindSince = nil
+            }
+            if checksum == last.checksum { return true }
+            complain(
+                "the cluster does not have the archive's Paxos version \(last.version): it was recovered or restored"
+            )
             return false
         }
-        behindSince = nil
-        var again: UInt32?
-        _ = try await session.copy(after: max(1, last.version) - 1) { commit in
-            guard again == nil, case .put(_, let value)? = commit.operations.first else { return }
-            again = CRC32C.checksum(value, seed: 0)
-        }
-        // What was trimmed is asked for again, and told as missing.
-        guard let again, again != last.checksum else { return true }
-        say("the cluster has another Paxos version \(last.version): it was rescued, or restored")
         return false
     }
 
-    /// - Returns: whether the monitor still has what comes after the archive's last commit.
-    private func takeNews() async throws -> Bool {
-        guard let last = writer.last else { return false }
-        var commits: [StoreTransaction] = []
-        guard try await session.copy(after: last.version, write: { commits.append($0) }) != nil else {
-            return false
+    /// Fetches new commits in batches of bounded size.
+    /// - Parameter limit: the last Paxos version to record.
+    /// - Returns: whether the monitor still has the commits after the archive's last one.
+    @discardableResult
+    private func fetchCommits(upTo limit: UInt64 = .max) async throws -> Bool {
+        guard isContinuous, let start = recorder.beginFetch() else { return false }
+        var version = start
+        let result = try await session.copy(after: start) { commit in
+            version += 1
+            guard version <= limit else { return }
+            recorder.add(commit, version: version)
+            learnAddresses(from: commit)
         }
-        let isLive = upToDate.map { .now - $0 < .seconds(2) } ?? false
-        let found = times.times(of: commits, now: Self.now, isLive: isLive)
-        try writer.append(
-            zip(commits, found).enumerated().map { number, commit in
-                (last.version + UInt64(number) + 1, commit.1, commit.0)
-            })
-        watch?.heard(
-            zip(commits, found).enumerated().map { number, commit in
-                Commit(version: last.version + UInt64(number) + 1, time: commit.1, transaction: commit.0)
-            })
-        for commit in commits { learnAddresses(from: commit) }
-        upToDate = .now
+        guard result != nil else { return false }
+        recorder.endFetch()
         return true
     }
 
-    /// Begins a new segment. What fails here is not tried again at once: a copy costs a monitor more than anything else.
+    /// Starts a new segment. A failed copy is not retried at once, because it is the most expensive request for a monitor.
     private func copyAll(from monitor: EntityAddressVector) async throws {
         guard .now >= nextCopy else { return }
-        nextCopy = .now + .seconds(60)
-        let before = writer.last
-        let copy = try writer.beginCopy(at: Self.now)
-        var looked = ContinuousClock.now
-        let result = try await session.copy(
-            after: nil, write: copy.append,
-            pause: {
-                guard .now - looked > Self.interval else { return }
-                looked = .now
-                _ = try await self.takeNews()
-            })
-        guard let result else {
-            throw SyncSession.Failure(description: "it is synchronizing itself, and has no copy to give")
+        defer { tidy() }
+        nextCopy = .now + copyDelay
+        guard recorder.hasFreeSpace else {
+            nextCopy = .now + Self.copyDelays.lowerBound
+            return recorder.fail("\(writer.path): No space left on device")
         }
-        let last = writer.last
-        try writer.finish(copy, version: result.version, time: Self.now)
-        nextCopy = .now
-        if let last, last.version < result.version {
-            say(
-                "the monitors don't have the changes after Paxos version \(last.version) any more: "
-                    + "\(result.version - last.version) versions are missing in the archive")
-        }
-        watch?.copied(
-            result.version, at: Self.now,
-            missed: last.map { result.version - min(result.version, $0.version) } ?? 0)
-        tidy()
-        if before == nil {
+        copyDelay = min(copyDelay * 2, Self.copyDelays.upperBound)
+        let isFirst = writer.last == nil
+        do {
+            let result = try await download()
+            (nextCopy, copyDelay) = (.now, Self.copyDelays.lowerBound)
+            nextDailyCopy = .now + .seconds(Self.copyAge)
+            (isContinuous, behindSince) = (true, nil)
+            guard isFirst else { return }
             say(
                 "\(monitor): copied the store at Paxos version \(result.version) "
                     + "(\(CephUnits.bytes(UInt64(result.bytes)))), and following")
+        } catch let error as StoreError where error.kind == .inputOutput {
+            recorder.fail("\(error)")
         }
     }
 
-    /// Old segments are read for this, which may take a while: a thread of its own does it, and the cluster is followed
-    /// meanwhile.
-    private func tidy() {
-        let keeping = keeping
-        let secret = secret
-        let path = writer.path
-        care.submit { state in if state == .active { Self.tidy(path, keeping, secret) } }
+    private func download() async throws -> SyncSession.Result {
+        let copy = try writer.beginCopy(at: recorder.now)
+        var polled = ContinuousClock.now
+        var stamp: UTime?
+        let result = try await session.copy(
+            after: nil,
+            write: { part in
+                stamp = [stamp, Self.latestStamp(inPaxosValuesOf: part)].compactMap(\.self).max()
+                try copy.append(part)
+            },
+            pause: {
+                guard .now - polled > Self.interval else { return }
+                polled = .now
+                try await self.fetchCommits()
+            })
+        guard let result else {
+            throw SyncSession.Failure(description: "the monitor is synchronizing and cannot provide a copy")
+        }
+        // The old segment gets the commits up to the copy, so that no state is missing. The copy is usable without them.
+        _ = try? await fetchCommits(upTo: result.version)
+        try recorder.finish(copy, version: result.version, stamp: stamp)
+        return result
     }
 
-    private static func tidy(_ path: String, _ keeping: ArchiveKeeping, _ secret: ArchiveKeys.Secret?) {
-        do {
-            try keeping.apply(to: path, secret: secret, now: now)
-        } catch {
-            AnswerOutput.note("\(path): old states could not be thinned out: \(error)")
+    private static func latestStamp(inPaxosValuesOf part: StoreTransaction) -> UTime? {
+        part.operations.compactMap { operation -> UTime? in
+            guard case .put(let key, let value) = operation, key.prefix == "paxos", UInt64(key.key) != nil
+            else {
+                return nil
+            }
+            return (try? StoreTransaction.decode(from: value)).flatMap(PaxosOrder.latestStamp)
+        }.max()
+    }
+
+    /// Thins out old segments on another thread, because that may take a while.
+    private func tidy() {
+        // The archive's own time, so that no clock that runs ahead of the cluster can expire anything.
+        guard let now = writer.last?.time else { return }
+        care.submit { [keeping, secret, path = writer.path] state in
+            guard state == .active else { return }
+            do {
+                try keeping.apply(to: path, secret: secret, now: now)
+            } catch {
+                AnswerOutput.note("cannot thin out old states in \(path): \(error)")
+            }
         }
     }
 
@@ -224,12 +254,5 @@ final class Follower {
     /// Says each complaint once, until all is well again.
     private func complain(_ text: String) {
         if complaints.insert(text).inserted { say(text) }
-    }
-
-    private static var now: UTime {
-        let time = max(0, Date().timeIntervalSince1970)
-        return UTime(
-            seconds: UInt32(truncatingIfNeeded: UInt64(time)),
-            nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
     }
 }

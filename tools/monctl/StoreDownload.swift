@@ -14,7 +14,7 @@ enum StoreDownload {
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, after known: UInt64?,
         write: (StoreTransaction) throws -> Void
     ) async throws -> SyncSession.Result? {
-        let session = try SyncSession(configuration, group)
+        let session = try SyncSession(configuration, group, for: .backup)
         do {
             let result = try await ask(configuration.monitors, session, after: known, write)
             await session.close()
@@ -35,7 +35,7 @@ enum StoreDownload {
                 try await session.open(monitor)
                 if let result = try await session.copy(after: known, write: write) { return result }
                 refusals.append(
-                    "\(monitor) has no copy to give: it is synchronizing itself, or the backup is too old to continue"
+                    "\(monitor) cannot provide a copy: it is synchronizing, or has trimmed the commits since the backup"
                 )
             } catch let failure as SyncSession.Failure where !session.hasBegun {
                 refusals.append("\(monitor): \(failure)")

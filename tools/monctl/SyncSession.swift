@@ -8,13 +8,14 @@ import Messenger
 import MonitorStore
 import NIOCore
 
-/// A connection to a monitor that gives its store as it gives it to a joining monitor (`MMonSync`), with the monitors' common
-/// key. The monitor does it beside its work: there is no election, and clients notice nothing.
+/// A connection on which a monitor provides its store as it does for a joining monitor (`MMonSync`), authenticated with the
+/// `mon.` key. This causes no election, and clients do not notice it.
 final class SyncSession {
     struct Failure: Error, CustomStringConvertible {
         let description: String
-        /// Whether it will be the same the next time.
+        /// Whether retrying is pointless.
         var isFinal = false
+        var isTimeout = false
     }
 
     /// What a copy came to.
@@ -23,27 +24,50 @@ final class SyncSession {
         var bytes = 0
     }
 
-    /// Whether a part of a copy has been written, so that another monitor can't take over.
+    /// Whether a part of a full copy has been written, so that another monitor cannot take over.
     private(set) var hasBegun = false
-    private let messenger: Messenger
+    private let configuration: MonClientConfiguration
+    private let group: any EventLoopGroup
+    private let identity: SyncIdentity
     private let replies: SyncReplies
     private var events: AsyncStream<SyncReplies.Event>.Iterator
+    private var messenger: Messenger?
     private var connection: Connection?
-    /// Of the step that is waited for.
+    /// Identifies the step that is being waited for.
     private var number = 0
 
-    init(_ configuration: MonClientConfiguration, _ group: any EventLoopGroup) throws {
+    init(
+        _ configuration: MonClientConfiguration, _ group: any EventLoopGroup,
+        for purpose: SyncIdentity.Purpose
+    ) throws {
+        guard configuration.keyring.keys[AuthEntityName(.mon)] != nil else {
+            throw Failure(
+                description: "the keyring has no key of mon.; it is in every monitor's data directory "
+                    + "(--keyring /var/lib/ceph/mon/ceph-NAME/keyring), and `ceph auth get mon.` prints it")
+        }
+        (self.configuration, self.group, identity) = (configuration, group, SyncIdentity(purpose))
         replies = SyncReplies()
         events = replies.events.makeAsyncIterator()
-        messenger = try Self.makeMessenger(configuration, group, replies)
     }
 
-    /// Leaves the monitor that it was connected to, and turns to another.
+    /// Disconnects from the current monitor, and connects to another.
     func open(_ monitor: EntityAddressVector) async throws {
-        connection?.markDown()
         hasBegun = false
+        do {
+            try await connect(to: monitor, nonce: identity.nonce)
+        } catch let failure as Failure where failure.isTimeout {
+            // After this host's clock was set back, a monitor drops connections from the usual address as stale.
+            try await connect(to: monitor, nonce: identity.fallbackNonce)
+        }
+    }
+
+    /// Each connection has its own messenger, whose connection counter starts at the current time. A counter that ran ahead
+    /// would make the monitor reject the next process.
+    private func connect(to monitor: EntityAddressVector, nonce: UInt32) async throws {
+        await close()
+        let messenger = Self.makeMessenger(configuration, group, replies, nonce: nonce)
         let connection = messenger.connect(to: monitor, type: .mon)
-        self.connection = connection
+        (self.messenger, self.connection) = (messenger, connection)
         _ = try await next(connection, "no connection within 10 s", seconds: 10) { event in
             if case .ready = event { true } else { nil }
         }
@@ -51,18 +75,15 @@ final class SyncSession {
 
     func close() async {
         connection?.markDown()
-        await messenger.shutdown()
+        await messenger?.shutdown()
+        (messenger, connection) = (nil, nil)
     }
 
     private static func makeMessenger(
-        _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, _ dispatcher: SyncReplies
-    ) throws -> Messenger {
+        _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, _ dispatcher: SyncReplies,
+        nonce: UInt32
+    ) -> Messenger {
         let monitors = AuthEntityName(.mon)
-        guard configuration.keyring.keys[monitors] != nil else {
-            throw Failure(
-                description: "the keyring has no key of mon.: it is in every monitor's data folder "
-                    + "(--keyring /var/lib/ceph/mon/ceph-NAME/keyring), and `ceph auth get mon.` shows it")
-        }
         let keys = KeyServer(keyring: configuration.keyring)
         var policy = configuration.policy
         policy.ownType = .mon
@@ -72,9 +93,9 @@ final class SyncSession {
                 let time = max(0, Date().timeIntervalSince1970)
                 return UTime(seconds: UInt32(truncatingIfNeeded: UInt64(time)), nanoseconds: 0)
             }, random: .system, policy: { settled }, keys: { keys }, allocateGlobalID: { $0(nil) })
-        // A lossy session: the monitor forgets it when it ends, and never connects back.
+        // A lossless client announces a new session, so the monitor discards its replies to an earlier process.
         var settings = MessengerConfiguration(
-            name: EntityName(.mon, -1), nonce: .random(in: 1...UInt32.max), policies: .client,
+            name: EntityName(.mon, -1), nonce: nonce, policies: PolicySet(standard: .losslessClient()),
             authClient: MonitorPeerAuthClient(name: monitors, environment: environment))
         settings.authPolicy = settled
         return Messenger(group: group, configuration: settings, dispatcher: dispatcher)
@@ -82,24 +103,17 @@ final class SyncSession {
 
     // MARK: The copy
 
-    /// The monitor's last committed Paxos version.
-    func version() async throws -> UInt64 {
-        let cookie = try await ask(MMonSync(op: .getCookieFull))
-        guard cookie.op == .cookie else {
-            throw Failure(description: "it is synchronizing itself, and has no copy to give")
-        }
-        return cookie.lastCommitted
-    }
-
     /// - Parameters:
-    ///   - known: the last Paxos version that is known; nil asks for everything.
-    ///   - write: gets the transactions that make the store, in order; after a known version one for each commit.
-    ///   - pause: is called between two parts of a whole copy, which may take long. It may copy too, after a known version.
-    /// - Returns: nil if the monitor can't give this.
+    ///   - known: the last Paxos version that is known; nil asks for a full copy.
+    ///   - write: gets the transactions that make the store, in order; after a known version, one for each commit.
+    ///   - pause: is called between two chunks of a full copy, which may take long. It may fetch commits itself.
+    /// - Returns: nil if the monitor has trimmed the commits, or is synchronizing.
     func copy(
         after known: UInt64?, write: (StoreTransaction) throws -> Void,
         pause: () async throws -> Void = {}
     ) async throws -> Result? {
+        let stop = known == nil ? DeferredStop() : nil
+        defer { stop?.end() }
         let request =
             known.map { MMonSync(op: .getCookieRecent, lastCommitted: $0) } ?? MMonSync(op: .getCookieFull)
         let cookie = try await ask(request)
@@ -111,29 +125,47 @@ final class SyncSession {
             guard chunk.op == .chunk || chunk.op == .lastChunk else {
                 guard known == nil, hasBegun else { return nil }
                 throw Failure(
-                    description:
-                        "the monitor has given up the copy: it was too slow, or an election came; try again")
+                    description: "the monitor aborted the copy after a timeout or an election; try again")
             }
-            if chunk.chunk.readableBytes > 0 {
-                let transaction = try CephDecoder.decode(
-                    StoreTransaction.self, from: chunk.chunk, named: "chunk")
-                result.bytes += chunk.chunk.readableBytes
-                for case .put(let key, let value) in transaction.operations where key.prefix == "paxos" {
-                    if let version = UInt64(key.key), version > result.version { later[version] = value }
-                }
-                if known == nil {
+            do {
+                if stop?.isRequested == true { throw Failure(description: "interrupted", isFinal: true) }
+                if let part = try take(chunk, &later, &result), known == nil {
                     hasBegun = true
-                    try write(transaction)
+                    try write(part)
                 }
-            }
-            if known != nil { try apply(&later, upTo: chunk.lastCommitted, &result, write) }
-            guard chunk.op == .lastChunk else {
+                if known != nil || chunk.op == .lastChunk {
+                    try apply(&later, upTo: chunk.lastCommitted, &result, write)
+                }
+                if chunk.op == .lastChunk { return result }
                 if known == nil { try await pause() }
-                continue
+            } catch {
+                if known == nil, chunk.op == .chunk { await discardRest(of: cookie.cookie) }
+                throw error
             }
-            try apply(&later, upTo: chunk.lastCommitted, &result, write)
-            return result
         }
+    }
+
+    /// Decodes a chunk, and collects its Paxos values that are newer than the copy.
+    private func take(
+        _ chunk: MMonSync, _ later: inout [UInt64: ByteBuffer], _ result: inout Result
+    ) throws -> StoreTransaction? {
+        guard chunk.chunk.readableBytes > 0 else { return nil }
+        let transaction = try CephDecoder.decode(StoreTransaction.self, from: chunk.chunk, named: "chunk")
+        result.bytes += chunk.chunk.readableBytes
+        for case .put(let key, let value) in transaction.operations where key.prefix == "paxos" {
+            // A full copy can contain an uncommitted proposal, which must not replace the committed value.
+            guard let version = UInt64(key.key), version > result.version, version <= chunk.lastCommitted,
+                later[version] == nil
+            else { continue }
+            later[version] = value
+        }
+        return transaction
+    }
+
+    /// Reads a full copy to its end. The protocol has no way to cancel: a monitor keeps its database iterator until the last
+    /// chunk or a timeout, and Ceph 16.2 and 18.2 abort if they are stopped meanwhile.
+    private func discardRest(of cookie: UInt64) async {
+        while (try? await ask(MMonSync(op: .getChunk, cookie: cookie)))?.op == .chunk {}
     }
 
     /// What was committed during the copy: each version with its effects, so that a reader finds a whole store after each.
@@ -152,9 +184,9 @@ final class SyncSession {
     }
 
     private func ask(_ message: MMonSync) async throws -> MMonSync {
-        guard let connection else { throw Failure(description: "no monitor was asked") }
+        guard let connection else { throw Failure(description: "not connected to a monitor") }
         connection.send(MessageEnvelope(message))
-        return try await next(connection, "no answer within 30 s", seconds: 30) { event in
+        return try await next(connection, "no reply within 30 s", seconds: 30) { event in
             if case .answer(let answer, _) = event { answer } else { nil }
         }
     }
@@ -171,7 +203,7 @@ final class SyncSession {
         defer { timer.cancel() }
         while let event = await events.next() {
             switch event {
-            case .late(let step) where step == number: throw Failure(description: complaint)
+            case .late(let step) where step == number: throw Failure(description: complaint, isTimeout: true)
             case .ended(let kind, connection):
                 throw Failure(description: Self.text(kind), isFinal: Self.isFinal(kind))
             case .ready(connection), .answer(_, connection):
@@ -188,9 +220,9 @@ final class SyncSession {
 
     private static func text(_ kind: ResetKind) -> String {
         switch kind {
-        case .refused: "nothing listens there"
+        case .refused: "connection refused"
         case .authenticationFailed: "the monitor does not accept this key of mon."
-        case .lossy, .remote: "the connection has broken"
+        case .lossy, .remote: "the connection was lost"
         }
     }
 }

@@ -37,19 +37,39 @@ enum ArchiveMoment {
         }
     }
 
-    /// The state of an archive at that time, or its newest one.
-    static func open(_ path: String) throws -> ArchivedStore { try open(path, at: typed) }
+    /// The state of an archive at the time of `--at`, or its newest one.
+    static func open(_ path: String) throws -> ArchivedStore { try open(path, at: nil) }
 
-    /// - Parameter typed: a time as people type it; nil is now.
-    static func open(_ path: String, at typed: String?) throws -> ArchivedStore {
+    /// - Parameter time: a time as the user typed it; nil stands for `--at`.
+    static func open(_ path: String, at time: String?) throws -> ArchivedStore {
+        try state(of: path, at: time).state.store
+    }
+
+    /// Finds a state, and warns if it may not be the requested one.
+    static func state(of path: String, at text: String? = nil) throws -> (
+        archive: Archive, state: Archive.State
+    ) {
         let archive = try archive(path)
-        let time = try typed.flatMap(HistoryTime.init)?.moment(beforeLast: archive.lastCommit?.time)
+        let time = try (text ?? typed).flatMap(HistoryTime.init)?.moment(beforeLast: archive.lastCommit?.time)
         let state = try archive.state(at: time)
-        if time != nil {
+        if let time {
             Terminal.remark("as of \(state.mark.time.toTheSecond) UTC, Paxos version \(state.mark.version)")
+            try warnIfAfterEnd(time, of: archive)
         }
         if let doubt = state.doubt { Terminal.note("\(path): \(doubt)") }
-        return state.store
+        return (archive, state)
+    }
+
+    static func warnIfAfterEnd(_ time: UTime, of archive: Archive) throws {
+        guard let end = try archive.lastCommit?.time, time.seconds > end.seconds else { return }
+        Terminal.note(
+            "\(archive.path) ends at \(end.toTheSecond) UTC, before \(time.toTheSecond); any later changes are not in it"
+        )
+    }
+
+    /// Rejects `--at` for a command that shows all times.
+    static func refuse(with option: String) throws {
+        if typed != nil { throw ValidationError("--at cannot be combined with \(option)") }
     }
 
     /// The time itself, from which ages are counted then; nil if there is none.
@@ -62,7 +82,7 @@ enum ArchiveMoment {
     static func refuse(for path: String) throws {
         guard typed != nil else { return }
         throw ValidationError(
-            "--at looks back in an archive, which 'monctl follow' writes; \(path) is none. As far as its Paxos log "
-                + "reaches, 'ask --at-paxos-version N' answers of earlier times")
+            "--at requires an archive of 'monctl follow', and \(path) is not one; 'ask --at-paxos-version N' queries "
+                + "earlier states within a store's Paxos log")
     }
 }

@@ -8,12 +8,11 @@ import StoreAnalysis
 /// `history`: the changes of the cluster.
 struct History: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "The changes of the cluster, a line for each, in order of time.",
+        abstract: "Lists the cluster's changes in chronological order.",
         discussion: """
-            Told from the changes that the store still has, all services together. A time with a '~' is not \
-            the change's own: it is that of what was committed beside it. Keys are never shown, values of \
-            config-key by their size alone. mgrstat (placement groups by state) is told only when asked for, and so \
-            are the commands that people and programs sent (--audit).
+            The changes come from the versions that the store still has. A time with '~' is estimated from nearby commits. \
+            Keys are never shown, and config-key values only by their size. PG states (--service mgrstat) and commands \
+            (--audit) are listed on request only.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -27,12 +26,12 @@ struct History: ParsableCommand {
     )
     var since: String?
     @Option(help: "only up to this time") var until: String?
-    @Option(help: "only lines of the cluster log that matter at least this much: debug, info, warn, error")
+    @Option(help: "only cluster log lines of at least this level: debug, info, warn, error")
     var level = "debug"
-    @Flag(help: "commands too, from the audit log") var audit = false
-    @Option(help: "only what is about this pool") var pool: String?
-    @Option(help: "only what this entity did, and what changed its key: client.nova") var who: String?
-    @Option(help: "only from this version of the one service on") var from: UInt64?
+    @Flag(help: "include commands from the audit log") var audit = false
+    @Option(help: "only changes to this pool") var pool: String?
+    @Option(help: "only commands of this entity, and changes to its key: client.nova") var who: String?
+    @Option(help: "start at this version of the selected service") var from: UInt64?
     @OptionGroup var format: FormatOption
 
     func validate() throws {
@@ -82,9 +81,12 @@ struct History: ParsableCommand {
         let (since, until) = (since.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
         if store.isArchive {
             let archive = try ArchiveMoment.archive(store.path)
-            let range = HistoryRange(since: since, until: until, last: try archive.lastCommit?.time)
+            let moment = try ArchiveMoment.time(in: store.path)
+            if let moment { try ArchiveMoment.warnIfAfterEnd(moment, of: archive) }
+            let range = HistoryRange(since: since, until: until, last: try moment ?? archive.lastCommit?.time)
             return try ArchiveHistory(archive, services: services, log: log)
-                .forEach(since: range.since, until: range.end) { event in
+                .forEach(since: range.since, until: range.end, warn: Terminal.note) { event in
+                    if let moment, let time = event.time, time > moment { return }
                     if isWanted(event, range) { try body(event) }
                 }
         }

@@ -12,22 +12,21 @@ import WebPort
 /// `report`
 struct Report: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Draws the store's cluster as a page for a browser: members, elections, OSDs, damage.",
+        abstract: "Writes an HTML page about the cluster: monitors, elections, OSDs and corruption.",
         discussion: """
-            The page needs no network and no server. It has no keys and no options of the cluster. (Ceph's \
-            own report, as JSON, is 'ask report'.)
+            The page needs no network or server, and contains no keys or configuration. For Ceph's JSON report, use \
+            'ask report'.
 
-            Of an archive, which 'monctl follow' writes, --listen serves a page with a line of time: it shows the cluster at \
-            any moment, until Ctrl-C ends it.
+            For an archive of 'monctl follow', --listen serves a page with a timeline until you press Ctrl-C.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: ArgumentHelp("where the page goes; - for standard output", valueName: "file"))
+    @Option(help: ArgumentHelp("the output file; - for standard output", valueName: "file"))
     var html: String?
     @Option(
-        help: ArgumentHelp("serve an archive's page there: 127.0.0.1:9289", valueName: "host:port"))
+        help: ArgumentHelp("serve an archive's page, as at 127.0.0.1:9289", valueName: "host:port"))
     var listen: String?
-    @Flag(help: "with --listen: show the page to other hosts too")
+    @Flag(help: "with --listen: serve the page to other hosts too")
     var statusPage = false
 
     func validate() throws {
@@ -68,6 +67,7 @@ struct Report: ParsableCommand {
     }
 
     private func serve(at text: String) throws {
+        try ArchiveMoment.refuse(with: "--listen, whose page selects the time")
         guard let address = WebAddress(text) else {
             throw ValidationError("--listen takes HOST:PORT, such as 127.0.0.1:9289, not '\(text)'")
         }

@@ -6,7 +6,7 @@ import StoreAnalysis
 struct BlameCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "blame",
-        abstract: "Who changed a thing last: the command, the key it came with, and from where.",
+        abstract: "Shows who last changed an object: the command, the entity and its address.",
         usage: "monstore-tool PATH blame WHAT NAME [PART]",
         discussion: """
             monstore-tool PATH blame pool rbd size
@@ -15,9 +15,9 @@ struct BlameCommand: ParsableCommand {
             monstore-tool PATH blame auth client.nova
             monstore-tool PATH blame flag noout
 
-            Also config-key KEY, rule NAME, crush, profile NAME, osd N, fs NAME [SETTING] and module NAME. A command is named \
-            if it was finished when the thing changed, and says that thing. Monitors never log the text of 'config set' and \
-            'config-key set': of these, only the sender is known. A time with a '~' is that of what was committed beside it.
+            Other objects: config-key KEY, rule NAME, crush, profile NAME, osd N, fs NAME [SETTING] and module NAME. A command \
+            is named if it finished when the object changed and mentions that object. Monitors do not log the arguments of \
+            'config set' and 'config-key set', so only their sender is known. A time with '~' is estimated from nearby commits.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -26,10 +26,12 @@ struct BlameCommand: ParsableCommand {
 
     private func blame(_ subject: BlameSubject, _ scratch: ScratchFolder) throws -> Blame {
         if store.isArchive {
-            // The log of Paxos has everything a second time, and statistics are nobody's doing.
-            let archive = try ArchiveMoment.archive(store.path)
-            let reader = try archive.everyVersion(without: ["paxos", "mgrstat"])
-            return try Blame(subject, in: reader, order: archive.order)
+            // The Paxos log repeats the other prefixes, and no command causes statistics.
+            let (archive, state) = try ArchiveMoment.state(of: store.path)
+            let (reader, order) = try archive.ancestry(of: state, without: ["paxos", "mgrstat"]) {
+                Terminal.note("\($0); changes in the unreadable part are not considered")
+            }
+            return try Blame(subject, in: reader, order: order)
         }
         let (reader, damage) = try store.openRemains(scratch)
         if let damage { Terminal.note(damage) }

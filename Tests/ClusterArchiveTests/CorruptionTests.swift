@@ -1,0 +1,190 @@
+import CephEncoding
+import CephTypes
+import Foundation
+import MonitorStore
+import SeededRandom
+import StoreAnalysis
+import Testing
+
+@testable import ClusterArchive
+
+/// Archives and backups after disk faults. `ARCHIVE_CORRUPTIONS=2000` sets the number of random faults.
+@Suite struct CorruptionTests {
+    private static let rounds =
+        ProcessInfo.processInfo.environment["ARCHIVE_CORRUPTIONS"].flatMap { Int($0) } ?? 30
+    private let scratch = Scratch()
+
+    /// Segments that each have a full copy, compressed commits and a tail.
+    private func record(segments: Int) throws -> RecordedCluster {
+        var cluster = RecordedCluster(seed: 1)
+        let writer = try ArchiveWriter(path: scratch.path)
+        _ = try cluster.commit()
+        for _ in 0..<segments {
+            try cluster.copy(to: writer)
+            for _ in 0..<8 { try writer.append([cluster.commit(after: 1500)]) }
+            try writer.append([cluster.commit()])
+        }
+        return cluster
+    }
+
+    private func read(_ path: String) throws -> Data { try Data(contentsOf: URL(fileURLWithPath: path)) }
+    private func write(_ data: Data, _ path: String) throws { try data.write(to: URL(fileURLWithPath: path)) }
+
+    /// - Returns: nil for a missing file.
+    private func corrupt(_ intact: Data, _ random: inout SeededRandom) -> Data? {
+        var data = intact
+        let offset = Int.random(in: 0..<max(1, data.count), using: &random)
+        switch data.isEmpty ? 3 : Int.random(in: 0..<5, using: &random) {
+        case 0: data[offset] ^= 1 << UInt8.random(in: 0..<8, using: &random)
+        case 1: data = Data(data.prefix(offset))
+        case 2: data.resetBytes(in: offset..<min(data.count, offset + 512))
+        case 3: data += Data(count: 4096)
+        default: return nil
+        }
+        return data
+    }
+
+    /// Restarts a follower: it fetches the commits that the monitors still have, or makes a full copy.
+    private func restart(_ cluster: RecordedCluster, refetching: Bool) throws {
+        let writer = try ArchiveWriter(path: scratch.path)
+        if refetching, let last = writer.last {
+            for state in cluster.states where state.version > last.version {
+                let value = try #require(state.contents["paxos/\(state.version)"])
+                try writer.append([
+                    (state.version, state.time, ArchivedCommit.transaction(state.version, value))
+                ])
+            }
+        }
+        if writer.needsCopy || !refetching { try cluster.copy(to: writer) }
+    }
+
+    /// Expects the right state, an earlier one with a warning, or an error.
+    private func expectNoWrongState(of cluster: RecordedCluster, at index: Int, _ context: Comment) throws {
+        let (archive, wanted) = (try Archive(path: scratch.path), cluster.states[index])
+        let found: Archive.State
+        do {
+            found = try archive.state(at: wanted.time)
+        } catch let error as StoreError {
+            #expect(error.kind == .corruption || error.description.contains("begins at"), context)
+            return
+        }
+        #expect(try found.store.contents() == cluster.states[Int(found.mark.version) - 1].contents, context)
+        let isAfterEnd = try archive.lastCommit?.time ?? .zero < wanted.time
+        #expect(found.mark.version == wanted.version || found.doubt != nil || isAfterEnd, context)
+    }
+
+    @Test func `Random faults in an archive give no wrong state, and a restart removes nothing`() throws {
+        let cluster = try record(segments: 3)
+        let intact = try scratch.files(ending: "").map { (path: $0, data: try read($0)) }
+        let victims = intact.filter { !$0.path.hasSuffix("/archive") }
+        var random = SeededRandom(seed: 5)
+        for round in 0..<Self.rounds {
+            for path in try scratch.files(ending: "") { try FileManager.default.removeItem(atPath: path) }
+            let victim = try #require(victims.randomElement(using: &random))
+            let corrupted = corrupt(victim.data, &random)
+            for file in intact where file.path != victim.path { try write(file.data, file.path) }
+            try corrupted.map { try write($0, victim.path) }
+            let context: Comment = "round \(round), \(victim.path)"
+            try expectNoWrongState(
+                of: cluster, at: .random(in: cluster.states.indices, using: &random), context)
+            let hasError = try Archive(path: scratch.path).check().contains { $0.severity != .info }
+            try restart(cluster, refetching: .random(using: &random))
+            try expectNoWrongState(
+                of: cluster, at: .random(in: cluster.states.indices, using: &random), context)
+            let newest = try Archive(path: scratch.path).state(at: nil)
+            #expect(try newest.store.contents() == cluster.states.last?.contents, context)
+            let after = try scratch.files(ending: "").map(read)
+            // An intact tail may move into its segment. Everything else stays, byte for byte.
+            for file in intact where file.path.hasSuffix(".zst") || hasError && file.path == victim.path {
+                guard let before = file.path == victim.path ? corrupted : file.data else { continue }
+                #expect(after.contains { $0.starts(with: before) }, context)
+            }
+        }
+    }
+
+    @Test func `A tail is not applied to a truncated segment, and check names the lost times`() throws {
+        let cluster = try record(segments: 1)
+        let path = try #require(scratch.files(ending: ".zst").first)
+        let copy = try #require(try SegmentFile.open(path, ArchiveKeys(scratch.path, nil))?.frames.first)
+        try write(read(path).prefix(copy.place + Int(copy.head.bodySize)), path)
+        let state = try Archive(path: scratch.path).state(at: nil)
+        #expect(try state.store.contents() == cluster.states[0].contents)
+        #expect(state.doubt?.contains("cannot be read") == true)
+        let finding = try #require(try Archive(path: scratch.path).check().first)
+        #expect(finding.severity == .error)
+        #expect(
+            finding.sentence.hasSuffix(
+                "between \(state.mark.time.toTheSecond) UTC and the end of the archive"))
+    }
+
+    @Test func `A flipped bit in a frame length leaves the segment untouched by writer and retention`() throws
+    {
+        var cluster = try record(segments: 2)
+        let path = try #require(scratch.files(ending: ".zst").last)
+        var data = try read(path)
+        data[7] ^= 8
+        try write(data, path)
+        try restart(cluster, refetching: true)
+        _ = try cluster.commit()
+        try restart(cluster, refetching: false)
+        var keeping = ArchiveKeeping()
+        (keeping.all, keeping.hourly, keeping.daily) = (0, 0, 0)
+        try keeping.apply(to: scratch.path, secret: nil, now: UTime(seconds: cluster.time.seconds + 60))
+        #expect(try read(path) == data)
+        #expect(try scratch.files(ending: ".zst").count == 2)
+    }
+
+    @Test func `A writer continues after zeros at the end of a tail`() throws {
+        var cluster = try record(segments: 1)
+        let path = try #require(scratch.files(ending: ".tail").last)
+        try write(read(path) + Data(count: 4096), path)
+        let writer = try ArchiveWriter(path: scratch.path)
+        #expect(writer.last?.version == cluster.states.last?.version && !writer.needsCopy)
+        #expect(writer.warnings.count == 1)
+        try writer.append([cluster.commit()])
+        #expect(try Archive(path: scratch.path).check().isEmpty)
+    }
+
+    @Test func `Random faults in a backup give a past state or an error, and an update removes nothing`()
+        throws
+    {
+        try FileManager.default.createDirectory(atPath: scratch.path, withIntermediateDirectories: true)
+        let path = "\(scratch.path)/backup"
+        var cluster = RecordedCluster(seed: 2)
+        do {
+            let writer = try BackupWriter(new: path)
+            try writer.append(cluster.commit().transaction)
+            try writer.finish()
+            for _ in 0..<6 { try writer.append(cluster.commit().transaction) }
+        }
+        let intact = try read(path)
+        var random = SeededRandom(seed: 6)
+        var opened = 0
+        for round in 0..<Self.rounds {
+            for file in try scratch.files(ending: "") { try FileManager.default.removeItem(atPath: file) }
+            guard let data = corrupt(intact, &random) else { continue }
+            try write(data, path)
+            guard let backup = try? BackupStore(path: path) else { continue }
+            opened += 1
+            let version = Int(try backup.version("paxos", "last_committed") ?? 0)
+            #expect(try backup.contents() == cluster.states[version - 1].contents, "round \(round)")
+            #expect(backup.warning != nil || data.count == backup.size, "round \(round)")
+            try BackupWriter(continuing: backup).finish()
+            #expect(try scratch.files(ending: "").map(read).reduce(Data(), +) == data, "round \(round)")
+        }
+        #expect(opened > Self.rounds / 10)
+    }
+
+    @Test func `Full backups to one file keep one previous generation`() throws {
+        try FileManager.default.createDirectory(atPath: scratch.path, withIntermediateDirectories: true)
+        let path = "\(scratch.path)/backup"
+        var cluster = RecordedCluster(seed: 3)
+        for _ in 0..<4 {
+            let writer = try BackupWriter(new: path)
+            try writer.append(cluster.commit().transaction)
+            try writer.finish()
+        }
+        #expect(try scratch.files(ending: "") == [path, "\(path).previous"])
+        #expect(try BackupStore(path: "\(path).previous").version("paxos", "last_committed") == 3)
+    }
+}
