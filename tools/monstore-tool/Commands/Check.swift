@@ -45,6 +45,10 @@ struct Check: ParsableCommand {
 extension CheckReport {
     /// Checks a store or a backup.
     init(of store: StoreArgument) throws {
+        if store.isArchive {
+            self = try CheckReport(ofArchive: store)
+            return
+        }
         guard store.isBackup else {
             self = try CheckReport(of: store.directory)
             return
