@@ -45,6 +45,69 @@ import Testing
         #expect(blame.text.contains("ceph auth rm client.nova"), "\(blame.text) \(blame.errorText)")
     }
 
+    private var moment: String {
+        get throws {
+            try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
+                .trimmingCharacters(in: .newlines)
+        }
+    }
+
+    @Test func `History and blame end at the time of --at`() throws {
+        let history = try Tool.run(archive, "history", "--at", moment).text
+        #expect(history.contains("client.nova added") && !history.contains("client.nova removed"))
+        let blame = try Tool.run(archive, "blame", "auth", "client.nova", "--at", moment)
+        #expect(blame.status == 0 && !blame.text.contains("auth rm"), "\(blame.text) \(blame.errorText)")
+    }
+
+    @Test(arguments: [["ask", "osd", "tree"], ["history"], ["blame", "auth", "client.nova"]])
+    func `A time after the end of the archive gets a warning`(_ command: [String]) throws {
+        let result = try Program.run(Tool.path, [archive, "--at", "2090-01-01"] + command)
+        #expect(result.status == 0 && result.errorText.contains("ends at 2026-12-24T"), "\(result.errorText)")
+    }
+
+    @Test func `Check verifies the frames of an archive`() throws {
+        #expect(try Tool.run(archive, "check").text.hasSuffix(": clean\n"))
+        let name = try #require(
+            FileManager.default.contentsOfDirectory(atPath: archive).first { $0.hasSuffix(".zst") })
+        let file = URL(fileURLWithPath: "\(archive)/\(name)")
+        var bytes = try Data(contentsOf: file)
+        bytes[7] ^= 8
+        try bytes.write(to: file)
+        let result = try Tool.run(archive, "check")
+        #expect(
+            result.status == 65 && result.text.contains("byte 0: invalid frame header; no states between"))
+    }
+
+    @Test func `undelete --run refuses another cluster`() throws {
+        let ceph = "\(folder.path)/ceph"
+        try "#!/bin/sh\necho \"$*\" >> \(folder.path)/calls; echo another-fsid\n"
+            .write(toFile: ceph, atomically: true, encoding: .utf8)
+        chmod(ceph, 0o700)
+        let result = try Program.run(
+            Tool.path, [archive, "undelete", "auth", "client.nova", "--from", moment, "--run", "--yes"],
+            environment: ["PATH": "\(folder.path):/usr/bin:/bin"])
+        #expect(result.status == 1 && result.errorText.contains("connects to cluster another-fsid"))
+        #expect(try String(contentsOfFile: "\(folder.path)/calls", encoding: .utf8) == "fsid\n")
+    }
+
+    @Test func `recover and gather find the archive of the systemd unit, and cephadm gets a manager first`()
+        throws
+    {
+        let root = "\(folder.path)/host"
+        try FileManager.default.createDirectory(atPath: "\(root)/var/lib", withIntermediateDirectories: true)
+        try FileManager.default.copyItem(atPath: archive, toPath: "\(root)/var/lib/ceph-archive")
+        #expect(try Tool.run("gather", "--root", root, "\(folder.path)/host.tar").status == 0)
+        #expect(
+            try Program.run("tar", ["-tf", "\(folder.path)/host.tar"]).text.contains("ceph-archive/archive"))
+        let result = try Tool.run(
+            "recover", "--root", root, "--into", "\(folder.path)/mon.a", "--yes", "--without-newer-maps",
+            "--for", "cephadm")
+        #expect(
+            result.status == 0 && result.text.contains("ceph-archive"), "\(result.text) \(result.errorText)")
+        let start = try #require(result.text.range(of: "to start managers and OSDs"))
+        #expect(try #require(result.text.range(of: "ceph orch")).lowerBound > start.lowerBound)
+    }
+
     @Test func `Times before the archive, and times of a store, are refused`() throws {
         let early = try Tool.run(archive, "--at", "2020-01-01", "ask", "osd", "tree")
         #expect(early.status == 66 && early.errorText.contains("begins at 2026-12-24T08:49:"))
