@@ -1,10 +1,12 @@
-# Alerts for monitors that serve --metrics-addr. Prometheus scrapes them as the job ceph-mon:
+# Alerts for monitors started with --metrics-addr. The rules expect the job name ceph-mon in prometheus.yml:
 #
 #   scrape_configs:
 #     - job_name: ceph-mon
 #       scrape_interval: 10s
-#       static_configs: [{targets: ['10.0.0.1:9283', '10.0.0.2:9283', '10.0.0.3:9283']}]
+#       static_configs: [{targets: ['10.0.0.1:9293', '10.0.0.2:9293', '10.0.0.3:9293']}]
 #   rule_files: [/etc/prometheus/swift-ceph-mon.yaml]
+#
+# Use the port that you gave to --metrics-addr. The container image defaults to 9283.
 groups:
   - name: ceph-mon
     rules:
@@ -13,30 +15,30 @@ groups:
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: The monitors have no quorum, and the cluster stands still
+          summary: The Ceph monitors have no quorum
           description: >-
-            Clients go on for as long as nothing changes. The log of each monitor says who is missing, and so does the
-            page at its metrics address.
+            Cluster maps cannot be updated. Connected clients keep working only while no map needs to change. Each
+            monitor's log and status page list the missing monitors.
       - alert: CephMonDown
         expr: up{job="ceph-mon"} == 0
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: The monitor at {{ $labels.instance }} does not answer
-          description: The cluster works while a majority of monitors does. Look at its log before another is lost.
+          summary: The monitor at {{ $labels.instance }} is down
+          description: The cluster needs a majority of its monitors. Check this monitor's log before another one fails.
       - alert: CephMonOutOfQuorum
         expr: sum by (instance) (ceph_mon_state{job="ceph-mon", state=~"leader|peon"}) == 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: The monitor at {{ $labels.instance }} runs, and is in no quorum
-          description: It can't reach the others, or copies their store. Its log says what it waits for.
+          summary: The monitor at {{ $labels.instance }} is running but out of quorum
+          description: The monitor cannot reach its peers or is synchronizing its store. Its log gives the reason.
       - alert: CephMonElections
         expr: max(increase(ceph_mon_mon_election_epoch{job="ceph-mon"}[15m])) > 10
         labels: {severity: warning}
         annotations:
-          summary: The monitors elect again and again
-          description: Mostly a network that loses packets, or a host without free processor time.
+          summary: The monitors are holding repeated elections
+          description: The usual causes are packet loss and CPU starvation on a monitor host.
       - alert: CephMonSlowCommits
         expr: >-
           sum by (instance) (rate(ceph_mon_paxos_commit_latency_seconds_sum{job="ceph-mon"}[5m]))
@@ -44,12 +46,12 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: The monitor at {{ $labels.instance }} takes {{ $value | humanizeDuration }} for a commit
-          description: Its disk, or that of another monitor in the quorum, is too slow or too busy.
+          summary: The monitor at {{ $labels.instance }} takes {{ $value | humanizeDuration }} per commit
+          description: The disk of this monitor, or of another quorum member, is slow or overloaded.
       - alert: CephMonDiskFull
         expr: ceph_mon_disk_available_bytes{job="ceph-mon"} / ceph_mon_disk_bytes{job="ceph-mon"} < 0.15
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: The disk of the monitor at {{ $labels.instance }} has {{ $value | humanizePercentage }} left
-          description: A monitor that can no longer write ends. Its store may be small; look for what else is on that disk, such as logs.
+          summary: The disk of the monitor at {{ $labels.instance }} has {{ $value | humanizePercentage }} free
+          description: The monitor exits when the disk is full. Check the size of its store and of other files on that disk, such as logs.
