@@ -9,7 +9,7 @@ import Testing
     private static let page = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .deletingLastPathComponent().deletingLastPathComponent().appendingPathComponent("docs/access.md")
 
-    /// `WRITE_DOCS=1` writes the table anew.
+    /// `WRITE_DOCS=1` regenerates the table.
     @Test func `The documentation has the table that the monitor goes by`() throws {
         let heading = "| message | senders | capability |\n| --- | --- | --- |\n"
         let text = try String(contentsOf: Self.page, encoding: .utf8)
@@ -33,10 +33,10 @@ import Testing
     }
 
     private static func senders(_ access: MessageAccess) -> String {
-        if access.isForStrangers { return "anybody, before proof too" }
-        if access.isForMembers { return "monitors of the monmap" }
+        if access.isForStrangers { return "any peer, even unauthenticated" }
+        if access.isForMembers { return "monitors in the monmap" }
         let kinds = [EntityType.mon, .osd, .mds, .mgr, .client].filter { access.admits($0) }.map(\.name)
-        return kinds.count == 5 ? "whoever has a key" : kinds.joined(separator: ", ")
+        return kinds.count == 5 ? "any authenticated peer" : kinds.joined(separator: ", ")
     }
 
     @Test func `What only monitors may say is not forwarded for anybody`() {
