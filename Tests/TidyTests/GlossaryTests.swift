@@ -1,0 +1,63 @@
+import Testing
+
+@Suite struct GlossaryTests {
+    /// The source directories whose string literals must use the standard terms.
+    private static let checkedSources = ["Sources/CephEncoding"]
+
+    /// Pages that still use non-standard terms.
+    private static let uncheckedPages: Set = [
+        "docs/archive.md", "docs/archive-watch.md", "docs/monitors-are-dead.md", "docs/monstore-tool.md",
+    ]
+
+    @Test func `The documentation uses the standard terms`() throws {
+        let pages = try MarkdownPage.ofPackage().filter { !Self.uncheckedPages.contains($0.path) }
+        #expect(pages.count > 25)
+        let untidy = Rules.nonStandardTerms(inPages: pages)
+        #expect(untidy.isEmpty, "\(untidy.map(\.description).joined(separator: "\n"))")
+    }
+
+    @Test func `Messages use the standard terms`() throws {
+        let tree = try SourceTree.ofPackage()
+        for directory in Self.checkedSources {
+            #expect(tree.files.contains { $0.path.hasPrefix("\(directory)/") }, "no sources in \(directory)")
+        }
+        let untidy = Rules.nonStandardTerms(inStringsOf: tree, under: Self.checkedSources)
+        #expect(untidy.isEmpty, "\(untidy.map(\.description).joined(separator: "\n"))")
+    }
+
+    private func inPage(_ text: String) -> [Untidy] {
+        Rules.nonStandardTerms(inPages: [MarkdownPage(path: "a.md", text: text)])
+    }
+
+    private func linesInSource(_ text: String, under directory: String = "Sources/Store") -> [Int] {
+        let tree = SourceTree(files: [SourceFile(path: "Sources/Store/Key.swift", text: text)], manifest: "")
+        return Rules.nonStandardTerms(inStringsOf: tree, under: [directory]).map(\.line)
+    }
+
+    @Test func `A non-standard word is reported with its line and the standard term`() {
+        #expect(inPage("\n## Folders\n").map(\.description) == [#"a.md:2: "folders": write "directory""#])
+        #expect(inPage("We recommend a stretch cluster, with metadata on a server.").isEmpty)
+    }
+
+    @Test func `A phrase is found across a line break`() {
+        #expect(inPage("Start a metadata\nserver.").map(\.line) == [1])
+    }
+
+    @Test func `Code and link targets in a page are not checked`() {
+        #expect(inPage("`folder`, ``Patience``, [a](folder.md), `a\nfolder`\n```\nmend\n```\n").isEmpty)
+        #expect(inPage("```\nmend\n```\n`a` [folder](a.md)\n").map(\.line) == [4])
+    }
+
+    @Test func `String literals are checked only in the given directories`() {
+        let text = #"let a = "no such folder""#
+        #expect(linesInSource(text) == [1])
+        #expect(linesInSource(text, under: "Sources/Sto").isEmpty)
+        #expect(linesInSource("let a = \"\"\"\n  mend \\(path)\n  \"\"\"\n") == [2])
+    }
+
+    @Test func `Identifiers, comments, options and interpolations are not checked`() {
+        #expect(linesInSource(#"let folder = "\(name(of: folder)): pass --patience"  // mend"#).isEmpty)
+        #expect(linesInSource("let a = \"\"\"\n  in \\(folder)\n  \"\"\"\n").isEmpty)
+        #expect(linesInSource(#"let a = "\(path) is not a folder""#) == [1])
+    }
+}
