@@ -55,3 +55,15 @@ groups:
         annotations:
           summary: The disk of the monitor at {{ $labels.instance }} has {{ $value | humanizePercentage }} free
           description: The monitor exits when the disk is full. Check the size of its store and of other files on that disk, such as logs.
+      - alert: CephMonStoreRepaired
+        expr: ceph_mon_corrupt_stores{job="ceph-mon"} > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The monitor at {{ $labels.instance }} has replaced a corrupt store
+          description: Check its disk, then remove the store.db.corrupt-N directory from its data directory.
+      - alert: CephMonScrubMismatch
+        expr: max(ceph_mon_scrub_mismatches{job="ceph-mon"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: A scrub found that the monitors' stores differ
+          description: If a majority agrees, the other monitors repair themselves. Otherwise see ceph health detail.
