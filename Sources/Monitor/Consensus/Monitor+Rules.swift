@@ -1,16 +1,17 @@
-/// Rules that hold in production too.
+/// Invariant checks that also run in production.
 ///
-/// Most mistakes in a monitor cost an answer. A few cost data, and nobody notices when: two values under one version,
-/// two leaders in one epoch, a version that was committed and is gone. A monitor that is about to make one of these ends
-/// before it writes or says anything, with a sentence. The others have a quorum without it, or wait; either can be
-/// mended, and a store that has parted from the others can not.
+/// Most bugs in a monitor cause a wrong reply. A few lose data silently: two values under one version, two
+/// leaders in one epoch, or a committed version that disappears. A monitor that is about to violate such an
+/// invariant logs the reason and exits before it writes or sends anything. The other monitors then form a
+/// quorum without it, or wait. Both outcomes are recoverable, unlike committed history that has diverged.
 ///
-/// None of these rules is needed while the code around it is right. They are there because that code will be changed.
+/// These checks never fail while the surrounding code is correct. They guard against future changes to it.
 extension Monitor {
+    /// Checks an invariant, and shuts the monitor down if it is violated.
     /// - Parameters:
-    ///   - rule: what must be so.
-    ///   - found: what is so instead.
-    /// - Returns: whether to go on.
+    ///   - rule: a statement of the invariant.
+    ///   - found: a description of the actual state.
+    /// - Returns: whether the caller may continue.
     func require(_ holds: Bool, _ rule: String, _ found: @autoclosure () -> String) -> Bool {
         if holds { return true }
         let reason = "\(rule), but \(found()): this monitor ends before it does harm"

@@ -4,7 +4,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The way into an election, and out of it as leader or peon.
+/// Entering an election, and leaving it as leader or peon.
 extension Monitor {
     /// Proposes this monitor as leader (`start_election`).
     func startElection() {
@@ -23,7 +23,7 @@ extension Monitor {
         }
     }
 
-    /// Leaves the present quorum for an election (`join_election`). No write of Paxos is under way.
+    /// Leaves the current quorum for an election (`join_election`). No Paxos write may be in progress.
     func joinElection() {
         sync.resetRequester()
         leaveQuorum()
@@ -67,14 +67,14 @@ extension Monitor {
         finishElection()
     }
 
-    /// How long leases are in a new quorum; nil where they are `mon_lease`.
+    /// Adopts and returns the lease duration for a new quorum; nil for `mon_lease`.
     private func lease(in terms: QuorumTerms) -> Duration? {
         guard quorum.count > 1, let doublings = terms.leaseDoublings else { return nil }
         shortLease.adopt(doublings, at: environment.monotonicTime)
         return shortLeaseLength
     }
 
-    /// A new cluster begins at the release of Ceph's monitors that found it, or at the one that mkfs was told.
+    /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
     private func startNewCluster(at release: CephRelease) {
         guard monmap.epoch == 0, release > level else { return }
         var map = monmap
@@ -82,7 +82,7 @@ extension Monitor {
         replaceMap(map)
     }
 
-    /// Takes over the members of the new quorum and what they have in common.
+    /// Records the members of the new quorum and their common features.
     private func takeQuorum(_ ranks: Set<Int>, _ terms: QuorumTerms) {
         quorum = ranks
         forwardsSeen = ForwardsSeen()
@@ -99,7 +99,8 @@ extension Monitor {
     /// Starts the work of a leader or peon in its new quorum (`finish_election`).
     private func finishElection() {
         applyFeatures()
-        // The monmap's service comes first: a new cluster's first value is its map.
+        // The monmap service is activated first, because a new cluster's first Paxos value must be its
+        // monmap.
         let monMapService = service(MonMapService.self)
         monMapService.activate()
         for service in services where service !== monMapService { service.activate() }
@@ -111,7 +112,7 @@ extension Monitor {
         announceItself()
     }
 
-    /// Tells the leader this monitor's name, addresses and place if the monmap has others.
+    /// Sends the leader this monitor's name, addresses and CRUSH location if they differ from the monmap.
     private func announceItself() {
         guard !listeningAddresses.addresses.isEmpty, let memberName, let info = monmap.monitors[memberName]
         else { return }
@@ -135,7 +136,7 @@ extension Monitor {
         startElection()
     }
 
-    /// Takes part in elections no more: the others elect without this monitor.
+    /// Stops taking part in elections, so that the other monitors form a quorum without this one.
     public func exitQuorum() {
         let others = quorum.subtracting([rank]).sorted()
         startElection()
@@ -143,8 +144,9 @@ extension Monitor {
             elector.isParticipating = false
             elector.stop()
             guard state == .electing else { return }
-            // A proposal would win votes that nobody counts, and hold the others up. Any message of Paxos from a later epoch
-            // makes them elect at once, Ceph's monitors too.
+            // An election proposal would win votes that are never counted, and delay the other monitors. Any
+            // Paxos message from a later epoch makes them call an election at once, and ceph-mon does the
+            // same.
             for peer in others { send(paxos.message(.leaseAck), toRank: peer) }
         }
     }
@@ -187,6 +189,6 @@ extension Monitor {
 }
 
 extension [Int] {
-    /// `0,1,2`
+    /// The numbers as a comma-separated list, such as `0,1,2`.
     var commaSeparated: String { map(String.init).joined(separator: ",") }
 }

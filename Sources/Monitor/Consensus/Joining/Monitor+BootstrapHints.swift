@@ -1,10 +1,11 @@
 import CephEncoding
 import CephTypes
 
-/// More peers to look for while there is no quorum (`Monitor::_add_bootstrap_peer_hint`).
+/// Additional peers to probe while there is no quorum (`Monitor::_add_bootstrap_peer_hint`).
 extension Monitor {
+    /// Adds a peer to probe.
     /// - Parameter text: an address; without a port, Ceph's default ports apply.
-    /// - Returns: the answer for the operator.
+    /// - Returns: the reply for the operator.
     public func addBootstrapHint(_ text: String) throws(CommandError) -> String {
         guard let address = EntityAddress(text) else { throw Self.badHint(text) }
         guard address.socket.port == 0 else {
@@ -17,7 +18,8 @@ extension Monitor {
         return addHint(address.atMonitorPorts.addresses)
     }
 
-    /// - Parameter text: `[v2:…,v1:…]`
+    /// Adds a peer to probe.
+    /// - Parameter text: an address vector, such as `[v2:…,v1:…]`.
     public func addBootstrapHint(vector text: String) throws(CommandError) -> String {
         guard let addresses = EntityAddressVector(text) else { throw Self.badHint(text) }
         return addHint(addresses.addresses)

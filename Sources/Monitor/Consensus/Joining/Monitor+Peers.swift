@@ -6,12 +6,12 @@ import NIOCore
 
 /// The monmap in use, and messages to its members.
 extension Monitor {
-    /// Takes up a committed monmap that is newer than the one in use.
+    /// Switches to a committed monmap that is newer than the current one.
     func adopt(_ map: MonMap) {
         let old = monmap
         replaceMap(map)
         if isInQuorum { applyFeatures() }
-        // The members of a new cluster commit its first map while they are in a quorum already.
+        // The members of a new cluster are already in a quorum when they commit its first monmap.
         if isInQuorum, rank >= 0, !hasEverJoined { markJoined() }
         if state == .initializing {
             rank = ownRank
@@ -27,14 +27,15 @@ extension Monitor {
         calculateRequiredFeatures()
     }
 
-    /// Starts over with a map from a peer.
+    /// Bootstraps again with a peer's monmap.
     func takeOver(_ map: MonMap, encoded: ByteBuffer) {
         guard map.fsid == monmap.fsid else { return }
         replaceMap(map)
         bootstrap()
     }
 
-    /// Remembers that this monitor has been in a quorum (`monitor/joined`). It has a committed monmap, so that of `mkfs` goes.
+    /// Records that this monitor has been in a quorum (`monitor/joined`). It now has a committed monmap, so
+    /// the monmap from `mkfs` is erased.
     func markJoined() {
         hasEverJoined = true
         var transaction = StoreTransaction()
@@ -45,14 +46,14 @@ extension Monitor {
         }
     }
 
-    /// A message to another member of the monmap.
+    /// Sends a message to a member of the monmap.
     func send(_ body: any CephMessage, toRank rank: Int, tid: UInt64 = 0) {
         guard addressesByRank.indices.contains(rank) else { return }
         if rank == self.rank {
             return receiveOwn(body)
         }
         let addresses = addressesByRank[rank]
-        // Of a new cluster's member the address may not be known yet.
+        // In a new cluster, a member's address may not be known yet.
         guard !addresses.front.socket.isBlank else { return }
         send(body, to: addresses, tid: tid)
     }
@@ -65,7 +66,7 @@ extension Monitor {
             toMonitor: addresses)
     }
 
-    /// Handles a message to the leader while this monitor is the leader.
+    /// Handles a message that this monitor has addressed to its own rank.
     private func receiveOwn(_ body: any CephMessage) {
         let request = Request(
             MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), session: ownSession,
@@ -84,7 +85,7 @@ extension Monitor {
         return session
     }
 
-    /// The leader's list of commands, as its peons get it.
+    /// The leader's command descriptions, encoded for its peons.
     var encodedCommandDescriptions: ByteBuffer {
         if let commandDescriptionBytes { return commandDescriptionBytes }
         let bytes = encoded(LeaderCommands(commands.commands.map(\.description)))
@@ -94,14 +95,13 @@ extension Monitor {
 }
 
 extension MonMap {
-    /// Whether the quorum has to be elected anew for the other map. Majorities of two maps that differ by one
-    /// monitor have a member in common, but after two such changes they need not. So each change ends the
-    /// quorum.
+    /// Whether changing to `other` requires a new election. Majorities of two monmaps that differ by one
+    /// monitor overlap, but after two such changes they need not. Each change therefore ends the quorum.
     fileprivate func elects(otherwiseThan other: MonMap) -> Bool {
         ranks != other.ranks || monitors != other.monitors || strategy != other.strategy
             || disallowedLeaders != other.disallowedLeaders || stretchModeEnabled != other.stretchModeEnabled
             || tiebreakerMonitor != other.tiebreakerMonitor
-            // What the members have in common is agreed on in an election.
+            // The quorum's common features are negotiated in an election.
             || level != other.level
     }
 }

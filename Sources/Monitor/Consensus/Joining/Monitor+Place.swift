@@ -2,10 +2,10 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// This monitor's place in the monmap: its rank, its name there, and its addresses.
+/// This monitor's entry in the monmap: its rank, name and addresses.
 extension Monitor {
-    /// The monmap's name for this monitor: its own, or the placeholder at its address. A cluster's first map may have been
-    /// committed with those.
+    /// This monitor's name in the monmap: its own name, or the placeholder at its address. A cluster's first
+    /// monmap may have been committed with placeholder names.
     var memberName: String? { monmap.contains(name) ? name : placeholder(at: listeningAddresses) }
 
     var ownRank: Int { memberName.flatMap(monmap.rank(of:)) ?? -1 }
@@ -19,7 +19,8 @@ extension Monitor {
         addresses.addresses.lazy.compactMap(monmap.name(of:)).first(where: MonMap.isPlaceholder)
     }
 
-    /// Why this monitor has no place any more; nil if it has one, or never had, or may ask for one again.
+    /// The explanation that this monitor was removed from the monmap; nil if it is a member, has never
+    /// joined, or may ask to rejoin.
     public var removal: String? {
         guard hasEverJoined, memberName == nil, !tunables.forceQuorumJoin else { return nil }
         let reason = "mon.\(name) is not in the monmap and has been in a quorum before; "
@@ -31,7 +32,7 @@ extension Monitor {
             + "it must have been removed (mon_force_quorum_join = true lets it ask to be added again)"
     }
 
-    /// False if the cluster has removed this monitor.
+    /// Updates this monitor's rank from the monmap. Returns false if the cluster has removed this monitor.
     func takesItsRank() -> Bool {
         orderNewMembers()
         followItsAddresses()
@@ -62,7 +63,8 @@ extension Monitor {
 
     // MARK: Addresses
 
-    /// Called before a map is replaced: somebody may have given this monitor other addresses (`mon set-addrs`).
+    /// Detects whether `map`, which is about to replace the monmap, changes this monitor's addresses
+    /// (`mon set-addrs`).
     func noteMove(to map: MonMap) {
         guard !listeningAddresses.addresses.isEmpty,
             monmap.monitors[name]?.publicAddresses == listeningAddresses,
@@ -85,12 +87,12 @@ extension Monitor {
 
     // MARK: The first map
 
-    /// `mon_initial_members`: who founds a new cluster. Others that the first map has may join later, and are asked whether
-    /// there is a quorum (`MonMap::set_initial_members`).
+    /// Restricts a new cluster's monmap to `mon_initial_members`. The other monitors in the initial monmap
+    /// may join later, and are still probed for an existing quorum (`MonMap::set_initial_members`).
     func restrictNewMembers() {
         let members = options.string("mon_initial_members").split { " ,;=\t".contains($0) }.map(String.init)
         guard !hasEverJoined, monmap.epoch == 0, !members.isEmpty else { return }
-        // Who has a map of others' names, and is not among them, comes to join them.
+        // If the monmap names other monitors but not this one, this monitor is joining an existing cluster.
         guard monmap.contains(name) || monmap.ranks.allSatisfy(MonMap.isPlaceholder) else { return }
         var map = monmap
         for other in map.ranks where !members.contains(other) {
@@ -99,7 +101,8 @@ extension Monitor {
         }
         map.removedRanks = []
         for (index, member) in members.enumerated() where !map.contains(member) {
-            // Its address comes with its first message. Until then the nonce tells it from others without.
+            // The member's address arrives with its first message. Until then the nonce keeps blank addresses
+            // distinct.
             let blank = EntityAddress(
                 kind: .legacy, nonce: UInt32(clamping: index + 1), socket: .ipv4(0, 0, 0, 0, port: 0))
             let addresses = member == name ? listeningAddresses : EntityAddressVector([blank])
@@ -111,9 +114,9 @@ extension Monitor {
         replaceMap(map)
     }
 
-    /// The first map may have placeholders for names and addresses. Who asks or answers says both, and that counts in every
-    /// state: a leader commits the map as it knows it.
-    /// - Returns: whether the monitor starts over, with an address that it did not know.
+    /// Replaces a placeholder name or address in the initial monmap with the real one from a probe or probe
+    /// reply. Names are updated in every state, because the leader commits the monmap as it knows it.
+    /// - Returns: whether the monitor bootstraps again because it has learned a new address.
     func learn(from message: MMonProbe, at addresses: EntityAddressVector) -> Bool {
         guard monmap.epoch == 0 else { return false }
         var map = monmap

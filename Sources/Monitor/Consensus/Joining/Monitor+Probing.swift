@@ -4,10 +4,10 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The way from a start to an election: which monitors are there, what their stores have, and which monmap
-/// counts (`Monitor::bootstrap`).
+/// Probing, the phase between startup and an election: finds out which monitors are up, which versions their
+/// stores hold, and which monmap is current (`Monitor::bootstrap`).
 extension Monitor {
-    /// Starts over, from any state that cannot go on.
+    /// Leaves the current state and starts probing again, once no Paxos write is in progress.
     public func bootstrap() {
         guard !isBootstrapDue else { return }
         isBootstrapDue = true
@@ -110,7 +110,7 @@ extension Monitor {
                 "mon.\(message.name) at \(sender) belongs to another cluster, \(message.fsid); this is \(monmap.fsid)"
             )
             peerAnswered(.otherCluster(message.fsid), at: sender)
-            // So that it knows too.
+            // Reply anyway, so that the peer can report the fsid mismatch too.
             if message.op == .probe {
                 answer(
                     request,
@@ -135,7 +135,7 @@ extension Monitor {
 
     private func answerProbe(_ message: MMonProbe, _ request: Request) {
         let missing = requiredFeatures.subtracting(request.session.features)
-        // The first map of a new store binds nobody: this monitor may be about to join an older cluster.
+        // A monmap of epoch 0 sets no minimum release: this monitor may be about to join an older cluster.
         let isTooOld =
             monmap.epoch > 0 && message.monRelease != .unknown && message.monRelease < monmap.minMonRelease
         var reply = MMonProbe(fsid: monmap.fsid, op: .reply, name: name, hasEverJoined: hasEverJoined)
@@ -145,7 +145,8 @@ extension Monitor {
             reply.requiredFeatures = requiredFeatures.rawValue
             reply.monRelease = monmap.minMonRelease
         } else {
-            // The peer's log begins after ours ends, so no election helps: we have to copy its store.
+            // The peer's Paxos log begins after this monitor's ends, so this monitor needs a store sync, not
+            // an election.
             if state != .probing, state != .synchronizing,
                 paxos.lastCommitted &+ 1 < message.paxosFirstVersion
             {
@@ -176,7 +177,8 @@ extension Monitor {
         else { return }
         if let rebuild { return rebuild.take(message, from: session) }
         if message.paxosLastVersion >= sync.lastCommittedFloor {
-            // A peer that still has every version from the first on brings us up to date in recovery.
+            // A peer whose log still begins at version 1 can bring this monitor up to date without a full
+            // sync.
             if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {
                 return sync.start(from: session.addresses, full: true)
             }
@@ -203,7 +205,8 @@ extension Monitor {
         send(join, toRank: Int(message.leader))
     }
 
-    /// Takes over a newer map that a quorum has agreed on. False if the monitor starts over with it.
+    /// Adopts the peer's monmap if it is committed and newer. Returns false if the probe reply must not be
+    /// handled further: the monitor bootstraps again, or the peer's monmap is unusable.
     private func takesMap(of message: MMonProbe, _ session: Session) -> Bool {
         guard message.monMap.readableBytes > 0, message.monMap != encodedMonMap else { return true }
         guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
@@ -212,7 +215,7 @@ extension Monitor {
             environment.log(0, .mon, "mon.\(message.name) sent an unreadable monmap, ignored")
             return false
         }
-        // Of two agreed maps the newer one counts. One of epoch 0 was never agreed on.
+        // Of two committed monmaps, the newer one wins. A monmap of epoch 0 was never committed.
         if message.hasEverJoined, map.epoch > monmap.epoch {
             environment.log(10, .mon, "got newer or committed monmap epoch \(map.epoch)")
             replaceMap(map)

@@ -1,20 +1,20 @@
 import CephEncoding
 import CephTypes
 
-/// What a monitor that this one looks for has answered.
+/// The result of probing another monitor.
 public enum ProbeAnswer: Hashable, Sendable {
-    /// No connection: why, in the system's words.
+    /// The connection failed, with the system's error message.
     case unreachable(String)
-    /// It does not take this monitor's key, or has another itself.
+    /// Authentication failed: the two monitors have different `mon.` keys.
     case refused
     case otherCluster(CephUUID)
-    /// It is at a release for which this monitor is too old.
+    /// The peer requires a newer release than this monitor supports.
     case needs(CephRelease)
-    /// It looks for a quorum as well.
+    /// The peer is also looking for a quorum.
     case waits
     case hasQuorum
 
-    /// After `mon.b at 10.0.0.2:3300`, with what to do about it.
+    /// A description with advice, to be printed after `mon.b at 10.0.0.2:3300`.
     public var text: String {
         switch self {
         case .unreachable(let reason):
@@ -29,20 +29,20 @@ public enum ProbeAnswer: Hashable, Sendable {
     }
 }
 
-/// Why a monitor has no quorum.
+/// Explains why a monitor has no quorum.
 extension Monitor {
-    /// Notes what became of an attempt to reach another monitor.
+    /// Records the result of an attempt to reach another monitor.
     public func peerAnswered(_ answer: ProbeAnswer, at addresses: EntityAddressVector) {
         guard !isInQuorum, state != .shutdown else { return }
         probeAnswers[inFull(addresses)] = answer
     }
 
-    /// A member's addresses as the monmap has them; a stranger's as they are.
+    /// Returns a member's full addresses from the monmap, or `addresses` unchanged for a non-member.
     private func inFull(_ addresses: EntityAddressVector) -> EntityAddressVector {
         rank(of: addresses).flatMap(monmap.info(ofRank:))?.publicAddresses ?? addresses
     }
 
-    /// A monitor does not take this one's key, or has not the same itself.
+    /// Records that authentication with a peer failed because the `mon.` keys differ.
     public func peerRefuses(_ addresses: EntityAddressVector) {
         if probeAnswers[inFull(addresses)] != .refused {
             environment.log(-1, .mon, "the monitor at \(addresses) \(ProbeAnswer.refused.text)")
@@ -51,12 +51,12 @@ extension Monitor {
         peerReset(addresses)
     }
 
-    /// What a monitor answered to this one, which looks for a quorum; nil if it has said nothing, or there is a quorum.
+    /// The result of probing `member`; nil if there is none yet, or if this monitor is in a quorum.
     public func answer(of member: String) -> ProbeAnswer? {
         monmap.monitors[member].flatMap { probeAnswers[$0.publicAddresses] }
     }
 
-    /// A sentence or two for the operator; nil in a quorum.
+    /// An explanation for the operator of why there is no quorum; nil in a quorum.
     public var whyNoQuorum: String? {
         switch state {
         case .leader, .peon, .shutdown, .initializing: return nil

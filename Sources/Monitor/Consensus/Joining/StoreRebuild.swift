@@ -17,13 +17,13 @@ import MonitorStore
 /// Both proofs use messages that Ceph's monitors answer too.
 final class StoreRebuild {
     private unowned let monitor: Monitor
-    /// What the operator can do if no quorum appears.
+    /// Advice for the operator in case no quorum forms.
     let advice: String
     /// The leader that each peer has reported in the current round of probes, by rank.
     private var reportedLeaders: [Int: Int] = [:]
     /// The leaders that were asked for a read after the first proof.
     private var asked: Set<EntityAddressVector> = []
-    /// Tells replies to this process from replies to an earlier one.
+    /// Distinguishes replies to this process from replies to an earlier process.
     private let handle: UInt64
 
     init(monitor: Monitor, advice: String) {
@@ -67,7 +67,7 @@ final class StoreRebuild {
     }
 }
 
-/// Why a monitor exits in order to start again on another store.
+/// The reason why a monitor exits to restart on another store.
 public enum StoreChange: Sendable {
     /// A scrub has shown that the store differs from the stores of a majority.
     case diverged

@@ -4,15 +4,15 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Copies a peer's store if recovery cannot bring this monitor up to date: either the whole store, or the
-/// missing Paxos versions (`Monitor::sync_start` …).
+/// Copies a peer's store if Paxos recovery cannot bring this monitor up to date: either the whole store, or
+/// the missing Paxos versions (`Monitor::sync_start` …).
 ///
-/// The first transaction of a full copy marks it as begun (`mon_sync/in_sync`), saves the newest monmap, and
-/// erases everything that will be replaced. Only the last transaction removes the mark: a monitor that finds
-/// it at its start begins with an empty store again.
+/// The first transaction of a full sync sets the marker `mon_sync/in_sync`, saves the newest monmap, and
+/// erases everything that will be replaced. Only the last transaction removes the marker. A monitor that
+/// finds the marker at startup erases the partial copy and syncs again.
 ///
-/// Unlike in Ceph, a copy never lowers the proposal numbers that this monitor has promised
-/// (`paxos/accepted_pn`) or made (`paxos/last_pn`).
+/// Unlike in Ceph, a sync never lowers the proposal numbers that this monitor has promised
+/// (`paxos/accepted_pn`) or generated (`paxos/last_pn`).
 final class StoreSync {
     unowned let monitor: Monitor
     private(set) var isFull = false
@@ -23,10 +23,11 @@ final class StoreSync {
     private var timer: TimerID?
     /// Counts copies, so that late results of an earlier one are recognized.
     private var generation = 0
-    /// The version that this monitor had already reached. A peer below it is no source for a copy.
+    /// The version that this monitor had reached before a full sync. It never syncs from a peer below this
+    /// version.
     private(set) var lastCommittedFloor: UInt64 = 0
     var provided = SyncProviders()
-    /// Whether a copy of recent versions has written some that the services have not read.
+    /// Whether a sync of recent versions has written versions that the services have not read yet.
     private var hasUnreadVersions = false
 
     init(monitor: Monitor) { self.monitor = monitor }
@@ -58,7 +59,7 @@ final class StoreSync {
         submit(try erasure(), sync: true, done)
     }
 
-    /// Whether the store is to be copied anew.
+    /// Whether the store needs a full sync, because one was interrupted or forced.
     func hasRemains() throws -> Bool {
         try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil
             || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
@@ -77,7 +78,8 @@ final class StoreSync {
 
     private func submit(_ transaction: StoreTransaction, sync: Bool, _ done: @escaping () -> Void) {
         let mine = generation
-        // Starting over waits for this write, so that it erases everything that was copied.
+        // Bootstrapping waits for Paxos writes, so the next full sync sees and erases everything copied so
+        // far.
         monitor.paxos.write(transaction, sync: sync) { [self] in if mine == generation { done() } }
     }
 
@@ -138,7 +140,7 @@ final class StoreSync {
         }
     }
 
-    /// Gives up the copy that was asked for.
+    /// Cancels the sync that this monitor requested.
     func resetRequester() {
         if let timer { environment.cancel(timer) }
         timer = nil
@@ -146,8 +148,8 @@ final class StoreSync {
         (provider, cookie) = (nil, 0)
     }
 
-    /// Gives up the copy before the monitor looks for a quorum again. Recent versions that it has brought count. A leader whose
-    /// services had not read them would propose from old maps, and so take back what was committed.
+    /// Cancels the sync before the monitor probes again, and loads any recent versions that it has written. A
+    /// leader whose services had not read them would propose from stale maps, and so undo committed changes.
     func abandon() {
         resetRequester()
         guard hasUnreadVersions else { return }
@@ -202,7 +204,7 @@ final class StoreSync {
         }
     }
 
-    /// The transaction of a chunk, without the keys that would take back a promise of this monitor.
+    /// Decodes a chunk, omitting keys that would lower this monitor's proposal numbers.
     private func chunkTransaction(_ message: MMonSync) throws -> StoreTransaction {
         guard message.chunk.readableBytes > 0 else { return StoreTransaction() }
         let sent = try CephDecoder.decode(StoreTransaction.self, from: message.chunk, named: "chunk")

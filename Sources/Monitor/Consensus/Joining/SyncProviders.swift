@@ -23,10 +23,10 @@ struct SyncProviders {
     mutating func removeAll() { copies = [:] }
 }
 
-/// The side that provides the store.
+/// The provider's side of a store sync.
 extension StoreSync {
     func giveCookie(_ message: MMonSync, _ session: Session) {
-        // The remains of an interrupted sync are not a store that anybody may copy.
+        // A store that holds an incomplete sync must not be copied.
         guard monitor.isInQuorum || monitor.state == .probing || monitor.state == .electing,
             (try? monitor.environment.store.value(of: StoreKey(MonitorKeys.sync, "in_sync"))) == nil
         else {
@@ -117,7 +117,7 @@ extension StoreSync {
         return !cursor.isValid && copy.lastCommitted >= last
     }
 
-    /// Whether a key holds a value that is accepted but not committed: another may still replace it.
+    /// Whether a key belongs to a value that is accepted but not committed, and so may still be replaced.
     private func isUncommitted(_ key: StoreKey, _ committed: UInt64) -> Bool {
         key.prefix == Paxos.prefix
             && (UInt64(key.key).map { $0 > committed } ?? key.key.hasPrefix("pending_"))

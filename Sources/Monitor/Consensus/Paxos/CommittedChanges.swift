@@ -2,21 +2,23 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 
-/// Changes by committed values that the services have not seen yet.
+/// The changes made by committed values that the services have not seen yet.
 ///
-/// Looking a key up in the store takes as long as the rest of a small commit. So what is in the values
-/// themselves is not read again.
+/// One store lookup takes as long as the rest of a small commit, so counters and health checks are taken from
+/// the committed values instead of being read back.
 struct CommittedChanges {
-    /// `first_committed`, `last_committed`, `format_version`
+    /// The per-service keys whose values are tracked.
     private static let counterKeys: Set<String> = ["first_committed", "last_committed", "format_version"]
 
     private(set) var prefixes: Set<String> = []
     private var counters: [StoreKey: UInt64] = [:]
-    /// The new values of `health`, to which each service adds its own with every change; empty for erased ones.
+    /// The new values under the `health` prefix, which each service writes with every change. An erased key
+    /// has an empty value.
     private(set) var health: [String: ByteBuffer] = [:]
 
-    /// - Parameter services: the prefixes that have counters. In others, keys are words of users: one of `config-key` may be
-    ///   called `last_committed`, and have any value.
+    /// Records the changes of one committed transaction.
+    /// - Parameter services: the prefixes that have counters. Keys under other prefixes may be chosen by
+    ///   users: a `config-key` entry may be named `last_committed` and hold any value.
     mutating func note(_ change: StoreTransaction, countersOf services: Set<String>) throws {
         var (last, hasCounters) = ("", false)
         for operation in change.operations {
@@ -35,10 +37,10 @@ struct CommittedChanges {
 
     private mutating func noteHealth(_ operation: StoreTransaction.Operation) {
         switch operation {
-        // A copy: the value is a part of the whole proposal.
+        // The value is copied because it is a slice that would keep the whole proposal in memory.
         case .put(let key, let value): health[key.key] = ByteBuffer(bytes: value.readableBytesView)
         case .erase(let key): health[key.key] = ByteBuffer()
-        // Nobody erases a range of them.
+        // Health keys are never erased by range.
         case .eraseRange, .compact: break
         }
     }
@@ -54,12 +56,12 @@ struct CommittedChanges {
 }
 
 extension Monitor {
-    /// What a committed value changes in the store. The requests that it carries out are told so.
+    /// Decodes a committed value into its store changes, and records the request marks that it carries.
     func changes(of value: ByteBuffer) throws -> StoreTransaction {
         changes(in: try CephDecoder.decode(StoreTransaction.self, from: value))
     }
 
-    /// The same for a value that need not be decoded.
+    /// Records the request marks of a decoded value, and returns the value's store changes without them.
     func changes(in value: consuming StoreTransaction) -> StoreTransaction {
         noteMarks(in: value)
         return RequestMark.removing(from: value)

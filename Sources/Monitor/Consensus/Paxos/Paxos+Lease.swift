@@ -3,41 +3,43 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// Leases: who may answer reads, and until when.
+/// Leases decide which monitors may serve reads, and until when.
 ///
-/// A member of the quorum may answer only from the newest committed state. Within a quorum this holds because
-/// a commit needs every member's acceptance, and a member gives up its lease when it accepts. The dangerous
-/// case is a member that is cut off while the others form a new quorum. So every lease must end before a new
-/// leader can commit, and no wall clock may matter:
+/// A quorum member may serve reads only from the newest committed state. Within a quorum this holds because a
+/// commit needs every member's acceptance, and a peon gives up its lease when it accepts. The dangerous case
+/// is a member that is cut off while the others form a new quorum. Every lease must therefore expire before a
+/// new leader can commit, without relying on wall clocks:
 ///
-/// - In a round, the leader sends a lease (or a `begin`) to all peons, and all acknowledge it. The leader may then
-///   answer for the length of a lease after it sent the round.
-/// - A peon puts a token, its own monotonic time in nanoseconds, into each acknowledgement. Once all have
-///   acknowledged, the leader returns the token, and says for how long after that time the peon may answer: so long
-///   that the peon's lease ends with the leader's own, even if the token was made when it arrived.
-/// - So nobody answers for longer than the length of a lease after any member has acknowledged. Each remembers
-///   until when that may be (`promise`), acknowledges nothing more once it votes, and says in its vote what is left.
-///   One member of every earlier quorum votes. The new leader commits nothing until the last promise of its voters is
-///   over. (If all monitors have voted or are dead, nobody has a lease.)
+/// - In a lease round, the leader sends a lease (or a `begin`) to all peons, and all of them acknowledge it.
+///   The leader may then serve reads for one lease duration, counted from when it sent the round.
+/// - A peon puts a token, its own monotonic time in nanoseconds, into each acknowledgement. Once all peons
+///   have acknowledged, the leader returns the token with a duration for which the peon may serve reads,
+///   counted from the token. The duration is chosen so that the peon's lease ends no later than the leader's,
+///   even if the acknowledgement spent no time in transit.
+/// - No monitor therefore serves reads for longer than one lease duration after any member's last
+///   acknowledgement. Each member records that deadline (`promise`), stops acknowledging once it votes, and
+///   reports the remaining time in its vote. Majorities overlap, so the voters include a member of every
+///   earlier quorum. The new leader commits nothing until all of its voters' promises have expired. (If every
+///   monitor has voted or is dead, none holds a lease.)
 ///
-/// The leader names the length in its messages. A fifth is kept back, for clocks that are not equally fast. Leases
-/// are short if all members know such ones (`ShortLease`). Otherwise nothing is named: leases take `mon_lease`, a
-/// peon counts 0.9 of it from its token, and is shown that only if all acknowledged within the other 0.1. A vote that
-/// says nothing stands for a whole `mon_lease`.
+/// If all members support short leases (`ShortLease`), the leader states the lease duration in its messages,
+/// and leaves a fifth of it unused to allow for clock drift. Otherwise no duration is stated and leases last
+/// `mon_lease`: a peon uses 0.9 of it, counted from its token, and gets the token back only if all peons
+/// acknowledged within the other 0.1. A vote that reports no remaining time counts as a full `mon_lease`.
 ///
-/// Tokens travel in `uncommittedPN`, which Ceph uses only in `last`. Ceph's own monitors send 0 there; with
-/// them, leases run by the wall clock as usual.
+/// Tokens are sent in `uncommittedPN`, which Ceph uses only in `last` messages. ceph-mon sends 0 there, and
+/// its leases follow the wall clock as usual.
 extension Paxos {
-    /// Tells a peon that this leader returns tokens, but has none of the peon's yet.
+    /// The placeholder that tells a peon that the leader supports tokens but has none to return yet.
     static let noToken: UInt64 = 1
 
-    /// How long a peon answers after it sent its acknowledgement, where the leader does not name it.
+    /// How long a peon may serve reads after its acknowledgement if the leader states no lease duration.
     private var peonLease: Duration { monitor.tunables.lease * 9 / 10 }
 
-    /// How long the leader answers after it sent a round.
+    /// How long the leader may serve reads after it sent a lease round.
     var leaseSpan: Duration { lease.map { $0 * 8 / 10 } ?? monitor.tunables.lease }
 
-    /// Whether the state committed here is known to be the newest.
+    /// Whether this monitor holds a lease, which guarantees that its committed state is the newest.
     public var isLeaseValid: Bool {
         let monitor = monitor
         if monitor.quorum.count == 1 || monitor.hasFault(.readWithoutLease) { return true }
@@ -56,18 +58,20 @@ extension Paxos {
         return earliest
     }
 
-    /// Others may answer because of what this monitor says now.
-    /// - Parameter length: of the lease; nil for one that is not named, which wall clocks may make longer.
+    /// Records that other monitors may hold leases that depend on the message that this monitor is sending.
+    /// - Parameter length: the lease duration; nil if none was stated, in which case clock skew may prolong
+    ///   the lease.
     func promise(_ length: Duration?) {
         let end = environment.monotonicTime + (length ?? monitor.tunables.lease * 2)
         promisedUntil = max(promisedUntil, end)
         longestLease = max(longestLease, length ?? monitor.tunables.lease)
     }
 
-    /// For how long leases may hold that rest on this monitor's word.
+    /// How much longer leases that depend on this monitor's acknowledgements may remain valid.
     var promiseLeft: Duration {
         if monitor.hasFault(.forgetPromise) { return .zero }
-        // Nobody remembers what an earlier process has acknowledged.
+        // Promises are not stored, so assume that the previous process acknowledged a lease just before this
+        // start.
         let end = max(promisedUntil, (loaded ?? .zero) + monitor.tunables.lease)
         return min(max(end - environment.monotonicTime, .zero), max(longestLease, monitor.tunables.lease))
     }
@@ -76,7 +80,7 @@ extension Paxos {
         max(UInt64(clamping: environment.monotonicTime.nanosecondCount), Self.noToken + 1)
     }
 
-    /// Forgets all leases, for an election or a new term.
+    /// Discards all lease state, for an election or a new term.
     func resetLease() {
         leaseExpires = .zero
         peonLeaseEnd = .zero
@@ -93,7 +97,7 @@ extension Paxos {
 
     // MARK: The leader
 
-    /// A peon has acknowledged the round whose lease ends at `end`.
+    /// Records that a peon has acknowledged the round whose lease ends at `end`.
     func noteAcknowledgement(from peer: Int, until end: Duration, token: UInt64) {
         acknowledged[peer] = max(acknowledged[peer] ?? .zero, end)
         if token > Self.noToken { collectedTokens[peer] = (token, environment.monotonicTime) }
@@ -103,7 +107,7 @@ extension Paxos {
     func extendLease() {
         if lease != nil { lease = monitor.shortLeaseLength }
         var expires = environment.now.advanced(by: lease ?? monitor.tunables.lease)
-        // The time of expiry identifies the round, so it must differ from the last one.
+        // The expiry time identifies the round, so it must differ from the previous round's.
         if expires == leaseExpires { expires = expires.advanced(by: .nanoseconds(1)) }
         leaseExpires = expires
         leaseRoundEnd = environment.monotonicTime + leaseSpan
@@ -126,11 +130,11 @@ extension Paxos {
         }
     }
 
-    /// Lets the peons answer reads again after a commit.
+    /// Lets the peons serve reads again after a commit.
     ///
-    /// To accept a value was to acknowledge a lease, so it is enough to return the tokens that came with that. A new lease, which
-    /// all have to acknowledge once more, is due after a beat, and at once where its length has changed: peons time the leader
-    /// by the new one already.
+    /// Accepting a value also acknowledges a lease, so it is enough to return the tokens that came with the
+    /// acceptances. A new lease round is due after one heartbeat interval, or at once if the lease duration
+    /// has changed, because the peons already use the new duration to detect a silent leader.
     func resumeLeases() {
         let peers = monitor.quorum.sorted().filter { $0 != monitor.rank }
         guard let lease, lease == monitor.shortLeaseLength, ackedLease == monitor.quorum,
@@ -143,7 +147,7 @@ extension Paxos {
     private func sendLease(to peer: Int) {
         var lease = message(.lease)
         lease.leaseTimestamp = leaseExpires
-        // A peon that has accepted a value may answer reads again when it is committed, and not before.
+        // A peon that has accepted a value must not serve reads until the value is committed.
         let token = isUpdating || isWriting ? nil : tokens[peer]
         lease.uncommittedPN = token?.token ?? Self.noToken
         if self.lease != nil, let token { lease.pn = UInt64(clamping: token.length.nanosecondCount) }
@@ -151,7 +155,8 @@ extension Paxos {
         monitor.send(lease, toRank: peer)
     }
 
-    /// All peons have acknowledged the round whose lease ends at `end`. Tokens are returned whose leases end by then.
+    /// Called when all peons have acknowledged the round whose lease ends at `end`. Selects the tokens to
+    /// return, such that no peon's lease outlasts `end`.
     func roundIsAcknowledged(until end: Duration) {
         if lease != nil {
             tokens = collectedTokens.compactMapValues { $0.came < end ? ($0.token, end - $0.came) : nil }
@@ -164,7 +169,7 @@ extension Paxos {
         guard monitor.quorum.contains(rank) else { return }
         if message.featureMap.readableBytes > 0 { peerFeatureMaps[rank] = message.featureMap }
         guard var sent = sentLeases[rank], !sent.isEmpty else { return }
-        // Ceph's peons do not say which lease they acknowledge: they answer each one, in order.
+        // A ceph-mon peon does not say which lease it acknowledges, but it acknowledges each lease in order.
         let isOurs = message.uncommittedPN != 0
         if isOurs, message.leaseTimestamp != leaseExpires { return }
         let round = isOurs ? leaseRoundEnd : sent.removeFirst()
@@ -175,19 +180,21 @@ extension Paxos {
             return
         }
         cancel(&leaseAckTimer)
-        // A peon that is accepting a value takes no token from before it.
+        // A peon that is accepting a value rejects tokens from before that value.
         if !isUpdating { roundIsAcknowledged(until: leaseRoundEnd) }
         showNewTokens()
         wakeIfReadable()
     }
 
-    /// Returns new tokens at once: the lease that these peons acknowledged was sent before the tokens came.
+    /// Returns new tokens to the peons at once. The lease that they acknowledged was sent before these tokens
+    /// arrived.
     private func showNewTokens() {
         guard isActive else { return }
-        // Short leases are renewed so often that the next one is soon enough.
+        // Short leases are renewed so often that most tokens can wait for the next renewal.
         let step = UInt64(clamping: (lease.map { $0 / 2 } ?? monitor.tunables.lease / 10).nanosecondCount)
         for (peer, (token, _)) in tokens.sorted(by: { $0.key < $1.key }) {
-            // A hardly newer token gains little. But a peon that was shown none at all has no lease.
+            // A slightly newer token is not worth a message, but a peon that has received no token has no
+            // lease.
             if let shown = shownTokens[peer], token <= shown || token - shown <= step { continue }
             sendLease(to: peer)
         }
@@ -219,7 +226,8 @@ extension Paxos {
             let end = Duration.nanoseconds(Int64(clamping: shown)) + min(length, monitor.tunables.lease)
             peonLeaseEnd = max(peonLeaseEnd, end)
         } else if state == .updating {
-            // A token from before the last accepted value does not count: that value may be committed by now.
+            // A token from before the last accepted value is invalid, because that value may be committed by
+            // now.
             return
         }
         state = .active
@@ -237,7 +245,8 @@ extension Paxos {
         wakeIfReadable()
     }
 
-    /// The features of this peon's peers, for the leader. Leases may be so short that counting for each would cost much.
+    /// This peon's encoded feature map, for the leader. It is cached for a second, because recomputing it for
+    /// every short lease would be expensive.
     private var featureMap: ByteBuffer {
         let now = environment.monotonicTime
         if let ownFeatureMap, now < ownFeatureMap.at + .seconds(1) { return ownFeatureMap.bytes }

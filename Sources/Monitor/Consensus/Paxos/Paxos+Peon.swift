@@ -4,14 +4,14 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The peon's side of a round.
+/// The peon's side of a Paxos round.
 extension Paxos {
-    /// A message from another member of the quorum (`Paxos::dispatch`).
+    /// Handles a Paxos message from another quorum member (`Paxos::dispatch`).
     func handle(_ message: MMonPaxos, from rank: Int) {
         guard monitor.isLeader || (monitor.isPeon && follows(rank)) else { return }
         let isOfLease = message.op == .lease || message.op == .leaseAck
         environment.log(isOfLease ? 20 : 10, .paxos, "\(message) of rank \(rank)")
-        // The next message must see the changes of the write under way, so it waits for them.
+        // A message must see the changes of the write in progress, so it is held until that write completes.
         if isStoring && monitor.isPeon {
             heldMessages.append((message, rank))
             return
@@ -31,8 +31,8 @@ extension Paxos {
         rank == monitor.leader || monitor.hasFault(.acceptLowerNumber)
     }
 
-    /// Goes on with the messages that came while a write was under way. Whom one of them wakes is served before the next: a
-    /// leader that commits without a pause sends a lease and the value that ends it together.
+    /// Handles the messages that arrived during a write. Requests that one message wakes are served before
+    /// the next message: a busy leader sends a lease and the `begin` that revokes it back to back.
     func handleHeldMessages() {
         guard !heldMessages.isEmpty, !isStoring else { return }
         let (message, rank) = heldMessages.removeFirst()
@@ -40,7 +40,8 @@ extension Paxos {
         if !heldMessages.isEmpty { monitor.atEndOfTurn(.follow) { [self] in handleHeldMessages() } }
     }
 
-    /// Keeps a message that came before one that it builds on. This is rare, because connections keep order.
+    /// Holds a message that arrived before the commit that it depends on. This is rare, because connections
+    /// preserve order.
     func holdBack(_ message: MMonPaxos, _ rank: Int) {
         guard earlyMessages.count < 16 else { return }
         earlyMessages.append((message, rank))
@@ -51,8 +52,8 @@ extension Paxos {
         earlyMessages = []
     }
 
-    /// Starts as a peon, which waits for the leader's collect (`peon_init`).
-    /// - Parameter lease: how long leases are; nil where they are `mon_lease`.
+    /// Starts as a peon and waits for the leader's `collect` (`peon_init`).
+    /// - Parameter lease: the lease duration; nil for `mon_lease`.
     func startAsPeon(lease: Duration?) {
         counters.startsAsPeon += 1
         cancelTimers()
@@ -82,8 +83,9 @@ extension Paxos {
             environment.log(0, .paxos, "begin is out of order: pn \(message.pn), lc \(message.lastCommitted)")
             return monitor.bootstrap()
         }
-        // A promise binds even if its leader is gone: a value under a lower number may be one that a later leader has not
-        // seen, and would overwrite. Two members could then commit different values as one version.
+        // A promise holds even after its leader is gone. A later leader may not have seen a value that is
+        // accepted under a lower proposal number, so two members could commit different values as the same
+        // version.
         guard
             monitor.require(
                 message.pn >= acceptedPN, "a value is accepted under the highest number that was promised",
@@ -109,8 +111,9 @@ extension Paxos {
     }
 
     private func accept(_ begin: MMonPaxos, _ rank: Int) {
-        // The leader commits when all have accepted, and counts on it that nobody answers from the version before any
-        // more. Whoever still did would tell a client that what another has just written is not there.
+        // The leader commits once all members have accepted, and assumes that no peon still serves the
+        // previous version. A peon that did would return stale data after another client's write had been
+        // acknowledged.
         guard
             monitor.require(
                 !isLeaseValid || monitor.hasFault(.readWithoutLease),
@@ -131,7 +134,8 @@ extension Paxos {
         counters.commits += 1
         store(message) { [self] isNew in
             if isNew {
-                // A lease may come without a token, where accepting took too long. It is acknowledged, to get one.
+                // If accepting took too long, the next lease has no token. The peon must be active to
+                // acknowledge that lease and so obtain a token.
                 if state == .updating { state = .active }
                 guard refresh() else { return }
                 retryEarlyMessages()
@@ -140,13 +144,13 @@ extension Paxos {
         }
     }
 
-    /// Whether this peon has the value in its store already, because it is that of the round under way.
+    /// Whether this peon has already stored the value, by accepting it in the current round.
     private func hasAccepted(_ value: ByteBuffer, as version: UInt64) -> Bool {
         monitor.isPeon && state == .updating && version == lastCommitted + 1 && value == newValue
     }
 
     /// Stores committed values from a message (`store_state`).
-    /// - Parameter done: gets whether any of them was new.
+    /// - Parameter done: called with whether any value was new.
     func store(_ message: MMonPaxos, _ done: @escaping (Bool) -> Void) {
         let news = message.values.filter { $0.key > lastCommitted && $0.key <= message.lastCommitted }
         guard let first = news.first else { return done(false) }
@@ -168,7 +172,8 @@ extension Paxos {
                 transaction.append(change)
             }
         } catch {
-            // The quorum has committed it, and will send it again and again. Without this monitor the others can go on.
+            // The quorum has committed the value and would resend it forever. If this monitor exits, the
+            // others can continue without it.
             return monitor.fail("what the quorum has committed can't be read here: \(error)")
         }
         let newLast = lastCommitted + UInt64(news.count)
@@ -176,7 +181,7 @@ extension Paxos {
         counters.stores += 1
         counters.stored.add(transaction)
         let started = environment.monotonicTime
-        // A leader's store must be complete by itself, also with the values that it learns in recovery.
+        // The leader's store alone must hold every commit, including the values that it learns in recovery.
         write(transaction, sync: monitor.isLeader) { [self, committing] in
             counters.storeLatency.add(environment.monotonicTime - started)
             isCommitted(newLast, committing)

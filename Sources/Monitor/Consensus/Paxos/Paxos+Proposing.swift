@@ -12,7 +12,7 @@ extension Paxos {
         pendingFinishers.add(finisher)
     }
 
-    /// Proposes the pending changes, now or as soon as the round under way is over.
+    /// Proposes the pending changes now, or as soon as the current round is over.
     public func triggerPropose() {
         guard !isPlugged, mayBeginRound, !pendingProposal.isEmpty, monitor.isLeader else { return }
         monitor.atEndOfTurn(.propose) { [self] in
@@ -21,7 +21,7 @@ extension Paxos {
         }
     }
 
-    /// Holds new rounds back, so that several services can put their changes into one (`plug`).
+    /// Delays new rounds, so that several services can put their changes into one proposal (`plug`).
     public func plug() { isPlugged = true }
 
     public func unplug() { isPlugged = false }
@@ -31,15 +31,15 @@ extension Paxos {
     }
 
     private func proposePending() {
-        // Members know one value that is accepted and not committed. A second round would replace the first on some of
-        // their disks while others commit it.
+        // A member stores only one accepted, uncommitted value. A second round would overwrite the first
+        // value on some members while others commit it.
         guard monitor.require(isActive, "a round begins when the last one is over", "Paxos is \(state)")
         else {
             return
         }
         var encoder = CephEncoder(capacity: Int(clamping: pendingProposal.byteCount))
         encoder.encode(pendingProposal)
-        // The very first value gets one more operation.
+        // `markFirst` adds an operation to the very first value, so the decoded form would not match it.
         let changes = lastCommitted > 0 ? pendingProposal : nil
         pendingProposal = StoreTransaction()
         committingFinishers.append(pendingFinishers.takeAll())
@@ -48,13 +48,14 @@ extension Paxos {
     }
 
     /// Begins a round for a value (`Paxos::begin`).
-    /// - Parameter changes: what the value says, where that is at hand.
+    /// - Parameter changes: the decoded value, if the caller has it.
     func begin(_ value: ByteBuffer, madeOf changes: StoreTransaction? = nil) {
         acceptedBy = []
         (newValue, newChanges) = (value, changes)
         if lastCommitted == 0 { markFirst() }
         let version = monitor.hasFault(.reuseVersion) ? max(lastCommitted, 1) : lastCommitted + 1
-        // What was committed may have been applied, answered and copied anywhere. It is never proposed again.
+        // A committed version may already have been applied, acknowledged and copied, so it is never proposed
+        // again.
         guard
             monitor.require(
                 version > lastCommitted, "a new value has a new version",
@@ -63,7 +64,7 @@ extension Paxos {
         let started = environment.monotonicTime
         roundStarted = started
         roundEnd = started + leaseSpan
-        // A peon that accepts this value takes no token from before it.
+        // A peon that accepts this value rejects older tokens.
         tokens = [:]
         let transaction = accepting(newValue, as: version, pn: acceptedPN)
         counters.begins += 1
@@ -81,7 +82,7 @@ extension Paxos {
         }
         promise(lease)
         acceptTimer = monitor.schedule(after: monitor.tunables.acceptTimeout) { [self] in acceptTimedOut() }
-        // The sync of the commit makes this durable, before anybody relies on it.
+        // The commit's sync makes this write durable before any peer or client relies on it.
         write(transaction, sync: false) { [self] in
             counters.beginLatency.add(environment.monotonicTime - started)
             acceptedBy.insert(monitor.rank)
@@ -89,7 +90,8 @@ extension Paxos {
         }
     }
 
-    /// The very first value also says where the log begins. If it is proposed again, it has that already.
+    /// Adds `first_committed` to the very first value, unless the value is a re-proposal that already sets
+    /// it.
     private func markFirst() {
         var transaction = StoreTransaction()
         transaction.put(Self.prefix, "first_committed", version: 1)
@@ -133,14 +135,15 @@ extension Paxos {
             }
             return
         }
-        // One that has not accepted may have no such value on its disk: with this monitor's, the value would be gone. And
-        // it may still hold a lease.
+        // A member that has not accepted may still hold a lease. It may also lack the value, which would then
+        // be lost with this monitor's disk.
         guard
             monitor.require(
                 acceptedBy == monitor.quorum, "a value is committed when the whole quorum has accepted it",
                 "of \(monitor.quorum.sorted()) only \(acceptedBy.sorted()) have")
         else { return }
-        // Those outside of the quorum were not asked. The lease that the last leader gave them has to end first.
+        // Monitors outside the quorum have not given up their leases from the previous leader, so those must
+        // expire.
         guard
             monitor.require(
                 now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
@@ -204,20 +207,22 @@ extension Paxos {
         guard let mustBootstrap = showServices() else { return }
         counters.commitLatency.add(environment.monotonicTime - started)
         for finisher in committingFinishers.takeAll() { finisher(.ready) }
-        // Requests that changed the monmap are answered before the quorum is given up for it.
+        // Requests that changed the monmap get their replies before the change dissolves the quorum.
         if mustBootstrap { return monitor.bootstrap() }
         guard state == .refresh else { return }
         finishRound()
     }
 
-    /// Lets the services read the committed changes. False if the monitor starts over because of them.
+    /// Lets the services read the committed changes. Returns false if the monitor bootstraps or fails as a
+    /// result.
     func refresh() -> Bool {
         guard let mustBootstrap = showServices() else { return false }
         if mustBootstrap { monitor.bootstrap() }
         return !mustBootstrap
     }
 
-    /// - Returns: whether the monitor must start over; nil if it has failed.
+    /// Passes the committed changes to the services.
+    /// - Returns: whether the monitor must bootstrap; nil if it has failed.
     private func showServices() -> Bool? {
         counters.refreshes += 1
         let news = changes
@@ -229,7 +234,7 @@ extension Paxos {
         return mustBootstrap
     }
 
-    /// Ends a round, and goes on with the changes that have come meanwhile (`finish_round`).
+    /// Ends a round, and proposes the changes that were queued during it (`finish_round`).
     func finishRound() {
         state = .active
         for action in waitingForActive.takeAll() { action(.ready) }
@@ -257,7 +262,7 @@ extension Paxos {
             lastCommitted - monitor.tunables.paxosMin, firstCommitted &+ monitor.tunables.paxosTrimMax)
         let end = monitor.hasFault(.trimNewest) ? lastCommitted + 1 : most
         guard firstCommitted < end else { return }
-        // From the newest value a member that lags catches up, and this monitor finds its place when it starts.
+        // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
         guard
             monitor.require(
                 end <= lastCommitted, "the newest value stays",
@@ -270,7 +275,7 @@ extension Paxos {
         }
         transaction.put(Self.prefix, "first_committed", version: end)
         if monitor.tunables.compactOnTrim {
-            // A mended store can begin at 0.
+            // In a repaired store, `first_committed` can be 0.
             let start = max(firstCommitted, 1) - 1
             transaction.compact(Self.prefix, from: String(start), to: String(end))
         }
@@ -280,7 +285,7 @@ extension Paxos {
 
     // MARK: Helpers
 
-    /// A message with the fields that all of Paxos's messages have.
+    /// Creates a message with the fields that all Paxos messages share.
     func message(_ operation: MMonPaxos.Op) -> MMonPaxos {
         var message = MMonPaxos(op: operation)
         message.epoch = monitor.electionEpoch

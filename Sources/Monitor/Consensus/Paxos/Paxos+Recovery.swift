@@ -8,8 +8,8 @@ import NIOCore
 extension Paxos {
     /// Starts as the leader (`leader_init`).
     /// - Parameters:
-    ///   - noCommitBefore: a monotonic time.
-    ///   - lease: how long leases are; nil where they are `mon_lease`.
+    ///   - noCommitBefore: the monotonic time at which the leases of earlier quorums have expired.
+    ///   - lease: the lease duration; nil for `mon_lease`.
     func startAsLeader(noCommitBefore: Duration, lease: Duration?) {
         counters.startsAsLeader += 1
         cancelTimers()
@@ -45,7 +45,7 @@ extension Paxos {
         }
     }
 
-    /// A value that was accepted here, and may have been committed elsewhere.
+    /// Reads the value that this monitor accepted but did not commit. Another monitor may have committed it.
     private func uncommittedFromStore() throws -> (version: UInt64, pn: UInt64, value: ByteBuffer)? {
         let version = lastCommitted + 1
         guard let value = try store.value(of: StoreKey(Self.prefix, String(version))), value.readableBytes > 0
@@ -55,12 +55,12 @@ extension Paxos {
         if monitor.hasFault(.dropPendingVersion) { return nil }
         let pendingVersion = try store.version(Self.prefix, "pending_v") ?? 0
         let pendingPN = try store.version(Self.prefix, "pending_pn") ?? 0
-        // Stores from before `pending_pn` have the value alone. Any number above 0 then does.
+        // Stores that predate `pending_pn` hold only the value. Any proposal number above 0 will do for them.
         let pn = pendingVersion == version && pendingPN != 0 ? pendingPN : acceptedPN
         return (version, pn, value)
     }
 
-    /// Asks all members what they know, with a new proposal number (`collect`).
+    /// Asks all members for their committed and accepted values, under a new proposal number (`collect`).
     func collect(olderThan floor: UInt64) {
         (uncommittedVersion, uncommittedPN, uncommittedValue) = (0, 0, ByteBuffer())
         (peerFirstCommitted, peerLastCommitted) = ([:], [:])
@@ -106,9 +106,9 @@ extension Paxos {
         return lastPN
     }
 
-    /// Answers another leader, which asks what is known here (`handle_collect`).
+    /// Replies to a leader's `collect` with this monitor's committed and accepted values (`handle_collect`).
     func handleCollect(_ message: MMonPaxos, from rank: Int) {
-        // A late duplicate: the answer to the first one is under way.
+        // Ignore a late duplicate: the first `collect` has its own reply.
         guard state == .recovering || message.pn > acceptedPN else { return }
         state = .recovering
         (leaseExpires, peonLeaseEnd) = (.zero, .zero)
@@ -123,8 +123,8 @@ extension Paxos {
         var transaction = StoreTransaction()
         let isHigher = message.pn > acceptedPN
         if isHigher || monitor.hasFault(.acceptLowerNumber) {
-            // Who promised a leader its number has told it everything that was accepted until then. To accept a value of an
-            // earlier leader after that would be to have lied.
+            // With its promise, this monitor reports everything that it has accepted. Accepting an earlier
+            // leader's value afterwards would make that report false.
             guard
                 monitor.require(
                     message.pn >= acceptedPN, "a promise is only replaced by one for a higher number",
@@ -146,8 +146,8 @@ extension Paxos {
         } catch {
             return monitor.fail("\(error)")
         }
-        // Ranks change, so two leaders may make the same number: one that was promised to an earlier leader
-        // is taken.
+        // Ranks change, so two leaders may generate the same proposal number. A number that was promised to
+        // an earlier leader is refused by replying with a higher one.
         let isTaken = message.pn == acceptedPN && promisedEpoch != monitor.electionEpoch
         reply.pn = isTaken ? acceptedPN &+ 1 : acceptedPN
         let answer = reply
@@ -178,10 +178,10 @@ extension Paxos {
         message.lastCommitted = lastCommitted
     }
 
-    /// A peer's answer to our collect (`handle_last`).
+    /// Handles a peon's reply to `collect` (`handle_last`).
     func handleLast(_ message: MMonPaxos, from rank: Int) {
         guard state == .recovering, monitor.isLeader, message.epoch == monitor.electionEpoch else { return }
-        // A leader's write of its own proposal number may still be under way.
+        // The write of the leader's own proposal number may still be in progress.
         if isStoring {
             return whenQuiet { [self] in handleLast(message, from: rank) }
         }
@@ -201,7 +201,7 @@ extension Paxos {
 
     private func weigh(_ message: MMonPaxos, from rank: Int) {
         guard state == .recovering else { return }
-        // A peer whose versions end before our log begins has to synchronize.
+        // A peer whose versions end before this monitor's log begins needs a store sync.
         for (peer, last) in peerLastCommitted where last &+ 1 < firstCommitted && firstCommitted > 1 {
             environment.log(1, .paxos, "rank \(peer) is at \(last), our log begins at \(firstCommitted)")
             return monitor.bootstrap()
@@ -211,7 +211,7 @@ extension Paxos {
         }
         guard message.pn == acceptedPN else { return }
         guard promisedBy.insert(rank).inserted else { return }
-        // A leftover of a version that is committed by now does not count any more.
+        // An uncommitted value is obsolete once its version has been committed.
         if uncommittedVersion != lastCommitted &+ 1 { uncommittedPN = 0 }
         if message.uncommittedPN > 0, message.uncommittedPN >= uncommittedPN,
             message.lastCommitted == lastCommitted, let value = message.values[lastCommitted &+ 1]
@@ -222,10 +222,11 @@ extension Paxos {
         if promisedBy == monitor.quorum || monitor.hasFault(.leadUnpromised) { recovered() }
     }
 
-    /// All members have answered: brings them up to date, and finishes what an earlier leader began.
+    /// Ends recovery once all members have replied: brings them up to date, and proposes any value that an
+    /// earlier leader left uncommitted.
     private func recovered() {
-        // One that has not answered may have accepted a value that is committed elsewhere. A leader that does not know of it
-        // proposes another as the same version.
+        // A member that has not replied may have accepted a value that is committed elsewhere. Without
+        // knowing that value, the leader would propose a different one as the same version.
         guard
             monitor.require(
                 promisedBy == monitor.quorum,

@@ -1,24 +1,26 @@
 import CephMessages
 import CephTypes
 
-/// Members of the quorum that fall silent while leases are short.
+/// Detects silent quorum members while short leases are in use.
 ///
-/// The leader speaks to its peons four times in a lease, and they answer: by leases, and by pings where leases have
-/// to wait for a round or for a peon's disk. Each counts the beats in which it has not heard the other. So a monitor
-/// that stood still itself blames nobody: its own standstill is one beat.
+/// The leader sends four heartbeats per lease duration, and the peons reply. A heartbeat is a lease, or a
+/// ping if leases are waiting for a round or for a peon's disk. Each side counts the heartbeat intervals in
+/// which it heard nothing from the other, rather than elapsed time. A monitor that was itself stalled
+/// therefore suspects no peer: its stall counts as one interval.
 extension Paxos {
-    /// How many silent beats are too many. At `mon_lease` that makes `mon_lease_ack_timeout_factor`'s default.
+    /// The number of missed heartbeats that triggers an election. With leases of `mon_lease`, this matches
+    /// the default of `mon_lease_ack_timeout_factor`.
     private var mostSilentBeats: Int { lease.map { $0 < monitor.tunables.lease } ?? false ? 4 : 8 }
 
-    /// Shorter ones would only keep processors busy.
+    /// The minimum lease duration. Shorter leases would only waste CPU time.
     static let shortestLease = Duration.milliseconds(100)
 
-    /// The length that a leader names; nil for 0.
+    /// Converts the lease duration in a leader's message; nil for 0, which means that none was stated.
     static func lease(named nanoseconds: UInt64) -> Duration? {
         nanoseconds == 0 ? nil : max(.nanoseconds(Int64(clamping: nanoseconds)), shortestLease)
     }
 
-    /// A message of this term has come from another member.
+    /// Records that another member has sent a message in the current term.
     func hears(_ message: MMonPaxos, from rank: Int) {
         heard.insert(rank)
         guard monitor.isPeon, rank == monitor.leader else { return }
@@ -36,7 +38,7 @@ extension Paxos {
     }
 
     private func beat() {
-        // A member that is about to leave the quorum, and only waits for its disk, must not seem to be well.
+        // A member that only waits for its disk before leaving the quorum must not appear healthy.
         guard lease != nil, monitor.isInQuorum, !monitor.isBootstrapDue, !monitor.isElectionDue else {
             return
         }
@@ -45,7 +47,8 @@ extension Paxos {
         if monitor.isLeader { renewOrPing() } else { scheduleBeat() }
     }
 
-    /// - Returns: who has been silent for too long.
+    /// Updates the counts of missed heartbeats.
+    /// - Returns: the ranks that have been silent for too long.
     private func countSilence() -> [Int] {
         let others = monitor.isLeader ? monitor.quorum.subtracting([monitor.rank]) : [monitor.leader]
         for peer in others {
@@ -59,13 +62,14 @@ extension Paxos {
         let isAcknowledged = ackedLease == monitor.quorum
         guard isActive, isAcknowledged || environment.monotonicTime >= leaseRoundEnd else {
             for peer in monitor.quorum.sorted() where peer != monitor.rank {
-                // Rounds of the clocks' comparison begin at 1, so it ignores the answer.
+                // Time check rounds start at 1, so `TimeCheck` does not take the reply for a clock
+                // measurement.
                 monitor.send(
                     MTimeCheck2(op: .ping, epoch: UInt64(monitor.electionEpoch), round: 0), toRank: peer)
             }
             return scheduleBeat()
         }
-        // All are there, but their acknowledgements come too late to be of use.
+        // All peons are alive, but their acknowledgements arrive after the lease has expired.
         if !isAcknowledged, silentBeats.isEmpty { monitor.shortLease.double(at: environment.monotonicTime) }
         extendLease()
     }

@@ -5,21 +5,22 @@ import DequeModule
 import MonitorStore
 import NIOCore
 
-/// Consensus on one transaction after the other (src/mon/Paxos.h).
+/// Reaches consensus on a sequence of transactions (src/mon/Paxos.h).
 ///
-/// A value is an encoded `StoreTransaction` under its version in the prefix `paxos`. The leader proposes one
-/// at a time. It is committed when every member of the quorum has it on disk, and is then applied to the
-/// store. A member's state survives in `last_committed`, `last_pn`, `accepted_pn`, `pending_v` and
-/// `pending_pn`.
+/// A value is an encoded `StoreTransaction`, stored under its version in the prefix `paxos`. The leader
+/// proposes one value at a time. The value is committed when every quorum member has it on disk, and is then
+/// applied to the store. A member's persistent state is in `last_committed`, `last_pn`, `accepted_pn`,
+/// `pending_v` and `pending_pn`.
 ///
 /// Differences from Ceph, which peers cannot notice:
 /// - With a quorum of one, a value, its commit and its changes are one durable write.
-/// - The leader does not sync its own acceptance. It commits once all peons have accepted durably, and the sync of
-///   that commit covers its acceptance. Nobody learns of the commit before that sync, so the leader's store alone
-///   holds every acknowledged change.
-/// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power loss.
+/// - The leader does not sync its own acceptance. It commits once all peons have accepted durably, and the
+///   sync of that commit covers its acceptance. No peer or client learns of the commit before that sync, so
+///   the leader's store alone holds every acknowledged change.
+/// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power
+///   loss.
 public final class Paxos {
-    /// `Paxos::STATE_*`
+    /// The states of Paxos (`Paxos::STATE_*`).
     public enum State: String, Sendable {
         case recovering
         case active
@@ -43,36 +44,39 @@ public final class Paxos {
     public internal(set) var lastPN: UInt64 = 0
     /// The largest proposal number that this monitor has promised to follow.
     public internal(set) var acceptedPN: UInt64 = 0
-    /// The election epoch of that promise; 0 if an earlier process made it.
+    /// The election epoch in which `acceptedPN` was promised; 0 if an earlier process promised it.
     var promisedEpoch: UInt32 = 0
 
     // Leases, see `Paxos+Lease.swift`.
-    /// How long leases are, as the leader names it; nil where they are `mon_lease`. Elections look at the last quorum's.
+    /// The lease duration that the leader states; nil for `mon_lease`. During an election, this is the
+    /// previous quorum's value.
     var lease: Duration?
-    /// The monotonic time by which all leases have ended that rest on what this monitor has said.
+    /// The monotonic time by which all leases that depend on this monitor's messages have expired.
     var promisedUntil = Duration.zero
     var longestLease = Duration.zero
-    /// When this process read the store first.
+    /// The monotonic time at which this process first read the store.
     var loaded: Duration?
-    /// When the lease ends by the leader's wall clock. Ceph's monitors go by this.
+    /// When the lease expires by the leader's wall clock. ceph-mon relies on this time.
     public internal(set) var leaseExpires = UTime.zero
     var ackedLease: Set<Int> = []
-    /// On a peon: when its lease ends, and the oldest token that counts (see `Paxos+Lease.swift`).
+    /// On a peon: when its lease expires, and the oldest valid token (see `Paxos+Lease.swift`).
     var peonLeaseEnd = Duration.zero
     var leaseFloor: UInt64 = 0
     var leaderIsCeph = false
     var lastAckedLease = UTime.zero
-    /// On the leader, by rank: the end of the last round that was acknowledged, the ends of those still without an
-    /// answer, and the token of each peon's last answer with the time when it came.
+    /// On the leader, by rank: when the last acknowledged round expires, when the unacknowledged rounds
+    /// expire, and each peon's latest token with its arrival time.
     var acknowledged: [Int: Duration] = [:]
     var sentLeases: [Int: [Duration]] = [:]
     var collectedTokens: [Int: (token: UInt64, came: Duration)] = [:]
-    /// Those tokens that may be returned to their peons, with the length of the lease, and those that have been.
+    /// The tokens that may be returned to their peons, with their lease durations, and the tokens already
+    /// returned.
     var tokens: [Int: (token: UInt64, length: Duration)] = [:]
     var shownTokens: [Int: UInt64] = [:]
-    /// When the lease that was last given to all ends on the leader.
+    /// On the leader: when the lease of the latest round expires.
     var leaseRoundEnd = Duration.zero
-    /// Who has been heard since the last beat, and for how many beats others have not (`Paxos+Silence.swift`).
+    /// The ranks heard from since the last heartbeat, and how many heartbeats the other ranks have missed
+    /// (`Paxos+Silence.swift`).
     var heard: Set<Int> = []
     var silentBeats: [Int: Int] = [:]
     /// Nothing is committed before this time, because a lease of an earlier quorum may still hold.
@@ -82,15 +86,15 @@ public final class Paxos {
     // Recovery: the versions that the others have reported.
     var peerFirstCommitted: [Int: UInt64] = [:]
     var peerLastCommitted: [Int: UInt64] = [:]
-    /// The members that have promised to follow our proposal number.
+    /// The members that have promised to follow this leader's proposal number.
     var promisedBy: Set<Int> = []
     var uncommittedPN: UInt64 = 0
     var uncommittedVersion: UInt64 = 0
     var uncommittedValue = ByteBuffer()
 
-    /// The value of the round under way.
+    /// The value of the current round.
     var newValue = ByteBuffer()
-    /// What it says, on the leader that made it.
+    /// The decoded form of `newValue`, on the leader that built it.
     var newChanges: StoreTransaction?
     /// Committed changes that the services have not seen yet.
     var changes = CommittedChanges()
@@ -100,7 +104,7 @@ public final class Paxos {
     var committingFinishers = Waiters()
     public internal(set) var isPlugged = false
     var isTrimming = false
-    /// When the round under way began, and when the lease ends that comes with it.
+    /// When the current round began, and when the lease that it grants expires.
     var roundStarted = Duration.zero
     var roundEnd = Duration.zero
     /// Counts restarts, so that the completion of a write from before one is recognized.
@@ -109,15 +113,15 @@ public final class Paxos {
     var heldMessages: [(MMonPaxos, Int)] = []
     /// Messages that build on a commit which has not arrived yet.
     var earlyMessages: [(MMonPaxos, Int)] = []
-    /// The number of writes under way, of Paxos or of a copy.
+    /// The number of writes in progress, from Paxos or from a store sync.
     private var storing = 0
     var isStoring: Bool { storing > 0 }
     /// Actions that wait until no write is under way, so that a change of state never interrupts one.
     private var storeQuiet = Deque<() -> Void>()
 
-    /// What the peons of this leader have said of their peers' features, encoded.
+    /// On the leader: the encoded feature map that each peon has reported, by rank.
     var peerFeatureMaps: [Int: ByteBuffer] = [:]
-    /// What this peon said last, and when it found that out.
+    /// On a peon: the feature map that it last reported, and when it was computed.
     var ownFeatureMap: (bytes: ByteBuffer, at: Duration)?
 
     var waitingForActive = Waiters()
@@ -157,11 +161,12 @@ public final class Paxos {
         guard let value = try store.value(of: StoreKey(Self.prefix, String(lastCommitted))) else {
             throw MonitorStartError("paxos/\(lastCommitted), the last committed value, is not in the store")
         }
-        // Peers that come back are sent this value, so it must be readable.
+        // Returning peers are sent this value, so it must be decodable.
         _ = try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(lastCommitted)")
     }
 
-    /// Versions are counted up one by one. One that is about to overflow is not a version but damage.
+    /// Rejects a version that is close to overflowing. Versions grow by one, so such a number means
+    /// corruption.
     static func checkVersion(_ version: UInt64, _ prefix: String) throws {
         guard version < 1 << 62 else {
             throw MonitorStartError("\(prefix)/last_committed is \(version), more than any cluster reaches")
@@ -198,8 +203,8 @@ public final class Paxos {
 
     // MARK: Life
 
-    /// Returns to the first state, because an election is called or the monitor leaves (`Paxos::restart`).
-    /// The caller has waited for writes under way (`whenQuiet`).
+    /// Returns to the recovering state, for an election or when the monitor leaves the quorum
+    /// (`Paxos::restart`). The caller must have waited for writes in progress (`whenQuiet`).
     func restart() {
         cancelTimers()
         (newValue, newChanges) = (ByteBuffer(), nil)
@@ -236,7 +241,8 @@ public final class Paxos {
         (leaseTimer, acceptTimer, commitTimer) = (nil, nil, nil)
     }
 
-    /// Hands a transaction to the store. After a restart its completion counts only for ``whenQuiet(_:)``.
+    /// Submits a transaction to the store. If Paxos restarts meanwhile, `done` is not called, but the actions
+    /// of ``whenQuiet(_:)`` still run.
     func write(_ transaction: StoreTransaction, sync: Bool, _ done: @escaping () -> Void) {
         guard state != .shutdown else { return }
         storing += 1

@@ -34,13 +34,13 @@ public struct PaxosCounters: Sendable {
     public internal(set) var refreshLatency = LatencySum()
     public internal(set) var begins: UInt64 = 0
     public internal(set) var begun = Transactions()
-    /// From `begin` until the value is accepted here.
+    /// The time from `begin` until this monitor has accepted the value.
     public internal(set) var beginLatency = LatencySum()
     public internal(set) var commits: UInt64 = 0
     public internal(set) var committed = Transactions()
-    /// From `begin` to the refresh after the commit.
+    /// The time from `begin` until the refresh after the commit.
     public internal(set) var commitLatency = LatencyHistogram()
-    /// Handled as a peon.
+    /// The number of `collect` messages handled as a peon.
     public internal(set) var collects: UInt64 = 0
     public internal(set) var collected = Transactions()
     public internal(set) var collectLatency = LatencySum()
