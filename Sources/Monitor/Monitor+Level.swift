@@ -3,20 +3,20 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The level of a cluster: the release in whose forms its monitors write and answer.
+/// The cluster's release (`level`), which determines the encodings and output formats that its monitors use.
 extension Monitor {
     /// The monmap's `min_mon_release`, but at least 16.2. All code that depends on a release asks here.
     public var level: CephRelease { monmap.level }
 
-    /// The bytes of a record as this cluster's monitors write it.
-    /// - Parameter features: what its readers understand.
+    /// Encodes a record for this cluster's release.
+    /// - Parameter features: the feature bits that the record's readers support.
     func encoded(_ record: some CephEncodable, features: CephFeatures = .all) -> ByteBuffer {
         var encoder = CephEncoder(features: features, level: level, capacity: 256)
         encoder.encode(record)
         return encoder.buffer
     }
 
-    /// Reads which features the store needs, and refuses those that are unknown.
+    /// Reads the features that the store requires, and throws if this monitor lacks any.
     func loadFeatures() throws {
         commands = commands.matching(monmap)
         guard let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "feature_set")) else {
@@ -36,7 +36,7 @@ extension Monitor {
         }
     }
 
-    /// Follows the monmap to another level.
+    /// Updates commands, options and the reported version after the monmap's release has changed.
     func levelChanged() {
         commands = commands.matching(monmap)
         changeOptions { $0.level = level }
@@ -44,9 +44,10 @@ extension Monitor {
         chooseVersion()
     }
 
-    /// Chooses the version of Ceph to report (`ceph versions`, `ceph mon metadata`): the newest of this level that a
-    /// monitor of the cluster has reported. The cluster then looks the same as with its own monitor in our place, and
-    /// no program that compares versions, such as the health check for old ones, takes us for an upgrade half done.
+    /// Chooses the Ceph version to report (`ceph versions`, `ceph mon metadata`): the newest version of the
+    /// cluster's release that a ceph-mon has reported. The cluster then looks as it would with ceph-mon, and
+    /// programs that compare versions, such as the health check for old daemons, do not see an unfinished
+    /// upgrade.
     func chooseVersion() {
         let reported = ((try? storedMonitorMetadata())?.monitors.values ?? [])
             .filter { $0[Self.programKey] == nil }
@@ -56,14 +57,14 @@ extension Monitor {
     }
 }
 
-/// A release's part in what monitors require of each other.
+/// The features that a release requires of monitors.
 struct ReleaseRequirements {
     var release: CephRelease
-    /// What the monmap asks of monitors.
+    /// The monitor features that the monmap requires.
     var monitors: MonFeatures
-    /// What the store asks of the monitor that opens it.
+    /// The feature that a monitor needs to open the store.
     var store: CompatSet.Feature
-    /// What connections ask of the peer's program.
+    /// The feature bits that a peer's connection needs.
     var connections: CephFeatures
 
     init(
@@ -82,7 +83,7 @@ struct ReleaseRequirements {
         Self(.octopus, .octopus, .monOctopus, .serverOctopus),
         Self(.pacific, .pacific, .monPacific, .serverPacific),
         Self(.quincy, .quincy, .monQuincy, .serverQuincy),
-        // 16.2 has reef's bits too.
+        // 16.2 also sets reef's feature bits, so quincy's are required with them.
         Self(.reef, .reef, .monReef, [.serverQuincy, .serverReef]),
         Self(.squid, .squid, .monSquid, .serverSquid),
         Self(.tentacle, .tentacle, .monTentacle, .serverTentacle),
@@ -90,6 +91,6 @@ struct ReleaseRequirements {
         Self(.tentacle, .nvmeofBeaconDiff, .monNVMeofBeaconDiff, []),
     ]
 
-    /// Those of one release.
+    /// Returns the requirements of a release.
     static func of(_ release: CephRelease) -> ReleaseRequirements? { all.first { $0.release == release } }
 }

@@ -1,9 +1,9 @@
 import CephEncoding
 import CephTypes
 
-/// How lines of the daemon's log begin, and those about the way to a quorum.
+/// Prefixes for the daemon's log, and log lines about forming a quorum.
 extension Monitor {
-    /// `mon.a@0(leader) e3 `: who this is, and where it stands.
+    /// Returns a prefix with the monitor's name, rank and state, such as `mon.a@0(leader) e3 `.
     public func logPrefix(for part: LogSubsystem) -> String {
         let itself = "mon.\(name)@\(rank)(\(state.rawValue))"
         switch part {
@@ -16,7 +16,7 @@ extension Monitor {
         }
     }
 
-    /// A line when the search for a quorum begins, and one every half minute for as long as it lasts.
+    /// Logs a line when probing begins, and another every 30 seconds while there is no quorum.
     func logProbing(from earlier: State) {
         let now = environment.monotonicTime
         guard earlier == .probing else {
@@ -31,7 +31,7 @@ extension Monitor {
         if let whyNoQuorum { environment.log(0, .mon, whyNoQuorum) }
     }
 
-    /// A peon's line about its new quorum. The leader's is in the cluster log.
+    /// Logs a peon's new quorum. The leader reports its quorum in the cluster log instead.
     func logQuorum() {
         let leading = monmap.name(ofRank: leader) ?? "?"
         environment.log(

@@ -1,16 +1,16 @@
-/// One input, and all that follows from it at once.
+/// A turn handles one input and all the work that follows from it immediately.
 extension Monitor {
-    /// The steps after the requests of a turn, in this order.
+    /// The phases that run after a turn's requests, in this order.
     enum TurnPhase: Int, CaseIterable {
         /// Services encode their pending states; Paxos opens a round.
         case encode, propose
-        /// A peon goes on with what its leader has sent meanwhile.
+        /// A peon handles the leader's messages that it held during a write.
         case follow
-        /// Subscribers are told.
+        /// Updates are sent to subscribers.
         case publish
     }
 
-    /// Runs one input to its end. Every callback of the environment comes through here.
+    /// Handles one input to completion. Every callback from the environment goes through this method.
     public func turn(_ body: () -> Void) {
         guard !isInTurn else { return body() }
         isInTurn = true
@@ -40,13 +40,13 @@ extension Monitor {
         environment.schedule(after: delay) { [self] in turn(action) }
     }
 
-    /// Runs `action` when the requests of this turn are done. Outside a turn, it makes one.
+    /// Runs `action` when the requests of this turn are done. Starts a turn if none is running.
     func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
         endOfTurn[phase.rawValue].append(action)
         if !isInTurn { turn {} }
     }
 
-    /// Queues a request that has waited for another try, after those that are queued already.
+    /// Queues a waiting request for another attempt, after the requests that are already queued.
     func redispatch(_ request: Request) {
         redispatches.append(request)
         if !isInTurn { turn {} }

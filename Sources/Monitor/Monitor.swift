@@ -12,7 +12,7 @@ import NIOCore
 ///
 /// Not thread-safe: one thread or one event loop owns it.
 public final class Monitor {
-    /// `Monitor::STATE_*`
+    /// The states of a monitor (`Monitor::STATE_*`).
     public enum State: String, Sendable {
         case initializing = "init"
         case probing
@@ -39,17 +39,17 @@ public final class Monitor {
             mapChanged(from: oldValue)
         }
     }
-    /// Those of the monmap. Each message to or from another monitor asks.
+    /// The monitors' addresses, cached from the monmap because they are read for every peer message.
     private(set) var addressesByRank: [EntityAddressVector]
     /// The rank in the monmap; -1 if this monitor is not in it.
     public internal(set) var rank: Int
     public internal(set) var tunables: MonitorTunables
-    /// The addresses at which this monitor listens, set before it starts. If the monmap has others, the
-    /// monitor asks for a change. Empty where the monmap is not to be compared.
+    /// The addresses at which this monitor listens, set before it starts. If the monmap differs, the monitor
+    /// asks the leader to update it. An empty vector disables that comparison.
     public var listeningAddresses = EntityAddressVector()
-    /// Its earlier addresses, and who still comes by them.
+    /// The addresses that this monitor had before it moved, and the clients that still use them.
     public var formerAddresses = FormerAddresses()
-    /// This monitor's place, for stretch mode, as its start gave it: the monmap takes it over. Empty for none.
+    /// The CRUSH location given at startup for stretch mode, which is copied into the monmap. May be empty.
     var ownPlace = OwnPlace()
     public internal(set) var options: MonitorOptions
 
@@ -60,7 +60,7 @@ public final class Monitor {
         get { elector.epoch }
         set { elector.epoch = newValue }
     }
-    /// When this object was made.
+    /// The monotonic time at which this monitor was created.
     let began: Duration
     /// When the quorum was formed.
     public internal(set) var quorumSince = Duration.zero
@@ -69,7 +69,7 @@ public final class Monitor {
     public internal(set) var quorumConnectionFeatures = CephFeatures.all
     public internal(set) var quorumMonFeatures = MonFeatures.supported
     public internal(set) var quorumMinRelease = CephRelease.pacific
-    /// On the leader: the newest release that every member knows, though the cluster may be at an older one.
+    /// On the leader: the newest release that every member supports. The cluster may run an older release.
     public internal(set) var quorumReach = CephRelease.newest
     /// On the leader: the members' metadata from their votes, by rank.
     public internal(set) var quorumMetadata: [Int: DaemonMetadata] = [:]
@@ -84,7 +84,7 @@ public final class Monitor {
     public internal(set) var outsideQuorum: Set<String> = []
     /// Monitors that have probed this one and are not in the monmap.
     var extraProbePeers: Set<EntityAddressVector> = []
-    /// What monitors have answered since this one was last in a quorum.
+    /// The results of probes since this monitor was last in a quorum.
     var probeAnswers: [EntityAddressVector: ProbeAnswer] = [:]
     var probeTimer: TimerID?
     /// When the log last said that there is no quorum.
@@ -108,11 +108,11 @@ public final class Monitor {
     public private(set) var manager: ManagerClient!
     public private(set) var paxos: Paxos!
     public private(set) var services: [any PaxosService] = []
-    /// Their types, in the same order.
+    /// The types of `services`, in the same order.
     private var serviceKinds: [ObjectIdentifier] = []
-    /// Those of the services and of Paxos.
+    /// The store prefixes that have version counters: one for each service, and one for Paxos.
     private(set) lazy var prefixesWithCounters = Set(services.map(\.name)).union([Paxos.prefix])
-    /// Those of the cluster's level.
+    /// The commands of the cluster's release.
     public internal(set) var commands: CommandRegistry
     public internal(set) var sessions: [ConnectionID: Session] = [:] {
         didSet { sortedSessions = nil }
@@ -125,15 +125,16 @@ public final class Monitor {
     var isInTurn = false
     var turnTimes = LongestTurn()
     var redispatches = Deque<Request>()
-    /// Whose changes the services note.
+    /// The request being handled, to which the services attribute their changes.
     var handledRequest: Request?
-    /// By phase.
+    /// The actions to run at the end of the turn, by phase.
     var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
-    /// Set while more messages are at hand: their changes are proposed when it is cleared, and share a round.
+    /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
+    /// round.
     public var isGathering = false {
         didSet { if !isGathering { proposeGathered() } }
     }
-    /// Whether a proposal waits for that.
+    /// Whether a proposal is waiting for `isGathering` to be cleared.
     var hasGathered = false
     private var tickTimer: TimerID?
     /// Commands that wait for a quorum.
@@ -144,27 +145,26 @@ public final class Monitor {
     // Requests of this monitor's clients that were forwarded to the leader.
     var routed: [UInt64: RoutedRequest] = [:]
     var lastRequestNumber: UInt64 = 0
-    /// Requests up to this number may or may not have been carried out: their record was lost in a copy of
-    /// the whole store.
+    /// The outcome of requests up to this number is unknown, because a full sync skipped their marks.
     var lastUnknownMark: UInt64 = 0
     /// On the leader: the requests that peons forwarded in this election epoch.
     var forwardsSeen = ForwardsSeen()
 
-    /// The version of Ceph that it says of itself.
+    /// The Ceph version that this monitor reports.
     public internal(set) var version = ProgramVersion.typical(of: .pacific)
     public internal(set) var counters = MonitorCounters()
-    /// Long answers.
+    /// The cache of large command replies.
     let documents = Documents()
     /// Requests under way.
     public let operations: OperationTracker
-    /// Answers commands that are for this process (``receiveTell(_:_:)``).
+    /// Handles `ceph tell` commands for this process (``receiveTell(_:_:)``).
     public var onTell: TellHandler?
     /// Called when options have changed, by the cluster's configuration or by a command to this monitor
     /// alone.
     public var onOptionsChanged: (() -> Void)?
-    /// What it is to its peers.
+    /// The program that this monitor presents itself as to its peers.
     package var program = MonitorProgram.own
-    /// Planted by tests; empty everywhere else.
+    /// Faults injected by tests; empty in production.
     package var faults: Set<PlantedFault> = []
 
     /// - Parameters:
@@ -209,7 +209,7 @@ public final class Monitor {
     // MARK: Life
 
     /// Reads Paxos and every service from the store (`preinit`).
-    /// - Throws: ``MonitorStartError`` where the store is damaged.
+    /// - Throws: ``MonitorStartError`` if the store is corrupt.
     public func load() throws {
         try MonitorStartError.naming { try loadStore() }
     }
@@ -265,7 +265,7 @@ public final class Monitor {
         }
     }
 
-    /// Cancels everything that waits. The environment is not called afterwards.
+    /// Cancels all timers and waiting requests. The environment is not called afterwards.
     public func shutDown() {
         guard state != .shutdown else { return }
         state = .shutdown
@@ -284,7 +284,7 @@ public final class Monitor {
         for waiter in waitingForQuorum.takeAll() { waiter(.cancelled) }
     }
 
-    /// Ends the monitor after an error that leaves memory and store different.
+    /// Shuts the monitor down after an error that may leave memory and store inconsistent.
     public func fail(_ reason: String) {
         guard state != .shutdown else { return }
         environment.log(-1, .mon, reason)
@@ -292,7 +292,7 @@ public final class Monitor {
         environment.shutDown(reason)
     }
 
-    /// Ends the monitor because the cluster has removed it.
+    /// Shuts the monitor down because the cluster has removed it.
     func end(asRemoved reason: String) {
         guard state != .shutdown else { return }
         environment.log(0, .mon, reason)
@@ -332,9 +332,9 @@ public final class Monitor {
         return sorted
     }
 
-    /// Lets the services read committed changes: those whose prefixes have changed, or all.
-    /// - Parameter changes: nil if the changes are not known.
-    /// - Returns: whether the monitor must start over; nil if it has failed because a value cannot be read.
+    /// Lets the services whose prefixes have changed read the committed changes.
+    /// - Parameter changes: nil if the changes are not known, which refreshes every service.
+    /// - Returns: whether the monitor must bootstrap; nil if it has failed because a value cannot be read.
     func refreshServices(_ changes: CommittedChanges? = nil) -> Bool? {
         mustBootstrap = false
         isRefreshing = true
@@ -355,7 +355,7 @@ public final class Monitor {
         return mustBootstrap
     }
 
-    /// The service of a kind; each kind exists once.
+    /// Returns the service of the given type. There is one instance of each type.
     public func service<S: PaxosService>(_ type: S.Type = S.self) -> S {
         guard let found: ServiceState = service(ofKind: ObjectIdentifier(type)) else {
             preconditionFailure("makeServices() makes one \(type)")

@@ -4,14 +4,14 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A monitor's access to the outside world. The daemon, the simulator, and offline answers from a store each
-/// have their own. Every call is made, and every closure called back, on the one thread (or in the one turn)
-/// that owns the monitor.
+/// A monitor's access to the outside world. The daemon, the simulator and offline queries each have their own
+/// implementation. All calls and callbacks happen on the one thread (or in the one turn) that owns the
+/// monitor.
 public protocol Environment: AnyObject {
     /// The wall clock: for times that are shown or stored, and for leases, never to measure how long
     /// something took.
     var now: UTime { get }
-    /// A clock that never jumps. The daemon's begins with its process.
+    /// A monotonic clock. In the daemon, it starts with the process.
     var monotonicTime: Duration { get }
 
     /// Calls `action` once, when `delay` has passed.
@@ -39,29 +39,29 @@ public protocol Environment: AnyObject {
 
     /// Sends a message to a monitor, and connects to it if necessary. An undeliverable message is lost.
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
-    /// Sends a message on the connection that another came from.
+    /// Sends a message on an existing connection.
     func send(_ message: MessageEnvelope, on connection: ConnectionID)
-    /// Ends a connection.
+    /// Closes a connection.
     func close(_ connection: ConnectionID)
-    /// The peer of a connection has proven its identity, by messages (msgr v1).
+    /// Reports that a connection's peer has authenticated through messages (msgr v1).
     func proved(_ connection: ConnectionID)
-    /// How long ago the peer of a connection last said that it is there (a keepalive); nil where that isn't known.
+    /// The time since the last keepalive from a connection's peer; nil if unknown.
     func silence(of connection: ConnectionID) -> Duration?
-    /// Tries to connect to a monitor, with an attempt that begins no earlier than this call, also where a
-    /// connection stands already. `completion` is called once, never from within this call.
+    /// Makes a new attempt to connect to a monitor, even if a connection already exists. The attempt begins
+    /// no earlier than this call. `completion` is called once, never from within this call.
     func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void)
 
     /// Connects to the active manager, for ``sendToManager(_:)`` from now on. Messages from there go to
     /// `Monitor.receiveFromManager`, and the connection's end is reported to
     /// `Monitor.managerConnectionBroke`, neither from within this call.
     func connectToManager(_ addresses: EntityAddressVector)
-    /// Sends a message on that connection. An undeliverable message is lost, and the end of the connection
-    /// reported.
+    /// Sends a message to the active manager. If it cannot be delivered, it is lost and the connection is
+    /// reported as broken.
     func sendToManager(_ message: MessageEnvelope)
-    /// Ends that connection, without a report.
+    /// Closes the connection to the manager without reporting it as broken.
     func disconnectFromManager()
 
-    /// Has `work` done, on any thread, and gives its result back. It may be done, and given back, within this call.
+    /// Runs `work` on any thread and passes its result to `completion`. Both may run within this call.
     func compute<Result: Sendable>(
         _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void)
 
@@ -70,27 +70,26 @@ public protocol Environment: AnyObject {
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String)
     /// Writes committed lines of the cluster log to its file and to syslog.
     func writeClusterLog(_ entries: [LogEntry])
-    /// Writes one of the small files beside the store, by which ceph-mon sees when it starts what came before.
+    /// Writes one of the small files in the data directory from which a monitor reads earlier state at
+    /// startup.
     func writeFile(_ name: String, _ text: String)
     /// The metadata of this process and its host, for `ceph mon metadata`.
     func metadata() -> DaemonMetadata
-    /// The monitor's rank in the monmap has changed (-1: it is not in it). Peers know the monitor by its
-    /// rank, so every connection begins anew.
+    /// Reports that the monitor's rank has changed (-1 if it is not in the monmap). Peers identify the
+    /// monitor by its rank, so every connection is reopened.
     func rankChanged(to rank: Int)
-    /// The monmap has this monitor at other addresses than before. It listens there from now on, and connections with other
-    /// monitors begin anew.
+    /// Listens at the monitor's new addresses from the monmap, and reopens the connections to other monitors.
     func move(to addresses: EntityAddressVector)
-    /// The monitor gives up the addresses that it had before it moved (`Monitor.formerAddresses`).
+    /// Stops listening at the addresses that the monitor had before it moved (`Monitor.formerAddresses`).
     func leaveFormerAddresses()
-    /// Gives up monitors that can't be reached and are at none of these addresses.
+    /// Stops reconnecting to unreachable monitors, except those at the `known` addresses.
     func giveUpMonitors(except known: Set<EntityAddressVector>)
-    /// Ends the monitor because it cannot go on: its store failed, for instance. Nothing is called
-    /// afterwards.
+    /// Stops the monitor after a fatal error, such as a store failure. Nothing is called afterwards.
     func shutDown(_ reason: String)
-    /// The monitor is about to break a rule that data depends on (`Monitor.require`). It ends, unless this is a simulation
-    /// that wants to see what comes of it.
+    /// Whether to continue although an invariant is about to be violated (`Monitor.require`). Only a
+    /// simulation that studies the consequences returns true.
     func goesOn(afterBreaking rule: String) -> Bool
-    /// The monitor was removed from the cluster, and ends as it was told to. Nothing more is called.
+    /// Stops the monitor because it was removed from the cluster. Nothing is called afterwards.
     func shutDownAsRemoved(_ reason: String)
     /// The monitor has shut down, and is to start again on another store. Nothing more is called.
     func restart(for change: StoreChange)
@@ -131,7 +130,7 @@ public enum PeerReachability: Sendable {
     /// The host answered that no process listens at any of the addresses. Only `ECONNREFUSED` may be reported
     /// as this: elections rely on it.
     case refused
-    /// No answer, no route, or anything else that leaves it open.
+    /// The result is inconclusive: a timeout, no route, or any other error.
     case unknown
 }
 

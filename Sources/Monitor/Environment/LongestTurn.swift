@@ -1,6 +1,7 @@
 import CephTypes
 
-/// How long the longest turn took of the last one to two minutes. Whoever spoke to the monitor meanwhile had to wait for it.
+/// Tracks the longest turn of the last one to two minutes. Every message that arrives during a turn waits for
+/// it.
 struct LongestTurn {
     private static let window = Duration.seconds(60)
 

@@ -1,11 +1,11 @@
 import CephEncoding
 import CephTypes
 
-/// What a monitor's program is to its peers. (Simulations run those of Ceph's releases too.)
+/// The monitor implementation as its peers see it. Simulations also model the ceph-mon of each release.
 public struct MonitorProgram: Hashable, Sendable {
-    /// The newest release that it knows.
+    /// The newest release that the program supports.
     public var newest: CephRelease
-    /// Whether it is one of Ceph's own, whose release the cluster follows.
+    /// Whether the program is ceph-mon, whose release the cluster follows.
     public var isCephs: Bool
 
     public static let own = MonitorProgram(newest: .newest, isCephs: false)

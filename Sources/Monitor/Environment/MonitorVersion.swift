@@ -1,39 +1,39 @@
 import CephEncoding
 
-/// The version of Ceph that this program names where it knows no cluster, and its own.
+/// This project's version, and the Ceph version that is reported when no cluster is known.
 public enum MonitorVersion {
-    /// Of all programs here, and of the packages: see `docs/compatibility.md`.
+    /// The version of this project's programs and packages; see `docs/compatibility.md`.
     public static let own = "0.9.0"
 
     public static let short = "16.2.15"
     public static let commit = "618f440892089921c3e944a991122ddc44e60516"
     public static let release = "pacific"
     public static let releaseType = "stable"
-    /// As `ceph --version` prints it.
+    /// The Ceph version as `ceph --version` prints it.
     public static let pretty = "ceph version \(short) (\(commit)) \(release) (\(releaseType))"
 }
 
-/// What a program of Ceph says of its version: `ceph version 18.2.7 (6b0e…) reef (stable)`.
+/// The version string of a Ceph program: `ceph version 18.2.7 (6b0e…) reef (stable)`.
 public struct ProgramVersion: Hashable, Sendable {
     public var pretty: String
 
     public init(pretty: String) { self.pretty = pretty }
 
-    /// `18.2.7`
+    /// The version number, such as `18.2.7`.
     public var short: String { word(2) }
     public var commit: String { String(word(3).drop { $0 == "(" }.prefix { $0 != ")" }) }
-    /// The release by its name.
+    /// The release that the string names.
     public var release: CephRelease { CephRelease(name: word(4)) ?? .unknown }
-    /// `stable`
+    /// The release type, such as `stable`.
     public var type: String { String(word(5).filter { $0 != "(" && $0 != ")" }) }
-    /// `[18, 2, 7]`, to compare them.
+    /// The components of the version number, such as `[18, 2, 7]`, for comparison.
     var numbers: [Int] { short.split { !$0.isNumber }.map { Int($0) ?? 0 } }
 
     private func word(_ index: Int) -> String {
         pretty.split(separator: " ").dropFirst(index).first.map(String.init) ?? ""
     }
 
-    /// A version of each release: that of a monitor in whose cluster no other has said one.
+    /// The version to report for a release if no ceph-mon in the cluster has reported one.
     public static func typical(of level: CephRelease) -> ProgramVersion {
         let (number, commit): (String, String) =
             switch level {
@@ -43,7 +43,7 @@ public struct ProgramVersion: Hashable, Sendable {
             case .squid: ("19.2.3", "c92aebb279828e9c3c1f5d24613efca272649e62")
             default: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")
             }
-        // Since 20 they say how they were built too; it is the same for all that are released.
+        // Since Ceph 20 the string includes the build type, which is the same for all published builds.
         let kind = level >= .tentacle ? "stable - RelWithDebInfo" : "stable"
         return ProgramVersion(pretty: "ceph version \(number) (\(commit)) \(level) (\(kind))")
     }

@@ -1,24 +1,26 @@
 import CephEncoding
 
-// Spans and points of time, with arithmetic that never traps: options and messages bring any number.
+// Durations and timestamps with arithmetic that never traps, because options and messages may hold any
+// number.
 
 extension Duration {
-    /// The options hold seconds with a fraction. What is no time at all, or longer than a century, is bounded.
+    /// Converts fractional seconds, as options hold them. Values are clamped to between zero and about a
+    /// century; NaN and infinity become zero.
     public init(seconds: Double) {
         self = .nanoseconds(Int64((seconds.isFinite ? min(max(seconds, 0), 3e9) : 0) * 1e9))
     }
 
-    /// That many times as long, bounded as by ``init(seconds:)``. (`*` traps where the result has no room.)
+    /// Multiplies the duration, clamped as by ``init(seconds:)``. The `*` operator would trap on overflow.
     func scaled(by factor: Double) -> Duration { Duration(seconds: inSeconds * factor) }
 
-    /// Rounded down, and bounded by what 64 bits hold.
+    /// The duration in nanoseconds, rounded down and limited to 64 bits.
     package var nanosecondCount: Int64 {
         let (seconds, attoseconds) = components
         let (whole, overflows) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
         return overflows ? .max : whole &+ attoseconds / 1_000_000_000
     }
 
-    /// With a fraction.
+    /// The duration in fractional seconds.
     public var inSeconds: Double {
         Double(components.seconds) + Double(components.attoseconds) / 1e18
     }
@@ -28,14 +30,14 @@ extension UTime {
     /// Nanoseconds since 1970.
     public var nanosecondCount: Int64 { Int64(seconds) * 1_000_000_000 + Int64(nanoseconds) }
 
-    /// Bounded by what 32 bits of seconds hold.
+    /// Creates a timestamp from nanoseconds since 1970, clamped to what 32 bits of seconds can hold.
     public init(nanosecondCount count: Int64) {
         let bounded = min(max(count, 0), Int64(UInt32.max) * 1_000_000_000 + 999_999_999)
         self.init(
             seconds: UInt32(bounded / 1_000_000_000), nanoseconds: UInt32(bounded % 1_000_000_000))
     }
 
-    /// That much later (or earlier).
+    /// Returns the timestamp moved by `duration`, which may be negative.
     public func advanced(by duration: Duration) -> UTime {
         let (seconds, attoseconds) = duration.components
         let span =
@@ -44,7 +46,7 @@ extension UTime {
         return UTime(nanosecondCount: overflows ? .max : sum)
     }
 
-    /// How much later than `other`; negative if earlier.
+    /// The time elapsed since `other`; negative if `other` is later.
     public func since(_ other: UTime) -> Duration {
         .nanoseconds(nanosecondCount - other.nanosecondCount)
     }

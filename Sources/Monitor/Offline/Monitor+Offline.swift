@@ -22,11 +22,11 @@ extension Monitor {
         paxos.state = .active
     }
 
-    /// A monitor that answers from a store.
+    /// Creates a monitor that answers queries from a store.
     /// - Parameters:
-    ///   - name: the monitor whose store this is; nil for the first one in the monmap.
-    ///   - now: the time for which it answers.
-    /// - Throws: ``MonitorStartError`` and decoding errors if the store is damaged.
+    ///   - name: the monitor that owns the store; nil for the first one in the monmap.
+    ///   - now: the time to use as the current time.
+    /// - Throws: ``MonitorStartError`` and decoding errors if the store is corrupt.
     public static func offline(
         store: any KeyValueReader, name: String?, now: UTime, options: MonitorOptions = MonitorOptions()
     ) throws -> Monitor {
@@ -41,8 +41,8 @@ extension Monitor {
         return monitor
     }
 
-    /// Answers a question from the store alone.
-    /// - Returns: nil if the question needs more than a store.
+    /// Runs a command against the store alone.
+    /// - Returns: nil if the command needs more than a store.
     public func answer(_ arguments: CommandArguments) -> CommandReply? {
         let session = Session(connection: ConnectionID(0), name: EntityName(.client, 0))
         session.authName = AuthEntityName(.client, "admin")

@@ -3,8 +3,8 @@ import CephTypes
 import MonitorStore
 
 extension Monitor {
-    /// Reads everything that a monitor reads at its start, and changes nothing.
-    /// - Throws: ``MonitorStartError`` with the reason why no monitor would go on.
+    /// Reads everything that a monitor reads at startup, and changes nothing.
+    /// - Throws: ``MonitorStartError`` with the reason why a monitor would not start.
     public static func tryStart(on store: any KeyValueReader) throws {
         let monmap = try MonMap.stored(in: store)
         let environment = OfflineEnvironment(store: store, now: UTime())

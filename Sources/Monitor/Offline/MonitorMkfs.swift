@@ -37,9 +37,9 @@ public struct MonitorMkfs: Sendable {
 }
 
 extension MonMap {
-    /// The map that a monitor starts with: that of its store, whatever the configuration says
+    /// Reads the monmap that a monitor starts with. The store's monmap overrides the configuration
     /// (`obtain_monmap`).
-    /// - Throws: ``MonitorStartError`` where the store has none, or a damaged one.
+    /// - Throws: ``MonitorStartError`` if the store's monmap is missing or corrupt.
     public static func stored(in store: any KeyValueReader) throws -> MonMap {
         try MonitorStartError.naming { try newest(in: store) }
     }

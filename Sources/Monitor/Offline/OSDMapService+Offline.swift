@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 
 extension OSDMapService {
-    /// Restores the order in which the monitor that wrote the store showed the blocklist.
+    /// Restores the order in which the monitor that wrote the store listed the blocklist.
     ///
-    /// Ceph shows it in the order of a hash table in memory, which depends on when the entries came. As long
-    /// as the store still has every epoch, the increments tell that. Otherwise the order is that of a monitor
-    /// that was started on this store.
+    /// Ceph lists the blocklist in the order of an in-memory hash table, which depends on when the entries
+    /// were added. If the store still has every epoch, replaying the incrementals reproduces that order.
+    /// Otherwise the order is the one that a monitor would show after starting on this store.
     func recallBlocklistOrder() throws {
         guard firstCommitted == 1, !map.blocklist.isEmpty else { return }
         var table = AddressTable()

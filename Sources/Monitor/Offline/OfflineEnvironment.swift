@@ -3,8 +3,8 @@ import CephMessages
 import CephTypes
 import MonitorStore
 
-/// An environment in which nothing happens: the store is only read, no time passes, and there are no peers.
-/// It serves answers from the store of a monitor that is not running.
+/// An inert environment: the store is read-only, no time passes, and there are no peers. It is used to answer
+/// queries from the store of a stopped monitor.
 public final class OfflineEnvironment: Environment {
     public let store: any KeyValueReader
     public let now: UTime

@@ -3,14 +3,15 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A store as it was when Paxos had committed an earlier version.
+/// Reconstructs a store as it was at an earlier Paxos version.
 ///
-/// A value that was overwritten since then is known if the Paxos log still has the transaction that put it. A
-/// service's `last_committed` follows from the versions that came later. Keys that the log does not reach are
+/// A value that has been overwritten since is known if the Paxos log still has the transaction that wrote it.
+/// A service's `last_committed` is derived from its later versions. Keys that the log does not cover are
 /// reported as unknown.
 public enum PastStore {
+    /// Builds the store as of `version`.
     /// - Parameter version: in `paxos/first_committed … paxos/last_committed`.
-    /// - Returns: a copy in memory, and the keys whose value at that time is not known any more.
+    /// - Returns: an in-memory copy, and the keys whose value at that version is no longer known.
     public static func make(
         from store: any KeyValueReader, at version: UInt64
     ) throws -> (store: MemoryStore, unknown: [StoreKey]) {
@@ -22,7 +23,7 @@ public enum PastStore {
         }
         var before: [StoreKey: ByteBuffer?] = [:]
         var after: [StoreKey: Bool] = [:]
-        // Goes by the versions that exist, because a damaged counter may be any number.
+        // Iterate over the versions that exist, because a corrupt counter may hold any number.
         let numbers = try store.keys(of: "paxos").compactMap { UInt64($0) }.filter {
             (first...last).contains($0)
         }
@@ -55,7 +56,7 @@ public enum PastStore {
                     changes.erase(key.prefix, key.key)
                 }
             } else if !wasPut {
-                // Trimmed since then, so its contents are gone.
+                // The key was erased later, so its old value is gone.
                 unknown.append(key)
             } else if key.prefix == StoredValues.userPrefix {
                 unknown.append(key)
@@ -79,7 +80,7 @@ public enum PastStore {
         UInt64(key) != nil || (key.hasPrefix("full_") && UInt64(key.dropFirst(5)) != nil)
     }
 
-    /// `logm/CHANNEL/NUMBER`: written once, like a version.
+    /// Whether a key is a log entry (`logm/CHANNEL/NUMBER`), which is written only once, like a version.
     private static func isLogLine(_ key: StoreKey) -> Bool { key.prefix == "logm" && key.key.contains("/") }
 
     private static func earliestVersion(of prefix: String, in keys: [StoreKey: Bool]) -> UInt64? {

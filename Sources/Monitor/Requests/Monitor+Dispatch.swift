@@ -3,12 +3,13 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// Messages in, answers out.
+/// Dispatching incoming messages and sending replies.
 extension Monitor {
-    /// A message that came over a connection. The environment makes a session first (``sessionOpened(_:)``).
+    /// Handles a message from a connection. The environment must open a session first
+    /// (``sessionOpened(_:)``).
     /// - Parameters:
-    ///   - size: of the message, in bytes.
-    ///   - reservation: what it takes of budgets; held until the request is done with.
+    ///   - size: the size of the message in bytes.
+    ///   - reservation: the message's share of the receive budgets, held until the request is finished.
     public func receive(
         _ message: MessageEnvelope, on connection: ConnectionID, size: Int = 0,
         holding reservation: AnyObject? = nil
@@ -39,7 +40,7 @@ extension Monitor {
             return endWithoutReply(request)
         }
         if mustReconnect(request) { return }
-        // Each kind that is tried in vain takes time, and most requests are commands, or come of them.
+        // Every failed cast takes time, so commands and the messages that they cause are tested first.
         let body = request.message.body
         if let message = body.as(MMonCommand.self) { return receiveCommand(message, request) }
         if let message = body.as(MForward.self) { return receiveForward(message, request) }
@@ -58,8 +59,8 @@ extension Monitor {
         }
     }
 
-    /// A client that may leave out its old ticket when it comes back is made to come back at once, so that it shows
-    /// (`Monitor::dispatch_op`).
+    /// Forces an immediate reconnect of a client that may omit its old ticket when reconnecting, so that the
+    /// problem shows early (`Monitor::dispatch_op`).
     private func mustReconnect(_ request: Request) -> Bool {
         let session = request.session
         guard let status = session.authentication.session?.globalIDStatus,
@@ -76,12 +77,13 @@ extension Monitor {
         return true
     }
 
-    /// What a peon forwarded in an earlier quorum it sends again itself.
+    /// Whether a request was forwarded in an earlier election epoch. The peon resends such requests itself.
     func isStale(_ request: Request) -> Bool {
         request.session.proxy != nil && request.epoch != electionEpoch
     }
 
-    /// Handles the rarer messages between monitors, which `isAdmitted` accepts from nobody else. False for other messages.
+    /// Handles the less frequent messages between monitors, which `isAdmitted` accepts only from monitors.
+    /// Returns false for any other message.
     private func dispatchOfMonitor(_ request: Request) -> Bool {
         switch request.message.body {
         case let message as MMonProbe: handleProbe(message, request)
@@ -94,7 +96,7 @@ extension Monitor {
             if let sender = rank(of: request.session) { scrub.handle(message, from: sender) }
         case let message as MMonPing:
             if let sender = rank(of: request.session) { elector.handlePing(message, from: sender) }
-        // Nothing waits for it: lines are sent again by who has not seen them committed.
+        // The acknowledgement is not needed: a monitor resends its log entries until it sees them committed.
         case is MLogAck: break
         default: return false
         }
@@ -123,13 +125,13 @@ extension Monitor {
         }
     }
 
-    /// Which monitor a session is with; nil for anybody else.
+    /// Returns the rank of a session's peer; nil if the peer is not a monitor of the monmap.
     func rank(of session: Session) -> Int? {
         guard session.name.type == .mon else { return nil }
         let number = Int(session.name.number)
         let isRank = addressesByRank.indices.contains(number)
         guard !session.addresses.addresses.isEmpty else { return isRank ? number : nil }
-        // What it calls itself is right but while ranks change.
+        // The rank that the peer states is correct except while ranks are changing.
         if isRank, addressesByRank[number] == session.addresses { return number }
         return rank(of: session.addresses)
     }
@@ -147,7 +149,7 @@ extension Monitor {
 
     // MARK: Answers
 
-    /// Answers a request, once; through the peon that forwarded it, where one did.
+    /// Sends the one reply to a request, through the forwarding peon if there is one.
     public func reply(to request: Request, _ body: any CephMessage) {
         guard request.takeAnswer() else { return }
         let envelope = MessageEnvelope(
@@ -161,7 +163,7 @@ extension Monitor {
         }
     }
 
-    /// Answers a command.
+    /// Replies to a command.
     /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
     public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
         guard !request.isAnswered, let command = request.message.body.as(MMonCommand.self) else { return }
@@ -171,7 +173,7 @@ extension Monitor {
         reply(to: request, ack)
     }
 
-    /// News for a session that nobody asked for just now.
+    /// Sends a session a message that is not a reply, such as a map update.
     public func push(_ body: any CephMessage, to session: Session) {
         environment.send(
             MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), on: session.connection)

@@ -1,7 +1,7 @@
 import CephTypes
 import MonitorStore
 
-/// From the services' pending states to the next round.
+/// Turns the services' pending states into the next Paxos proposal.
 extension Monitor {
     /// Proposes the changes of all services that are due, when the requests of this turn are done.
     func proposeDueServices() { atEndOfTurn(.encode) { [self] in encodeDueServices() } }
@@ -19,7 +19,7 @@ extension Monitor {
         }
         let due = services.filter(\.mayPropose)
         guard isLeader, !due.isEmpty else { return }
-        // While a round is under way, more changes may come: they go into the next one together.
+        // Changes that arrive during the current round are proposed together in the next one.
         guard paxos.isActive else {
             return paxos.waitForActive { [self] reason in if reason == .ready { proposeDueServices() } }
         }
@@ -35,10 +35,10 @@ extension Monitor {
         for (service, changes) in proposals where state != .shutdown { service.propose(changes) }
     }
 
-    /// Forgets the changes of a service that cannot be committed, and those that the same requests made elsewhere. A
-    /// request alone is refused. Several are tried again, each in a round of its own: so only the one is refused that
-    /// nobody could read.
-    /// - Returns: the services whose changes were forgotten.
+    /// Discards a service's changes that cannot be committed, together with the changes that the same
+    /// requests made to other services. A single request is refused. Several requests are retried in one
+    /// round each, so that only the request at fault is refused.
+    /// - Returns: the services whose changes were discarded.
     private func reject(_ service: any PaxosService, _ error: any Error) -> [any PaxosService] {
         guard service.lastCommitted > 0 else {
             fail("service \(service.name) cannot begin: \(error)")
@@ -72,8 +72,9 @@ extension Monitor {
 extension PaxosService {
     fileprivate var mayPropose: Bool { isProposalDue && hasPending && !isProposing }
 
-    /// Peons take no message of more than 256 MiB (`MessengerConfiguration.maximumMessageSize`). A value that its leader has
-    /// on disk and can't send would be proposed again for ever.
+    /// The size limit of a service's proposal. Peons reject messages over 256 MiB
+    /// (`MessengerConfiguration.maximumMessageSize`), and a value that the leader has stored but cannot send
+    /// would be proposed again forever.
     private static var longestProposal: UInt64 { 100 << 20 }
 
     fileprivate func encodeProposal() throws -> StoreTransaction {
@@ -96,7 +97,8 @@ extension PaxosService {
         return changes
     }
 
-    /// - Parameter rounds: how many of the next are for one request each.
+    /// Discards the pending state and retries the waiting requests.
+    /// - Parameter rounds: how many of the next rounds are limited to one request each.
     fileprivate func forgetChanges(thenAlone rounds: Int) {
         singleRounds = rounds
         isProposalDue = false
@@ -111,7 +113,8 @@ extension PaxosService {
     }
 
     fileprivate func propose(_ changes: StoreTransaction) {
-        // Marks hold their requests, which would count as not done until the service's next value.
+        // Marks retain their requests, which would otherwise count as in progress until the service's next
+        // proposal.
         let (marks, requests) = (marks, changers.count)
         (hasPending, changers, self.marks) = (false, [], [])
         singleRounds = max(singleRounds - 1, 0)

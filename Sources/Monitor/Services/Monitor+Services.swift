@@ -1,7 +1,7 @@
 import CephTypes
 
 extension Monitor {
-    /// The services, in Ceph's order: that in which they see what was committed (src/mon/mon_types.h).
+    /// The services, in the order in which Ceph lets them see a commit (src/mon/mon_types.h).
     private static let serviceTypes: [(type: any PaxosService.Type, name: String)] = [
         (MDSMapService.self, "mdsmap"), (OSDMapService.self, "osdmap"), (LogService.self, "logm"),
         (MonMapService.self, "monmap"), (AuthService.self, "auth"), (MgrService.self, "mgr"),
@@ -13,13 +13,13 @@ extension Monitor {
         Self.serviceTypes.map { $0.type.init(monitor: self, name: $0.name) }
     }
 
-    /// The commands that a monitor answers.
+    /// All commands that a monitor handles.
     static let allCommands: [Command] =
         ownCommands + quorumControlCommands + serviceTypes.flatMap { $0.type.commands }
 }
 
 extension CommandRegistry {
-    /// The commands of a monitor at each level.
+    /// The monitor's commands for each release.
     public static let ofMonitor = PerRelease { level in
         CommandRegistry(level: level, handlers: Monitor.allCommands)
     }

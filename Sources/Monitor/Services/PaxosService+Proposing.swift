@@ -1,9 +1,10 @@
 import MonitorStore
 
-/// The leader's pending state: made when the quorum works, changed by requests, proposed, and made anew.
+/// The life cycle of the leader's pending state: it is created when Paxos is active, changed by requests,
+/// proposed, and created again.
 extension PaxosService {
     public var isWriteable: Bool { isActive && hasPending && !hasToWait }
-    /// A change is to be proposed, and goes alone.
+    /// Whether new changes must wait because a due change has to be proposed alone.
     private var hasToWait: Bool { isProposalDue && (!gathersChanges || singleRounds > 0) }
 
     // MARK: Elections
@@ -24,7 +25,8 @@ extension PaxosService {
         onShutdown()
     }
 
-    /// The election is over: go on as soon as Paxos is active (`election_finished`, `_active`).
+    /// Resumes the service after an election or a commit, as soon as Paxos is active (`election_finished`,
+    /// `_active`).
     func activate() {
         guard !isProposing else { return }
         guard isActive else {
@@ -54,7 +56,7 @@ extension PaxosService {
 
     // MARK: Requests
 
-    /// Calls back when the service may be worth another try; perhaps it still is not readable then.
+    /// Calls `action` when a read is worth retrying. The service may still be unreadable then.
     func whenReadable(_ version: UInt64, _ action: @escaping Waiters.Action) {
         if isProposing || (paxos.isReadable() && (version > lastCommitted || lastCommitted == 0)) {
             waitingForFinishedProposal.add(action)
@@ -63,7 +65,7 @@ extension PaxosService {
         }
     }
 
-    /// Calls back when the service may be changed, or may be worth another try.
+    /// Calls `action` when a write is worth retrying. The service may still not be writable then.
     func whenWriteable(_ action: @escaping Waiters.Action) {
         if isProposing || hasToWait {
             waitingForFinishedProposal.add(action)
@@ -72,27 +74,28 @@ extension PaxosService {
         }
     }
 
-    /// Calls back when what is pending now has been committed (`wait_for_finished_proposal`); with `again` if
-    /// the leadership was lost before.
+    /// Calls `action` once the current pending state is committed (`wait_for_finished_proposal`), or with
+    /// `again` if this monitor loses the leadership first.
     public func whenCommitted(_ action: @escaping (WakeReason) -> Void) { waitingForCommit.add(action) }
 
     // MARK: Proposing
 
-    /// A request has changed the pending state: the value that is proposed will say so.
-    /// - Parameter answer: what its client will be told.
+    /// Records that a request has changed the pending state, so that the proposed value carries the request's
+    /// mark.
+    /// - Parameter answer: the reply that the client will get.
     func note(_ request: Request, _ answer: CommandReply? = nil) {
-        // Alone, nobody goes on with what a leader left behind.
+        // In a quorum of one there is no peon that could retry the request, so no mark is needed.
         guard monitor.quorum.count > 1, let mark = monitor.requestMark(request, answer) else { return }
         marks.append(mark)
     }
 
-    /// Changes that come soon after a version wait for others (``VersionPace``).
+    /// How long changes wait to be batched with others (``VersionPace``).
     public var gatheringDelay: Duration {
         guard lastCommitted > 1 else { return .zero }
         return pace.delay(at: environment.monotonicTime, &monitor.tunables, mayHurry: isAwaited)
     }
 
-    /// Proposes after the delay that the service's policy wants.
+    /// Proposes after the service's proposal delay.
     public func proposeWhenDue() {
         guard singleRounds == 0 else { return proposeNow() }
         noteChanger()
@@ -105,7 +108,7 @@ extension PaxosService {
         }
     }
 
-    /// Proposes at the end of this turn, or as soon as its last proposal is committed.
+    /// Proposes at the end of this turn, or as soon as the service's previous proposal is committed.
     public func proposeNow() {
         noteChanger()
         guard !isProposalDue else { return }
@@ -113,7 +116,7 @@ extension PaxosService {
         monitor.proposeDueServices()
     }
 
-    /// Remembers whose request has changed the pending state.
+    /// Records that the current request has changed the pending state.
     private func noteChanger() {
         guard let request = monitor.handledRequest, changers.last !== request else { return }
         changers.append(request)

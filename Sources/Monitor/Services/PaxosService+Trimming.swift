@@ -3,7 +3,7 @@ import MonitorStore
 
 /// Removes old versions that ``PaxosService/trimTarget()`` does not need any more.
 extension PaxosService {
-    /// Proposes the removal, on the leader (`maybe_trim`).
+    /// Proposes a trim if one is due and this monitor is the leader (`maybe_trim`).
     func trimIfDueOnTick() {
         if monitor.isLeader { trimIfDue() }
     }

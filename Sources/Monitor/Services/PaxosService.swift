@@ -5,102 +5,108 @@ import MonitorStore
 
 /// A family of maps that is changed through Paxos (src/mon/PaxosService.h).
 ///
-/// A service keeps its newest state in memory, read from the store by ``updateFromPaxos()`` after every commit
-/// that touched its prefix. The leader also keeps a pending state: changes gathered since the last commit,
-/// encoded by ``encodePending(into:)`` when they are proposed.
+/// A service keeps its newest state in memory. ``updateFromPaxos()`` reads that state from the store after
+/// every commit that touches the service's prefix. The leader also keeps a pending state, the changes
+/// collected since the last commit, which ``encodePending(into:)`` encodes when they are proposed.
 ///
-/// A service is a class that inherits ``ServiceState``, and an extension for each of its subjects; each hook is
-/// written, under its name, where its subject is. A hook does no I/O, and reads time and randomness from
-/// `environment` only.
+/// A service is a subclass of ``ServiceState`` with one extension per topic, and each hook is implemented in
+/// the extension for its topic. A hook does no I/O, and takes time and randomness only from `environment`.
 ///
-/// Unlike Ceph's, a proposal is begun at the end of a turn, when every request that was waiting for the
-/// service has been carried out: so what waits while one round is in flight goes into the next one together.
+/// Unlike in Ceph, a proposal starts at the end of a turn, after every request that was waiting for the
+/// service has been handled. All requests that queue up during one round therefore share the next round.
 public protocol PaxosService: ServiceState {
     // MARK: State
 
-    /// Reads what has been committed since the last call: at the start, and after every commit that changes a
-    /// key of the service's own prefix. What else it reads from the store must have come with such a change.
-    /// May ask for a new bootstrap (`monitor.mustBootstrap`).
+    /// Reads the changes committed since the last call. Called at startup and after every commit that changes
+    /// a key under the service's own prefix, so any other key that the service reads must change in the same
+    /// commit. May request a bootstrap (`monitor.mustBootstrap`).
     func updateFromPaxos() throws
-    /// Drops whatever was read from the store, so that the next ``updateFromPaxos()`` reads it again even if the version
-    /// is the same. A sync replaces keys without commits.
+    /// Drops the state read from the store, so that the next ``updateFromPaxos()`` reads it again even if the
+    /// version is the same. A store sync replaces keys without commits.
     func forgetState()
-    /// Whether each commit leaves a value under its number. Otherwise only the number tells of it.
+    /// Whether each commit stores a value under its version number. Otherwise only the counter changes.
     var keepsVersions: Bool { get }
-    /// When the monitor starts: that what it will need later, and has not read yet, can be read.
+    /// Verifies at startup that the records that the service will need later, and has not read yet, are
+    /// readable.
     func checkNewest() throws
-    /// After every service has been updated.
+    /// Called after every service has been updated.
     func postPaxosUpdate()
 
     // MARK: Changes
 
-    /// A new cluster begins with a state of this service; false where it comes to be only when it is used.
+    /// Whether a new cluster starts with a version of this service; false if the first version is created on
+    /// first use.
     var hasInitialState: Bool { get }
-    /// Fills the pending state with a new cluster's beginning (`create_initial`).
+    /// Fills the pending state with a new cluster's initial state (`create_initial`).
     func createInitial() throws
     /// Makes the pending state equal to the committed one.
     func createPending() throws
-    /// Writes the pending state: versions, counters and all (`encode_pending`).
+    /// Encodes the pending state, including its version and counters (`encode_pending`).
     func encodePending(into transaction: inout StoreTransaction) throws
-    /// Reads what is to be proposed as a member of the quorum will, and throws where that fails.
+    /// Decodes a proposal as the quorum members will, and throws if that fails.
     func read(_ proposal: StoreTransaction) throws
-    /// Writes the whole state beside the increments, where the service does so (`encode_full`).
+    /// Encodes the full state in addition to the incrementals, if the service stores one (`encode_full`).
     func encodeFull(into transaction: inout StoreTransaction) throws
-    /// Whether a whole state is due beside the increments (`should_stash_full`).
+    /// Whether a full state is due in addition to the incrementals (`should_stash_full`).
     func shouldStashFull() -> Bool
     /// How long to gather changes before they are proposed; nil to go on gathering (`should_propose`).
     func proposalDelay() -> Duration?
-    /// Whether somebody waits for its changes: then they gather no longer than a version costs.
+    /// Whether clients wait for this service's changes. If so, the proposal interval adapts to the cost of a
+    /// version.
     var isAwaited: Bool { get }
-    /// What the newest version costs those who have to hear of it, spread over all of them.
+    /// The estimated total cost of the newest version to the subscribers that must process it.
     var costOfNews: Duration { get }
-    /// Whether its answers are long enough to be written beside the monitor's thread, and kept (``Documents``).
+    /// Whether the service's replies are large enough to be rendered off the monitor's thread and cached
+    /// (``Documents``).
     var isLarge: Bool { get }
-    /// Whether changes that come before the pending state is proposed go with it.
+    /// Whether further changes may join a pending state that is already due to be proposed.
     var gathersChanges: Bool { get }
-    /// Up to which version (excluded) it may be trimmed; 0 for nothing (`get_trim_to`).
+    /// The oldest version to keep; 0 to trim nothing (`get_trim_to`).
     func trimTarget() throws -> UInt64
-    /// What a trim erases besides versions and full maps.
+    /// Adds the changes that a trim needs besides erasing versions and full maps.
     func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws
 
     // MARK: Life
 
-    /// The monitor became leader or peon and Paxos is active (`on_active`).
+    /// Called when the monitor is leader or peon and Paxos is active (`on_active`).
     func onActive()
-    /// The monitor leaves the quorum (`on_restart`).
+    /// Called when the monitor leaves the quorum (`on_restart`).
     func onRestart()
     func onShutdown()
-    /// Every `mon_tick_interval` on the leader.
+    /// Called every `mon_tick_interval` on the leader.
     func tick()
-    /// The same on every member of the quorum, the leader too.
+    /// Called every `mon_tick_interval` on every quorum member, including the leader.
     func tickAsMember()
 
     // MARK: Requests
 
     /// The commands that read and change this service.
     static var commands: [Command] { get }
-    /// Whether messages of this kind are for it.
+    /// Whether this service handles messages of this type.
     func handles(_ message: any CephMessage) -> Bool
-    /// A message for this service. True if it was dealt with here, without changing anything.
+    /// Handles a message without changing any state. Returns false if the message must go on to
+    /// ``prepare(_:)``.
     func preprocess(_ request: Request) throws -> Bool
-    /// What the sender of a request has seen is newer than what is committed here.
+    /// Called when a request cannot be read at `version`, typically because its sender has seen a newer
+    /// version. Returns an outcome for the request, or nil to let it wait until the service is readable.
     func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome?
-    /// On the leader: whether a request may change the pending state now. Where not, it waits, or is refused.
+    /// On the leader: whether a request may change the pending state now. The service either queues the
+    /// request and returns false, or throws to refuse it.
     func mayChange(_ request: Request) throws -> Bool
-    /// The same on the leader, which may change the pending state.
+    /// Handles a message on the leader, where it may change the pending state.
     func prepare(_ request: Request) throws -> RequestOutcome
 
     // MARK: News
 
-    /// The health checks of what is committed: those that the service stored with ``encodeHealth(_:into:)``.
+    /// The health checks of the committed state, as the service stored them with ``encodeHealth(_:into:)``.
     func healthChecks() -> HealthCheckMap
-    /// What `ceph report` shows of it, in the object that is open.
+    /// Writes the service's section of `ceph report` into the formatter's open object.
     func dumpReport(to formatter: inout CephFormatter)
-    /// The same in parts, if some are large.
+    /// The service's section of `ceph report`, split into parts if some of them are large.
     func reportParts() -> [DocumentPart]
-    /// Sends a session news of what it subscribed to (`check_sub`).
+    /// Sends a session the updates that it has subscribed to (`check_sub`).
     func checkSubscriptions(of session: Session)
-    /// What else is due when there is news for everybody.
+    /// Called after updates have been sent to all subscribers.
     func newsWasSent()
 }
 
@@ -146,15 +152,15 @@ extension PaxosService {
 }
 
 extension PaxosService {
-    /// The service's state may be read as of `version` or later. One that has no initial state may sleep: there is
-    /// nothing to read then.
+    /// Whether the service's state may be read at `version` or later. A service without an initial state is
+    /// readable, and empty, before its first version.
     public func isReadable(_ version: UInt64 = 0) -> Bool {
         if lastCommitted == 0 { return !hasInitialState && paxos.isReadable() }
         return version <= lastCommitted && paxos.isReadable()
     }
 
-    /// Called after each commit that touched the prefix, and at the start.
-    /// - Parameter changes: nil where nobody knows what is new.
+    /// Updates the service at startup and after each commit that touched its prefix.
+    /// - Parameter changes: nil if the changes are not known.
     func refresh(_ changes: CommittedChanges? = nil) throws {
         if let changes {
             firstCommitted = changes.counter(name, "first_committed") ?? firstCommitted
@@ -167,7 +173,8 @@ extension PaxosService {
         }
         try Paxos.checkVersion(lastCommitted, name)
         if firstCommitted > lastCommitted {
-            // A counter of what may be trimmed: nobody loses anything if it waits, and the newest version is there.
+            // `first_committed` only controls trimming, so clamping it loses no data and leaves the newest
+            // version intact.
             environment.log(
                 -1, .mon,
                 "\(name)/first_committed is \(firstCommitted), above \(name)/last_committed, \(lastCommitted); "
@@ -182,12 +189,13 @@ extension PaxosService {
         monitor.documents.forget(self)
         forgetState()
         try refresh()
-        // Sessions outlive a short sync, and no commit will announce what it has brought.
+        // Sessions survive a short store sync, and no commit will announce the versions that the sync copied.
         guard monitor.state != .initializing, lastCommitted > 0 else { return }
         monitor.atEndOfTurn(.publish) { [self] in checkSubscriptions() }
     }
 
-    /// At the start of the monitor: that the newest version is there, and what the service needs of it.
+    /// Verifies at startup that the newest version, and the records that the service needs with it, are in
+    /// the store.
     func checkStored() throws {
         if keepsVersions, lastCommitted > 0, try value(lastCommitted) == nil {
             throw MonitorStartError(
@@ -202,7 +210,7 @@ extension PaxosService {
         for action in waitingForFinishedProposal.takeAll() { action(.again) }
     }
 
-    /// Sends news to all sessions that subscribed to it (`check_subs`).
+    /// Sends updates to all subscribed sessions (`check_subs`).
     func checkSubscriptions() {
         for session in monitor.sessionsInOrder { checkSubscriptions(of: session) }
         newsWasSent()

@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-// A committed value is for ever: what a member cannot read ends it, and every monitor that starts on such a store. So
-// what is proposed is read before, as a member will.
+// A committed value is permanent. If it cannot be decoded, every member exits, and so does every monitor that
+// starts on that store. The leader therefore decodes each proposal first, as the members will.
 
 extension StoreTransaction {
-    /// A record that is put, read again; nil where it is not put.
+    /// Decodes the record that this transaction puts under a key; nil if it puts none there.
     func record<T: CephDecodable>(_ type: T.Type = T.self, _ prefix: String, _ key: String) throws -> T? {
         for case .put(let stored, let value) in operations where stored.key == key && stored.prefix == prefix
         {
@@ -17,7 +17,7 @@ extension StoreTransaction {
 }
 
 extension PaxosService {
-    /// The value of the version that would follow.
+    /// Decodes the service's next version from a proposal.
     func next<T: CephDecodable>(_ type: T.Type = T.self, in proposal: StoreTransaction) throws -> T? {
         try proposal.record(T.self, name, String(lastCommitted + 1))
     }
@@ -31,11 +31,12 @@ extension OSDMapService {
             try next.apply(incremental)
             try checkReferences(of: incremental, next: next)
         }
-        // The stored bytes are partly copied from the last map's (`OSDMapWriter`), so now and then all of them are read.
+        // The stored bytes are partly copied from the previous map (`OSDMapWriter`), so every 64th map is
+        // decoded in full.
         if incremental.epoch % 64 != 0, readableMap == map.epoch, let made = committedNext?.map,
             made.epoch == incremental.epoch
         {
-            // What the last map has as well has been read.
+            // The parts shared with the previous map have already been decoded.
             let part = made.withoutParts(of: map).encodedWithCRC(features: made.encodingFeatures).bytes
             _ = try CephDecoder.decode(OSDMap.self, from: part, named: "osdmap/\(fullKey(lastCommitted + 1))")
         } else {

@@ -3,21 +3,21 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The state that every service has: its place in the store, and the progress of its changes. The hooks are in
-/// ``PaxosService``.
+/// The state common to all services: the store prefix, version counters and proposal progress. The hooks are
+/// in ``PaxosService``.
 open class ServiceState {
     public unowned let monitor: Monitor
-    /// Its prefix in the store: `osdmap`.
+    /// The service's prefix in the store, such as `osdmap`.
     public let name: String
 
-    /// What `NAME/first_committed` and `NAME/last_committed` say.
+    /// The values of `NAME/first_committed` and `NAME/last_committed`.
     public internal(set) var firstCommitted: UInt64 = 0
     public internal(set) var lastCommitted: UInt64 = 0
     public internal(set) var formatVersion: UInt64 = 0
 
-    /// The leader has a pending state.
+    /// Whether this monitor, as leader, has a pending state.
     public internal(set) var hasPending = false
-    /// It is being agreed on.
+    /// Whether a proposal of this service is in progress.
     public internal(set) var isProposing = false
     var proposalTimer: TimerID?
     var isProposalDue = false
@@ -25,11 +25,11 @@ open class ServiceState {
     var expected = ExpectedRequests()
     var waitingForFinishedProposal = Waiters()
     var waitingForCommit = Waiters()
-    /// The requests that the pending state carries out, as the proposed value names them.
+    /// The marks that identify the pending state's requests in the proposed value.
     var marks: [RequestMark] = []
-    /// Those that have changed it, here or as a part of what they ask of another service.
+    /// The requests that have changed the pending state, directly or as part of a change to another service.
     var changers: [Request] = []
-    /// How many rounds are still for one request each: among those that shared one was one that nobody could read.
+    /// How many more rounds are limited to one request each, to find the request that made a batch fail.
     var singleRounds = 0
 
     public required init(monitor: Monitor, name: String) {
@@ -41,7 +41,7 @@ open class ServiceState {
     public var store: any KeyValueReader { monitor.environment.store }
     var paxos: Paxos { monitor.paxos }
 
-    /// Paxos works, and no proposal of this service's own is under way.
+    /// Whether Paxos is running and this service has no proposal in progress.
     public var isActive: Bool { !isProposing && (paxos.isActive || paxos.isUpdating || paxos.isWriting) }
 
     func cancelProposalTimer() {
@@ -55,14 +55,14 @@ open class ServiceState {
     public func value(_ version: UInt64) throws -> ByteBuffer? { try value(String(version)) }
     public func number(_ key: String) throws -> UInt64 { try store.version(name, key) ?? 0 }
 
-    /// `full_N`
+    /// The key of a full state: `full_N`.
     public func fullKey(_ version: UInt64) -> String { "full_\(version)" }
 
     // MARK: Transactions
 
     public func putLastCommitted(_ version: UInt64, into transaction: inout StoreTransaction) {
         transaction.put(name, "last_committed", version: version)
-        // The first version of all also begins the series.
+        // The very first version also sets `first_committed`.
         if firstCommitted == 0 { transaction.put(name, "first_committed", version: version) }
     }
 
@@ -70,13 +70,13 @@ open class ServiceState {
         transaction.put(name, version, value)
     }
 
-    /// A whole state, and that it is the latest (`put_version_full`, `put_version_latest_full`).
+    /// Stores a full state and marks it as the latest (`put_version_full`, `put_version_latest_full`).
     public func putFull(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
         transaction.put(name, fullKey(version), value)
         putLatestFull(version, into: &transaction)
     }
 
-    /// That `full_VERSION` is the newest whole state (`put_version_latest_full`).
+    /// Marks `full_VERSION` as the latest full state (`put_version_latest_full`).
     public func putLatestFull(_ version: UInt64, into transaction: inout StoreTransaction) {
         transaction.put(name, "full_latest", version: version)
     }

@@ -1,19 +1,20 @@
 import CephEncoding
 import CephTypes
 
-/// The addresses that a monitor had before it moved, and who still comes by them: programs with an old `ceph.conf`.
+/// The addresses that a monitor had before it moved, and the clients that still use them because of an old
+/// `ceph.conf`.
 public struct FormerAddresses: Sendable {
     public private(set) var all: [EntityAddressVector] = []
-    /// When somebody last came by one of them.
+    /// When a client last connected to a former address.
     private(set) var lastUse = UTime.zero
-    /// `osd.3 at 10.0.0.3`, and when that was last.
+    /// When each client, such as `osd.3 at 10.0.0.3`, last connected to a former address.
     private(set) var visitors: [String: UTime] = [:]
-    /// Whether the monmap has other addresses for this monitor than it listens at.
+    /// Whether the monmap has new addresses for this monitor at which it does not listen yet.
     var hasSuccessor = false
-    /// What is on disk may be older than this.
+    /// Whether the file on disk is up to date.
     var isSaved = true
 
-    /// As many are remembered by name.
+    /// The maximum number of entries in `visitors`.
     static let mostVisitors = 1000
 
     public init() {}
@@ -23,7 +24,7 @@ public struct FormerAddresses: Sendable {
         (lastUse, isSaved) = (time, false)
     }
 
-    /// The monitor is there again.
+    /// Removes addresses to which the monitor has moved back.
     mutating func remove(_ addresses: EntityAddressVector) {
         guard all.contains(addresses) else { return }
         all.removeAll { $0 == addresses }
@@ -37,8 +38,9 @@ public struct FormerAddresses: Sendable {
         visitors[visitor] = time
     }
 
-    /// Who comes by the new address has the right `ceph.conf` by now. (Who has the old one comes by the old address, learns of
-    /// the new one, and comes again at once.)
+    /// Forgets a client that connected to the new address, since its `ceph.conf` is now correct. A client
+    /// with an old `ceph.conf` also reconnects there right after using a former address, so recent clients
+    /// are kept.
     mutating func arrivedElsewhere(_ visitor: String, at time: UTime) {
         guard let last = visitors[visitor], time.since(last) > .seconds(10) else { return }
         visitors[visitor] = nil
@@ -46,7 +48,8 @@ public struct FormerAddresses: Sendable {
     }
 }
 
-/// The file `former_addresses` beside the store: a monitor that starts again still listens there.
+/// The file `former_addresses` in the data directory lets a restarted monitor keep listening at those
+/// addresses.
 extension FormerAddresses {
     public static let file = "former_addresses"
 
@@ -73,14 +76,14 @@ extension FormerAddresses {
 extension Monitor {
     private var graceOfFormer: Duration { options.duration("mon_old_address_grace") }
 
-    /// The monitor has moved.
+    /// Records the old addresses after the monitor has moved.
     func keepAddresses(_ old: EntityAddressVector, insteadOf new: EntityAddressVector) {
         formerAddresses.remove(new)
         if graceOfFormer > .zero { formerAddresses.add(old, at: environment.now) }
         saveFormerAddresses()
     }
 
-    /// Somebody has proven who it is.
+    /// Records which address a newly authenticated peer connected to.
     func noteArrival(of session: Session) {
         guard !formerAddresses.all.isEmpty else { return }
         let now = environment.now
@@ -92,7 +95,7 @@ extension Monitor {
         }
     }
 
-    /// Gives the old addresses up once nobody has come by them for long enough.
+    /// Releases the former addresses once they have been unused for `mon_old_address_grace`.
     func tickFormerAddresses() {
         guard !formerAddresses.all.isEmpty else { return }
         if environment.now.since(formerAddresses.lastUse) > graceOfFormer {

@@ -8,7 +8,8 @@ import NIOCore
 extension Monitor {
     func keysChanged() { for session in sessionsInOrder { checkKey(of: session) } }
 
-    /// Ends a session whose key was removed or replaced; else takes over what the key's owner may do now.
+    /// Revokes a session whose key was removed or replaced; otherwise applies the entity's current
+    /// capabilities.
     func checkKey(of session: Session) {
         guard let key = session.provenKey, let keys = service(AuthService.self).keyServer else { return }
         guard let auth = keys.auth(of: session.authName),
@@ -23,7 +24,7 @@ extension Monitor {
             0, .mon,
             "\(session.authName) has another key now, or none: ending \(session.name) \(session.addresses)")
         session.revoke()
-        // A client that has removed its own key still gets the answer.
+        // The delay lets a client that has removed its own key receive the reply.
         _ = schedule(after: .seconds(1)) { [self] in
             guard state != .shutdown, !session.isAuthenticated, sessions[session.connection] === session
             else {

@@ -1,4 +1,4 @@
-/// Sessions begin and end.
+/// Opening, closing and expiring sessions.
 extension Monitor {
     public func sessionOpened(_ session: Session) {
         turn {
@@ -26,7 +26,7 @@ extension Monitor {
             10, .mon, "session \(connection.rawValue) of \(session.name) (\(session.authName)) is over")
     }
 
-    /// Ends a session from this side.
+    /// Closes a session and its connection.
     func end(_ session: Session) {
         forget(session.connection)
         environment.close(session.connection)
@@ -38,9 +38,9 @@ extension Monitor {
     /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
     var isOutForTooLong: Bool { leftQuorum.map { environment.monotonicTime >= $0 + patience } ?? false }
 
-    /// Sends clients elsewhere as soon as they have waited for long enough.
+    /// Schedules the closing of client sessions in case this monitor stays out of the quorum for too long.
     func watchPatience() {
-        // It leaves the quorum a moment after this.
+        // The margin is needed because the monitor leaves the quorum just after this call.
         _ = schedule(after: patience + .milliseconds(100)) { [self] in
             if state != .shutdown, isOutForTooLong { tickSessions() }
         }
@@ -55,8 +55,8 @@ extension Monitor {
         return session.timeout < now
     }
 
-    /// Closes sessions that have been silent for too long, and all of clients once this monitor has been out of the
-    /// quorum for too long (`Monitor::tick`).
+    /// Closes sessions that have been silent for too long, and all client sessions once this monitor has been
+    /// out of the quorum for too long (`Monitor::tick`).
     func tickSessions() {
         tickFormerAddresses()
         if isInQuorum {

@@ -4,15 +4,15 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// What sessions ask of the monitor itself: maps, versions, news.
+/// Requests that the monitor handles itself: the monmap, map versions and subscriptions.
 extension Monitor {
     /// `MMonGetMap`: sends the monmap (`send_latest_monmap`).
     func sendMonMap(to session: Session) {
         push(MMonMap(monMap: encoded(monmap, features: session.features)), to: session)
     }
 
-    /// Called when a client has proved who it is by messages. It gets the monmap if its own is old: programs
-    /// that begin wait for it.
+    /// Called when a client has authenticated through messages. Sends the monmap if the client's is outdated,
+    /// because starting clients wait for it.
     func sessionAuthenticated(_ session: Session, withMonMap epoch: UInt32) {
         environment.proved(session.connection)
         service(AuthService.self).noteKey(of: session)
@@ -21,20 +21,21 @@ extension Monitor {
         environment.log(10, .mon, "session \(session.name) authenticated as \(session.authName)")
     }
 
-    /// `MMonSubscribe` (`handle_subscribe`).
+    /// Handles `MMonSubscribe` (`handle_subscribe`).
     func subscribe(_ message: MMonSubscribe, _ request: Request) {
         let session = request.session
         if !message.hostname.isEmpty { session.remoteHost = message.hostname }
         environment.log(10, .mon, "\(session.name) subscribes: \(message)")
         for (name, item) in message.what where mayTell(session, of: name) {
-            // One level of the log at a time: the last one that was asked for.
+            // A session subscribes to one log level at a time, and the last request wins.
             if ClogType(subscription: name) != nil {
                 session.subscriptions = session.subscriptions.filter { ClogType(subscription: $0.key) == nil }
             }
             guard session.subscriptions.count < Self.mostSubscriptions || session.subscriptions[name] != nil
             else { break }
             session.subscribe(to: name, Subscription(next: item.start, isOneTime: item.isOneTime))
-            // An OSD that was sent a later epoch first, because a client named it, asks for those between.
+            // An OSD may have been sent a later epoch because a client named it, and now asks for the epochs
+            // between.
             if name == "osdmap", UInt64(session.osdEpoch) > item.start { session.osdEpoch = 0 }
         }
         // Older clients expect to renew their subscriptions.
@@ -49,10 +50,11 @@ extension Monitor {
         }
     }
 
-    /// There are a dozen names; only `kv:` and `mdsmap.` are followed by more.
+    /// The limit on subscriptions per session. There are about a dozen names; only `kv:` and `mdsmap.` take a
+    /// suffix.
     private static let mostSubscriptions = 256
 
-    /// Whether a session is told of what it subscribes to by that name.
+    /// Whether a session may receive updates for the named subscription.
     func mayTell(_ session: Session, of name: String) -> Bool {
         guard name != "monmap", name != "config" else { return true }
         guard name.utf8.count <= 1024, session.isCapable("mon", .read) else { return false }

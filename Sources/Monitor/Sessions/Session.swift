@@ -6,7 +6,7 @@ import NIOCore
 /// A peer that talks to this monitor (src/mon/Session.h: `MonSession`).
 public final class Session {
     public let connection: ConnectionID
-    /// Its name on the wire, as far as its key bears it out: `client.4123`, `osd.0`.
+    /// The peer's name on the wire, such as `client.4123` or `osd.0`, as far as authentication confirms it.
     public var name: EntityName
     /// The entity whose key the peer has.
     public var authName: AuthEntityName
@@ -14,35 +14,36 @@ public final class Session {
     /// The address that the peer's packets come from, because capabilities may name networks.
     public var socketAddress: EntityAddress
     public var features: CephFeatures
-    /// The monitor's former addresses, where the peer came by them.
+    /// The former addresses of this monitor to which the peer connected; nil if it used the current ones.
     public var reached: EntityAddressVector?
-    /// The host that the peer names as its own; empty until it does.
+    /// The hostname that the peer reports; empty until it does.
     public internal(set) var remoteHost = ""
     public var caps = MonCap()
     public var globalID: UInt64 = 0
-    /// Whether the peer has proven its identity.
+    /// Whether the peer has authenticated.
     public var isAuthenticated = false
-    /// The key that it has proved; nil for monitors, and where no keys are asked for.
+    /// The key with which the peer authenticated; nil for monitors, and if cephx is disabled.
     private(set) var provenKey: CryptoKey?
-    /// ``caps`` as they were read last.
+    /// The encoding from which ``caps`` was last parsed.
     private var encodedCaps: ByteBuffer?
-    /// Its exchange, which answers the `MAuth` messages by which it renews its tickets.
+    /// The exchange that handles the `MAuth` messages with which the peer renews its tickets.
     public var authentication = AuthMessageExchange()
     /// Subscriptions by name (`osdmap`, `monmap`, `log-info`, …).
     public var subscriptions: [String: Subscription] = [:]
-    /// Whether it has ever subscribed to the log or to keys. Few do, and each write would look through the subscriptions of all.
+    /// Whether the session has ever subscribed to the log or to `kv:` keys. Few sessions do, and the flag
+    /// saves searching every session's subscriptions on each write.
     private(set) var followsWrites = false
     /// The options that were sent last; nil before the first time.
     var options: CephMap<String, String>?
     /// The last OSD map epoch that was sent.
     public var osdEpoch: UInt32 = 0
-    /// In a stretched cluster: an OSD's that is known to be of this monitor's site.
+    /// In a stretch cluster: whether the peer is an OSD known to be in this monitor's site.
     var isAtHome = false
-    /// When the session is closed unless the peer is heard of.
+    /// The monotonic time at which the session is closed unless the peer sends something.
     public var timeout: Duration
     /// Set if a peon forwards this peer's requests: answers go back through that peon, to its request `tid`.
     public var proxy: Proxy?
-    /// The name of the peon.
+    /// The name of the forwarding peon.
     public var proxyName: String?
     /// When the session began.
     public let created: UTime
@@ -74,14 +75,14 @@ public final class Session {
         if name.hasPrefix("log-") || name.hasPrefix("kv:") { followsWrites = true }
     }
 
-    /// Takes over who it has proved to be, and what it may do here.
-    /// - Returns: false where it is not what it says; nothing has changed then.
+    /// Applies the peer's authenticated identity and capabilities.
+    /// - Returns: false, with the session unchanged, if the peer's claimed name does not match its key.
     public func accept(_ result: AuthResult) -> Bool {
         guard let proven = result.name(ofPeerSaying: name) else { return false }
         name = proven
         isAuthenticated = true
         authName = result.entityName
-        // What it says that it is counts as far as its key bears that out.
+        // The claimed entity type is accepted only if the key confirms it.
         if !result.proves(name.type) { name = EntityName(.client, name.number) }
         if name.type == .osd, let number = Int64(authName.id) { name.number = number }
         globalID = result.globalID
@@ -91,15 +92,16 @@ public final class Session {
         return true
     }
 
-    /// It has proved the key that only monitors have.
+    /// Marks the peer as authenticated with the `mon.` key.
     public func acceptMonitor() {
         isAuthenticated = true
         authName = AuthEntityName(.mon)
         caps = .allowAll
     }
 
-    /// - Parameter encoded: as keys and tickets hold them.
-    /// - Returns: whether they are others than before.
+    /// Replaces the session's capabilities.
+    /// - Parameter encoded: the capabilities as keyrings and tickets encode them.
+    /// - Returns: whether the capabilities have changed.
     @discardableResult
     func takeCapabilities(_ encoded: ByteBuffer) -> Bool {
         guard encoded != encodedCaps else { return false }
@@ -109,7 +111,7 @@ public final class Session {
         return true
     }
 
-    /// Its key counts no more: it may do nothing but prove another.
+    /// Removes all rights after the peer's key became invalid. The peer can only authenticate again.
     func revoke() {
         isAuthenticated = false
         provenKey = nil
@@ -128,7 +130,7 @@ public final class Session {
 public struct Subscription: Hashable, Sendable {
     /// The first version that the session lacks.
     public var next: UInt64
-    /// Whether it ends after one answer.
+    /// Whether the subscription ends after one update.
     public var isOneTime: Bool
 
     public init(next: UInt64, isOneTime: Bool) {
