@@ -1,5 +1,5 @@
 extension Bool {
-    /// A boolean as Ceph's options write it.
+    /// Parses a boolean in the syntax of Ceph's options.
     init?(cephOption text: String) {
         switch text.lowercased() {
         case "true", "yes", "on", "1": self = true
@@ -25,8 +25,8 @@ extension Int {
     }
 }
 
-/// Assigns a value that was understood.
-/// - Returns: false if it is nil.
+/// Assigns a parsed value to an option.
+/// - Returns: false if the value is nil.
 func assign<T>(_ value: T?, to option: inout T) -> Bool {
     guard let value else { return false }
     option = value

@@ -1,20 +1,21 @@
-/// A database on disk that is open for writing, whichever library keeps it.
+/// An on-disk database that is open for writing, with either engine.
 ///
 /// Any thread may read and write.
 public protocol DatabaseStore: KeyValueStore, Sendable {
-    /// The database folder.
+    /// The database directory.
     var path: String { get }
-    /// Counts since the store was opened.
+    /// The store's counters since it was opened.
     var counters: StoreCounters { get }
-    /// A property of the library's: `leveldb.stats`, `rocksdb.stats`, …; nil for an unknown name.
+    /// Returns a property of the engine, such as `leveldb.stats` or `rocksdb.stats`; nil for an unknown name.
     func property(_ name: String) -> String?
 }
 
-/// A new database that gets its keys in order. It exists only when `finish` returns.
+/// Builds a new database from keys in ascending order. The database exists only once `finish` returns.
 public protocol DatabaseBuilder: AnyObject {
+    /// Adds a key and its value.
     /// - Parameters:
-    ///   - key: prefix, zero, key; after the previous one.
-    ///   - value: its bytes.
+    ///   - key: a combined key (prefix, zero byte, key) that sorts after the previous one.
+    ///   - value: the bytes of the value.
     func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) throws
     /// Completes the database on the disk.
     func finish() throws

@@ -4,15 +4,14 @@ import CephEncoding
     import Glibc
 #endif
 
-/// What a disk has, in bytes.
+/// The total and free space of a file system, in bytes.
 package struct DiskSpace: Sendable {
     package let total: UInt64
     package let free: UInt64
 
     package init(total: UInt64, free: UInt64) { (self.total, self.free) = (total, free) }
 
-    /// - Parameter folder: on that disk.
-    /// - Returns: nil where the disk can't be asked.
+    /// Reads the space of the file system that holds `folder`. Fails if `statvfs` does, or reports no blocks.
     package init?(of folder: String) {
         var disk = statvfs()
         guard statvfs(folder, &disk) == 0, disk.f_blocks > 0 else { return nil }
@@ -21,13 +20,14 @@ package struct DiskSpace: Sendable {
     }
 }
 
-/// Room that a monitor keeps aside on a disk that fills up: a file in its data folder. On a full disk a database can't free
-/// anything, because a deletion is written too, and so is what a compaction keeps. Without this file there is room for both.
+/// Disk space that a monitor reserves with a file in its data directory. A database cannot free space on a
+/// full disk, because deletions and compactions both write. Deleting the reserve file leaves enough space for
+/// them.
 package struct DiskReserve: Sendable {
     package let path: String
     private let folder: String
 
-    /// - Parameter folder: the monitor's data folder.
+    /// - Parameter folder: the monitor's data directory.
     package init(folder: String) {
         self.folder = folder
         path = "\(folder)/reserve"
@@ -35,8 +35,8 @@ package struct DiskReserve: Sendable {
 
     package var exists: Bool { access(path, F_OK) == 0 }
 
-    /// Sets `size` bytes aside.
-    /// - Returns: whether the file system has done it.
+    /// Reserves `size` bytes.
+    /// - Returns: whether the file system allocated them.
     package func make(_ size: UInt64) -> Bool {
         let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
         guard file >= 0 else { return false }
@@ -46,12 +46,13 @@ package struct DiskReserve: Sendable {
         return isMade
     }
 
-    /// Gives the room back.
-    /// - Returns: whether there was any.
+    /// Releases the reserved space.
+    /// - Returns: whether there was a reserve.
     @discardableResult
     package func giveUp() -> Bool { unlink(path) == 0 }
 
-    /// Gives the room back where less than `needed` bytes are left. That is only worked out if there is any.
+    /// Releases the reserved space if fewer than `needed` bytes are free. `needed` is evaluated only if there
+    /// is a reserve.
     @discardableResult
     package func giveUp(ifLeft needed: @autoclosure () -> UInt64) -> Bool {
         guard exists, let space = DiskSpace(of: folder), space.free < needed() else { return false }

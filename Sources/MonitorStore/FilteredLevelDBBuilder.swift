@@ -1,6 +1,6 @@
-/// A new LevelDB database whose tables have filters, which only LevelDB itself makes.
+/// Builds a LevelDB database whose tables have Bloom filters, which only the LevelDB library can write.
 final class FilteredLevelDBBuilder: DatabaseBuilder {
-    /// Bytes that go into LevelDB at a time.
+    /// The number of bytes per write batch.
     private static let batchSize = 1 << 20
 
     private let folder: UnfinishedFolder

@@ -4,19 +4,21 @@ import DatabaseReader
     import Glibc
 #endif
 
-/// The files in a database's folder.
+/// The files in a database directory.
 package enum FolderContents {
-    /// Empty if the folder does not exist.
+    /// Lists the file names; empty if the directory cannot be read.
     static func names(_ path: String) -> [String] { (try? namesOfFiles(in: path)) ?? [] }
 
-    /// The engine that wrote a database last; nil if the folder has none. RocksDB leaves an IDENTITY in each.
+    /// The engine that last wrote the database; nil if the directory holds none. RocksDB always leaves an
+    /// IDENTITY file.
     static func engine(of path: String) -> StoreEngine? {
         let names = names(path)
         guard names.contains("CURRENT") else { return nil }
         return names.contains { $0 == "IDENTITY" || $0.hasPrefix("OPTIONS-") } ? .rocksdb : .leveldb
     }
 
-    /// Refuses a database of the other engine. RocksDB would open some of LevelDB's, and end the process on others.
+    /// Refuses a database of the other engine. RocksDB would open some LevelDB databases, and abort on
+    /// others.
     static func refuseOther(than engine: StoreEngine, _ path: String) throws {
         guard let found = self.engine(of: path), found != engine else { return }
         throw StoreError(
@@ -25,7 +27,7 @@ package enum FolderContents {
                 + found.rawValue)
     }
 
-    /// Removes a folder with its files and the folders in it (`lost`).
+    /// Removes a directory with its files and subdirectories, such as `lost`.
     package static func remove(_ path: String) {
         for name in names(path) where unlink("\(path)/\(name)") != 0 && errno == EISDIR {
             remove("\(path)/\(name)")

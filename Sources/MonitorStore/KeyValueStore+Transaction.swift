@@ -4,10 +4,10 @@ import NIOCore
 extension KeyValueStore {
     /// Applies a transaction: its puts and erasures in one batch, then its compactions.
     ///
-    /// A range of keys to erase means those that the store had before the transaction.
+    /// A range erasure covers the keys that the store had before the transaction.
     /// - Parameters:
-    ///   - transaction: all of it is applied, or nothing.
-    ///   - sync: whether it must be on the disk before this returns.
+    ///   - transaction: the changes, which are applied atomically.
+    ///   - sync: whether the changes must be on disk before this returns.
     public func apply(_ transaction: StoreTransaction, sync: Bool = true) throws {
         var batch = WriteBatch()
         try append(transaction, to: &batch)
@@ -63,7 +63,7 @@ extension KeyValueStore {
         try compact(from: range.from, to: range.to)
     }
 
-    /// Frees that space in the whole store.
+    /// Frees the space of overwritten and erased values in the whole store.
     public func compactAll() throws { try compact(from: nil, to: nil) }
 
     /// Erases every key of a prefix.

@@ -14,15 +14,16 @@ public protocol KeyValueReader: AnyObject {
     func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64
 }
 
-/// Walks over keys in the database's order (bytes of prefix, zero, key).
+/// Iterates over keys in database order, which is the byte order of the combined key (prefix, zero byte,
+/// key).
 public protocol StoreCursor: AnyObject {
-    /// Whether it is at a key. A new cursor is at none.
+    /// Whether the cursor is positioned at a key. A new cursor is not.
     var isValid: Bool { get }
     /// Goes to the first key of the store.
     func seekToFirst() throws
     /// Goes to the first key that is not before `key` (a combined key).
     func seek(_ key: [UInt8]) throws
-    /// Goes to the next key. After the last one, the cursor is at none.
+    /// Moves to the next key. After the last key, the cursor becomes invalid.
     func next() throws
     /// The combined key. The view is valid until the cursor moves.
     var rawKey: UnsafeRawBufferPointer { get }
@@ -44,7 +45,7 @@ public protocol KeyValueStore: KeyValueReader {
 
 /// Puts and erasures that belong together, in order.
 public struct WriteBatch {
-    /// Keys are combined ones: prefix, zero, key.
+    /// A put or an erasure. Keys are combined keys: prefix, zero byte, key.
     public enum Operation {
         /// Gives a key a value, whether or not it has one.
         case put(key: [UInt8], value: ByteBuffer)
@@ -52,7 +53,7 @@ public struct WriteBatch {
         case erase(key: [UInt8])
     }
 
-    /// In the order in which they are applied.
+    /// The operations, in the order in which they are applied.
     public private(set) var operations: [Operation] = []
     /// Bytes of all keys and values.
     public private(set) var size = 0
@@ -60,23 +61,25 @@ public struct WriteBatch {
     /// An empty batch.
     public init() {}
 
-    /// Whether it changes nothing.
+    /// Whether the batch has no operations.
     public var isEmpty: Bool { operations.isEmpty }
 
+    /// Adds a put.
     /// - Parameters:
-    ///   - key: prefix, zero, key.
-    ///   - value: its readable bytes.
+    ///   - key: a combined key (prefix, zero byte, key).
+    ///   - value: a buffer whose readable bytes are the value.
     public mutating func put(_ key: [UInt8], _ value: ByteBuffer) {
         operations.append(.put(key: key, value: value))
         size += key.count + value.readableBytes
     }
 
-    /// The same for a key of two parts.
+    /// Adds a put for a ``StoreKey``.
     public mutating func put(_ key: StoreKey, _ value: ByteBuffer) {
         put(key.combined, value)
     }
 
-    /// - Parameter key: prefix, zero, key.
+    /// Adds an erasure.
+    /// - Parameter key: a combined key (prefix, zero byte, key).
     public mutating func erase(_ key: [UInt8]) {
         operations.append(.erase(key: key))
         size += key.count
@@ -124,7 +127,7 @@ extension KeyValueReader {
         }
     }
 
-    /// The keys of a prefix in order, without it.
+    /// Returns the keys under a prefix in order, without the prefix.
     public func keys(of prefix: String) throws -> [String] {
         var keys: [String] = []
         try forEach(prefix: prefix) { _, key, _ in

@@ -1,21 +1,21 @@
 /// The options that Ceph exposes for a monitor's LevelDB (`leveldb_*`, in older releases
 /// `mon_leveldb_*`), with the defaults of 16.2, except `paranoid`. Zero leaves LevelDB's own default.
 public struct LevelDBOptions: Sendable {
-    /// Bytes kept in memory, and in the log, before they become a table.
+    /// The bytes kept in memory, and in the write-ahead log, before they are flushed to a table.
     public var writeBufferSize = 8 << 20
     /// Bytes of uncompressed blocks that are kept for reading.
     public var cacheSize = 128 << 20
     /// Bytes of a block before compression.
     public var blockSize = 0
-    /// Bits a key of the filter that spares look-ups.
+    /// Bloom filter bits per key; 0 for no filter.
     public var bloomSize = 0
-    /// Snappy.
+    /// Whether blocks are compressed with Snappy.
     public var compression = true
     /// Verify checksums in log replay and compactions. Without it, a compaction gives corrupt data a valid checksum.
     public var paranoid = true
-    /// Tables that are kept open.
+    /// The maximum number of open files.
     public var maxOpenFiles = 0
-    /// Makes a database where there is none, instead of refusing.
+    /// Whether to create the database if it does not exist.
     public var createIfMissing = false
 
     /// The defaults of 16.2.

@@ -7,7 +7,7 @@ import NIOCore
     import Glibc
 #endif
 
-/// A store that is open for writing, through LevelDB itself. LevelDB holds the folder's lock meanwhile.
+/// A store that is open for writing through the LevelDB library, which holds the directory's lock meanwhile.
 ///
 /// Any thread may read and write: nothing here changes after `init`, and LevelDB does its own locking.
 public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
@@ -19,10 +19,11 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     public let path: String
     public let counters = StoreCounters(.leveldb)
 
+    /// Opens the database.
     /// - Parameters:
-    ///   - path: the database folder (`…/store.db`).
-    ///   - options: LevelDB's, by Ceph's names.
-    /// - Throws: ``StoreError``; its kind is `locked` where another process has the store open.
+    ///   - path: the database directory (`…/store.db`).
+    ///   - options: the LevelDB options.
+    /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public init(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
         self.path = path
         try StoreHolder.refuse(path)
@@ -92,7 +93,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         }
     }
 
-    /// A batch that is filled without copies on this side, for moving many keys.
+    /// Returns a writer that fills LevelDB's batch without an intermediate copy, for moving many keys.
     public func makeBatchWriter() -> BatchWriter { BatchWriter(self) }
 
     /// Collects puts inside LevelDB until they are committed.
@@ -104,14 +105,15 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
 
         deinit { leveldb_writebatch_destroy(batch) }
 
+        /// Adds a put. Key and value are copied.
         /// - Parameters:
-        ///   - key: prefix, zero, key.
-        ///   - value: copied, as the key is.
+        ///   - key: a combined key (prefix, zero byte, key).
+        ///   - value: the bytes of the value.
         public func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) {
             leveldb_writebatch_put(batch, key.charPointer, key.count, value.charPointer, value.count)
         }
 
-        /// Writes what was put since the last time.
+        /// Writes the puts added since the last commit.
         public func commit(sync: Bool) throws {
             try store.write(batch, sync: sync)
             leveldb_writebatch_clear(batch)

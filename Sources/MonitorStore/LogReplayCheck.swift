@@ -23,8 +23,8 @@ package struct LogReplayCheck {
         }
     }
 
-    /// Removes the zeros that a power loss left in place of the end of the last record. A paranoid engine would
-    /// take that record for corrupt.
+    /// Truncates each log at a last record whose end a power loss replaced with zeros. A paranoid engine
+    /// would report that record as corrupt.
     func trimTornTails() throws {
         for (name, offset) in snapshot.snapshot.zeroFilledTails {
             let file = "\(path)/\(name)"

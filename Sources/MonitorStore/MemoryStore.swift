@@ -1,9 +1,9 @@
 import CephEncoding
 import NIOCore
 
-/// A store in memory, with the order and the meaning of the one on disk.
+/// An in-memory store with the same key order and semantics as an on-disk store.
 public final class MemoryStore: KeyValueStore {
-    /// Sorted by key. A cursor keeps the array that it began with.
+    /// The entries, sorted by key. A cursor keeps the array that it started with.
     private var entries: [(key: [UInt8], value: [UInt8])] = []
 
     /// An empty store.

@@ -6,14 +6,14 @@ import LevelDBWriter
     import Glibc
 #endif
 
-/// A monitor's data folder: `store.db` and the small files beside it.
+/// A monitor's data directory: `store.db` and the small files next to it.
 public struct MonitorDirectory: Sendable {
-    /// The folder itself; nil where only a database was given.
+    /// The data directory; nil if only a database was given.
     public let path: String?
-    /// The database's folder.
+    /// The database directory.
     public let database: String
 
-    /// - Parameter path: the data folder, or its `store.db`.
+    /// - Parameter path: the data directory, or its `store.db`.
     public init(path: String) throws {
         let path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
         guard Self.isFolder(path) else {
@@ -35,15 +35,16 @@ public struct MonitorDirectory: Sendable {
         try refuseOtherBackends()
     }
 
-    /// Whether an error means that files of the database are damaged or lost, so that the rest can be salvaged.
+    /// Whether an error means that database files are corrupt or missing, so that the rest can be salvaged.
     public func canBeSalvaged(after error: StoreError) -> Bool {
         guard error.kind == .notAStore else { return error.kind == .corruption }
-        // Without CURRENT it does not look like a database.
+        // A database that has lost its CURRENT file is reported as `notAStore`.
         let names = (try? namesOfFiles(in: database)) ?? []
         return names.contains { $0.hasPrefix("MANIFEST-") || $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }
     }
 
-    /// Why a folder is no store: mostly it is the one above, or somebody else's.
+    /// Explains why a directory is not a store. Usually it is the parent directory, or belongs to another
+    /// user.
     private static func complaint(about path: String) -> StoreError {
         guard access(path, R_OK | X_OK) == 0 else {
             return StoreError(
@@ -65,9 +66,9 @@ public struct MonitorDirectory: Sendable {
         self.database = database
     }
 
-    /// Makes the folder of a new store.
+    /// Creates the data directory of a new store.
     /// - Parameters:
-    ///   - path: an empty folder, or one that does not exist yet.
+    ///   - path: an empty directory, or one that does not exist yet.
     ///   - engine: the engine of the new database.
     public static func create(path: String, engine: StoreEngine = .leveldb) throws -> MonitorDirectory {
         let existed = access(path, F_OK) == 0
@@ -86,7 +87,7 @@ public struct MonitorDirectory: Sendable {
     }
 
     /// Removes a new store, except its database, which must be gone already.
-    /// - Parameter keepingFolder: keeps the folder itself, because it existed before.
+    /// - Parameter keepingFolder: whether to keep the directory itself, because it existed before.
     public func discard(keepingFolder: Bool) {
         guard let path else { return }
         for name in Self.smallFiles { unlink("\(path)/\(name)") }
@@ -100,7 +101,7 @@ public struct MonitorDirectory: Sendable {
                 .inputOutput, "\(path) holds a store already: give a path that does not exist yet")
         }
         do {
-            // A file system of its own has this folder even when it is empty.
+            // The root of a file system has `lost+found` even when it is otherwise empty.
             let names = try namesOfFiles(in: path).filter { $0 != "lost+found" }
             guard let name = names.min() else { return }
             throw StoreError(
@@ -114,9 +115,8 @@ public struct MonitorDirectory: Sendable {
         StoreError(.inputOutput, "\(path): \(String(cString: strerror(errno)))")
     }
 
-    /// Makes a new folder's name, the names in it, and the small files durable. The database syncs its own
-    /// files.
-    /// - Parameter path: the data folder, or a database alone.
+    /// Syncs a new directory, its parent and its small files. The database syncs its own files.
+    /// - Parameter path: the data directory, or a database alone.
     public static func sync(path: String) throws {
         do {
             for name in smallFiles where access("\(path)/\(name)", F_OK) == 0 {
@@ -129,7 +129,7 @@ public struct MonitorDirectory: Sendable {
         }
     }
 
-    /// The files that a monitor keeps beside its store. The last three belong to 17 and later.
+    /// The files that a monitor keeps next to its store. The last three exist since Ceph 17.
     public static let smallFiles = [
         "keyring", "kv_backend", "min_mon_release", "ceph_version_when_created", "created_at",
         "external_log_to",
@@ -142,8 +142,8 @@ public struct MonitorDirectory: Sendable {
     /// number.
     public var minMonRelease: String? { firstLine(of: "min_mon_release") }
 
-    /// The release in whose forms the cluster's monitors write: that of `min_mon_release`. Stores without that file, or
-    /// older than our records' forms, count as 16.2.
+    /// The release whose encodings the cluster's monitors write, taken from `min_mon_release`. A store
+    /// without that file, or from an older release, counts as 16.2.
     public var level: CephRelease {
         let release = minMonRelease.flatMap {
             CephRelease(name: $0) ?? UInt8($0).map(CephRelease.init(rawValue:))
@@ -151,10 +151,11 @@ public struct MonitorDirectory: Sendable {
         return max(release ?? .pacific, .pacific)
     }
 
-    /// The path of the monitor's own key.
+    /// The path of the monitor's keyring.
     public var keyringPath: String? { path.map { "\($0)/keyring" } }
 
-    /// The engine that `kv_backend` names. Without that file, the database's files tell.
+    /// The engine that `kv_backend` names. Without that file, the engine is detected from the database's
+    /// files.
     public var engine: StoreEngine {
         if let engine = backend.flatMap(StoreEngine.init) { return engine }
         return FolderContents.engine(of: database) ?? .leveldb

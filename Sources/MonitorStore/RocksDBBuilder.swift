@@ -4,15 +4,15 @@ import CRocksDB
     import Glibc
 #endif
 
-/// A new RocksDB database that gets its keys in order. Nothing is logged, and no key is written twice: RocksDB moves
-/// tables that don't overlap to lower levels without rewriting them.
+/// Builds a RocksDB database from keys in ascending order. No write-ahead log is used, and no key is written
+/// twice: RocksDB moves tables that do not overlap to lower levels without rewriting them.
 ///
-/// RocksDB could also take over tables that were made outside of it, which is faster. But such tables don't name their
-/// column family, and RocksDB's repair, which is also Ceph's, drops them.
+/// Ingesting externally written tables would be faster. But such tables do not name their column family, so
+/// RocksDB's repair, which Ceph also uses, drops them.
 ///
-/// The database has another name until it is complete.
+/// The database has a temporary name until it is complete.
 public final class RocksDBBuilder: DatabaseBuilder {
-    /// Bytes that go into RocksDB at a time.
+    /// The number of bytes per write batch.
     private static let batchSize = 1 << 20
 
     private let folder: UnfinishedFolder
@@ -21,10 +21,11 @@ public final class RocksDBBuilder: DatabaseBuilder {
     private let unlogged: OpaquePointer = rocksdb_writeoptions_create()
     private var size = 0
 
+    /// Starts a new database.
     /// - Parameters:
-    ///   - path: the database folder: absent or empty.
-    ///   - options: RocksDB's, by Ceph's names.
-    /// - Throws: ``StoreError`` if anything is there already.
+    ///   - path: the database directory, which must be absent or empty.
+    ///   - options: the RocksDB options.
+    /// - Throws: ``StoreError`` if the directory is not empty.
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         rocksdb_writeoptions_disable_WAL(unlogged, 1)
         folder = try UnfinishedFolder(for: path)
@@ -36,7 +37,7 @@ public final class RocksDBBuilder: DatabaseBuilder {
     deinit {
         rocksdb_writeoptions_destroy(unlogged)
         rocksdb_writebatch_destroy(batch)
-        // Before its folder goes.
+        // Close the database before its directory is removed.
         store = nil
     }
 

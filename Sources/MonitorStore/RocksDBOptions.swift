@@ -6,23 +6,24 @@ public struct RocksDBOptions: Sendable {
         "write_buffer_size=33554432,compression=kNoCompression,level_compaction_dynamic_level_bytes=true"
     /// Bytes of uncompressed blocks that are kept for reading.
     public var cacheSize = 512 << 20
-    /// The cache has as many parts as two to this power, each with a lock of its own.
+    /// The base-2 logarithm of the number of cache shards. Each shard has its own lock.
     public var cacheShardBits = 4
-    /// Bits a key of the filter that spares look-ups; 0 makes none.
+    /// Bloom filter bits per key; 0 for no filter.
     public var bloomBits = 20
     /// Whether many erasures close to each other make RocksDB compact a table.
     public var compactsOnDeletion = true
-    /// The number of neighbouring entries that are looked at for that.
+    /// The number of consecutive entries in which `compactsOnDeletion` counts erasures.
     public var deletionWindow = 32768
-    /// The number of erasures among them that is enough.
+    /// The number of erasures within the window that triggers a compaction.
     public var deletionTrigger = 16384
-    /// Makes a database if there is none, instead of refusing.
+    /// Whether to create the database if it does not exist.
     public var createIfMissing = false
     /// Options of tables, by RocksDB's names.
     private var table = [
         "block_size": "4096", "metadata_block_size": "4096", "cache_index_and_filter_blocks": "true",
-        // The newest forms that RocksDB 6.1 reads too, and so every Ceph since 14. Its library for any processor, as
-        // Debian has it, computes CRC32C in software: a third of a compaction's time.
+        // These are the newest formats that RocksDB 6.1, and so every Ceph since 14, can read. CRC32C is
+        // avoided because portable builds of RocksDB, such as Debian's, compute it in software, which takes a
+        // third of a compaction's time.
         "format_version": "4", "checksum": "kxxHash64",
     ]
 
@@ -51,7 +52,7 @@ public struct RocksDBOptions: Sendable {
         ] + tableSizes.keys + tableFlags.keys
 
     /// Sets one of Ceph's options by its name.
-    /// - Returns: false if there is no such option or the value is none for it.
+    /// - Returns: false if the option is unknown or the value is invalid.
     public mutating func set(_ name: String, to text: String) -> Bool {
         if let option = Self.tableSizes[name] {
             return setTable(option, Int(cephOption: text).map(String.init))
@@ -93,7 +94,7 @@ public struct RocksDBOptions: Sendable {
         let tableText = table.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         return [
             "block_based_table_factory={\(tableText.joined(separator: ";"))}",
-            // RocksDB's log is a file in the database's folder: only warnings, and only two of them.
+            // RocksDB's info log is in the database directory, so keep only warnings and only two files.
             "info_log_level=WARN_LEVEL", "keep_log_file_num=2", "stats_dump_period_sec=0",
             Self.separated(settings),
         ].joined(separator: ";")

@@ -1,10 +1,10 @@
 import CRocksDB
 
-/// RocksDB's options, made of ours.
+/// Owns the native RocksDB options built from ``RocksDBOptions``.
 final class RocksDBResources {
     let options: OpaquePointer
 
-    /// - Throws: ``StoreError`` for a setting that RocksDB does not know, in its words.
+    /// - Throws: ``StoreError`` with RocksDB's message if RocksDB rejects a setting.
     init(_ settings: RocksDBOptions) throws {
         let base: OpaquePointer = rocksdb_options_create()
         defer { rocksdb_options_destroy(base) }
@@ -37,7 +37,7 @@ enum RocksDB {
 }
 
 extension StoreError {
-    /// Sorts RocksDB's own messages: «Corruption: …», «IO error: …», «Invalid argument: …».
+    /// Classifies RocksDB's own messages: «Corruption: …», «IO error: …», «Invalid argument: …».
     init(rocksDBMessage message: String) {
         if message.hasPrefix("Corruption") {
             self.init(.corruption, message)

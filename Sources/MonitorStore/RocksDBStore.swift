@@ -2,7 +2,7 @@ import CRocksDB
 import CephEncoding
 import NIOCore
 
-/// A store that is open for writing, through RocksDB itself. RocksDB holds the folder's lock meanwhile.
+/// A store that is open for writing through the RocksDB library, which holds the directory's lock meanwhile.
 ///
 /// Any thread may read and write: nothing here changes after `init`, and RocksDB does its own locking.
 public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
@@ -14,9 +14,10 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     public let path: String
     public let counters = StoreCounters(.rocksdb)
 
+    /// Opens the database.
     /// - Parameters:
-    ///   - path: the database folder (`…/store.db`).
-    ///   - options: RocksDB's, by Ceph's names.
+    ///   - path: the database directory (`…/store.db`).
+    ///   - options: the RocksDB options.
     /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         self.path = path
@@ -130,7 +131,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
 
 /// RocksDB's iterators see the store as it was when they were made, without a snapshot.
 private final class RocksDBCursor: StoreCursor {
-    /// Must outlive the iterator.
+    /// The store is retained because it must outlive the iterator.
     private let store: RocksDBStore
     private let options: OpaquePointer
     private let iterator: OpaquePointer

@@ -1,25 +1,26 @@
 import DatabaseReader
 
-/// The readable contents of a damaged database, for one walk that copies them to a new one. No value appears whose checksum
-/// is wrong, but older values can, where the newest are lost.
+/// The readable contents of a corrupt database, for a single pass that copies them to a new database. Values
+/// with a bad checksum are never returned, but an older value can appear if the newest one is lost.
 public final class SalvagedStore {
     private let salvage: DatabaseSalvage
-    /// Keys that the walk has passed, and of which newer changes may be lost.
+    /// The keys seen so far whose newer changes may have been lost.
     private var old: Set<StoreKey> = []
 
-    /// - Parameter path: the database folder (`…/store.db`), in which no process writes.
-    /// - Throws: ``StoreError`` if the system refuses to read a file.
+    /// - Parameter path: the database directory (`…/store.db`), to which no process may be writing.
+    /// - Throws: ``StoreError`` if a file cannot be read.
     public init(path: String) throws {
         salvage = try translated { try DatabaseSalvage(path: path) }
     }
 
-    /// The parts that can't be read; all of them are known after a whole walk.
+    /// The unreadable parts of the database. The list is complete after a full pass.
     public var lostParts: [LostPart] { salvage.lost }
 
     /// Whether a newer value of the key may have been lost.
     public func mayBeOld(_ key: StoreKey) -> Bool { salvage.hasLostTables || old.contains(key) }
 
-    /// The keys that were written or deleted in lost parts of the logs, if nothing newer of them was found.
+    /// The keys that were written or deleted in lost parts of the logs, and for which no newer value was
+    /// found.
     public var lostKeys: [StoreKey] {
         var seen: Set<StoreKey> = []
         return
@@ -32,7 +33,7 @@ public final class SalvagedStore {
         salvage.lost.flatMap(\.keys).map { $0.withUnsafeBytes { StoreKey(combined: $0) } }
     }
 
-    /// A cursor for one walk from the first key on.
+    /// Returns a cursor for a single pass from the first key.
     public func makeCursor() -> any StoreCursor {
         let named = Set(names)
         return Cursor(salvage.makeCursor()) { [self] cursor in

@@ -2,16 +2,16 @@ import CephEncoding
 import DatabaseReader
 import NIOCore
 
-/// A store as its files are at one moment, read without touching them: no lock, no recovery, no write. The
-/// folder may be on a read-only mount, and a running monitor may go on writing to it.
+/// A point-in-time view of a store that never modifies its files: no lock, no recovery, no write. The
+/// directory may be on a read-only mount, and a running monitor may keep writing to it.
 public final class SnapshotStore: KeyValueReader {
-    /// The database as LevelDB's files have it.
+    /// The underlying snapshot of the database files.
     public let snapshot: DatabaseSnapshot
 
+    /// Opens a snapshot.
     /// - Parameters:
-    ///   - path: the database folder (`…/store.db`).
-    ///   - verifyChecksums: whether to verify each block of a table that is read. The log's are always
-    ///     verified.
+    ///   - path: the database directory (`…/store.db`).
+    ///   - verifyChecksums: whether to verify each table block that is read. Logs are always verified.
     /// - Throws: ``StoreError``.
     public init(path: String, verifyChecksums: Bool = true) throws {
         do {
@@ -46,7 +46,7 @@ public final class SnapshotStore: KeyValueReader {
     }
 }
 
-/// Passes on the reader's errors as this module's.
+/// Runs `body`, and converts the reader's errors to ``StoreError``.
 func translated<R>(_ body: () throws -> R) throws -> R {
     do {
         return try body()

@@ -5,9 +5,9 @@ import LevelDBWriter
     import Glibc
 #endif
 
-/// A new database that gets its keys in order. Nothing has to be logged or sorted, so it is filled several
-/// times as fast as an open database. It exists only when `finish` returns: without that call, or after an
-/// error, nothing is left of it.
+/// Builds a LevelDB database from keys in ascending order. Nothing has to be logged or sorted, so this is
+/// several times as fast as filling an open database. The database exists only once `finish` returns: without
+/// that call, or after an error, all its files are removed.
 public final class StoreBuilder: DatabaseBuilder {
     private enum State {
         case filling
@@ -22,10 +22,11 @@ public final class StoreBuilder: DatabaseBuilder {
     private var sequence: UInt64 = 0
     private var state = State.filling
 
+    /// Starts a new database.
     /// - Parameters:
-    ///   - path: the database folder, made if it does not exist.
-    ///   - options: only block size and compression count.
-    /// - Throws: ``StoreError`` if there is a database already, or another process has the folder locked.
+    ///   - path: the database directory, which is created if it does not exist.
+    ///   - options: only the block size and compression are used.
+    /// - Throws: ``StoreError`` if there is a database already, or another process has locked the directory.
     public convenience init(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
         try self.init(DurableFolder(path: path), options: options)
     }
@@ -49,8 +50,8 @@ public final class StoreBuilder: DatabaseBuilder {
     deinit { discard() }
 
     private static func lockUnused(_ path: String) throws -> FolderLock {
-        // Checked before a LOCK is made in a folder that may belong to another store, and again once no other
-        // process can write.
+        // Check before creating a LOCK file in a directory that may belong to another store, and again once
+        // no other process can write.
         try refuseDatabase(at: path)
         guard let lock = try written({ try FolderLock.take(path) }) else {
             throw StoreError(.locked, "\(path) is open in another process; give another path")
@@ -59,8 +60,8 @@ public final class StoreBuilder: DatabaseBuilder {
         return lock
     }
 
-    /// The files of a database that lost its CURRENT may be all that is left of its data. And an old log
-    /// would be taken for the new database's.
+    /// Refuses a directory with any database files. The files of a database that lost its CURRENT may be the
+    /// only copy of its data, and an old log would be replayed into the new database.
     private static func refuseDatabase(at path: String) throws {
         let names = try written { try namesOfFiles(in: path) }
         if names.contains(FileNames.current) {
@@ -75,9 +76,10 @@ public final class StoreBuilder: DatabaseBuilder {
         }
     }
 
+    /// Adds a key and its value, both of which are copied.
     /// - Parameters:
-    ///   - key: prefix, zero, key; after the one before.
-    ///   - value: copied, as the key is.
+    ///   - key: a combined key (prefix, zero byte, key) that sorts after the previous one.
+    ///   - value: the bytes of the value.
     public func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) throws {
         try refuseAfterEnd()
         sequence += 1
@@ -105,7 +107,7 @@ public final class StoreBuilder: DatabaseBuilder {
         }
     }
 
-    /// Removes everything that was made, beginning with the file that makes it a database.
+    /// Removes all new files, starting with CURRENT, so that a partial removal never looks like a database.
     private func discard() {
         guard state == .filling else { return }
         state = .discarded
@@ -118,9 +120,9 @@ public final class StoreBuilder: DatabaseBuilder {
 
 extension LevelDBStore {
     /// Frees the space of all overwritten and erased values of a database that is not open. This is much
-    /// faster than opening and compacting it, and a damaged block stops it before anything is changed.
-    /// - Returns: false if that is impossible and the database unchanged: there is no room on the disk for
-    ///   old and new files side by side, or the tables must have filters.
+    /// faster than opening and compacting it, and a corrupt block stops it before anything is changed.
+    /// - Returns: false, with the database unchanged, if the disk lacks the free space for both old and new
+    ///   files, or if the tables need Bloom filters.
     public static func compactClosed(path: String, options: LevelDBOptions = LevelDBOptions()) throws -> Bool
     {
         guard options.bloomSize == 0 else { return false }
@@ -137,8 +139,8 @@ extension LevelDBStore {
         }
     }
 
-    /// Opens a database and lets LevelDB compact it piece by piece, which needs less space at a time. If the
-    /// disk has not even that, LevelDB's unfinished files are removed.
+    /// Opens a database and lets LevelDB compact it incrementally, which needs less free space. If even that
+    /// space is missing, LevelDB's unfinished files are removed.
     public static func compactOpened(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
         func openAndCompact() throws { try LevelDBStore(path: path, options: options).compactAll() }
         do {
@@ -151,11 +153,11 @@ extension LevelDBStore {
 }
 
 extension LevelDBOptions {
-    /// Zero stands for LevelDB's own default.
+    /// The block size to write. A `blockSize` of zero means LevelDB's default.
     fileprivate var tableBlockSize: Int { blockSize > 0 ? blockSize : 4096 }
 }
 
-/// Converts errors of the writer to this module's.
+/// Runs `body`, and converts the reader's and writer's errors to ``StoreError``.
 private func written<R>(_ body: () throws -> R) throws -> R {
     do {
         return try body()

@@ -17,7 +17,7 @@ public final class StoreCounters: Sendable {
 
     init(_ engine: StoreEngine) { self.engine = engine }
 
-    /// The group `leveldb` or `rocksdb`.
+    /// The counters of the section `leveldb` or `rocksdb` in `perf dump`.
     public var counters: [PerfCounter] {
         switch engine {
         case .leveldb: levelDBCounters

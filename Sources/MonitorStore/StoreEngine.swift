@@ -3,7 +3,7 @@ public enum StoreEngine: String, CaseIterable, Sendable {
     case leveldb
     case rocksdb
 
-    /// The name in texts.
+    /// The engine's name for messages.
     public var name: String {
         switch self {
         case .leveldb: "LevelDB"
@@ -13,8 +13,8 @@ public enum StoreEngine: String, CaseIterable, Sendable {
 
     /// Opens a database for writing.
     /// - Parameters:
-    ///   - path: the database folder (`…/store.db`).
-    ///   - options: those of this engine count.
+    ///   - path: the database directory (`…/store.db`).
+    ///   - options: only this engine's options are used.
     /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public func open(_ path: String, options: StoreOptions = StoreOptions()) throws -> any DatabaseStore {
         switch self {
@@ -23,8 +23,8 @@ public enum StoreEngine: String, CaseIterable, Sendable {
         }
     }
 
-    /// Makes a new database of keys that come in order.
-    /// - Parameter path: an empty folder, or one that does not exist yet.
+    /// Returns a builder for a new database, which takes keys in ascending order.
+    /// - Parameter path: an empty directory, or one that does not exist yet.
     public func build(_ path: String, options: StoreOptions = StoreOptions()) throws -> any DatabaseBuilder {
         switch self {
         case .leveldb where options.leveldb.bloomSize > 0:
@@ -48,12 +48,12 @@ public enum StoreEngine: String, CaseIterable, Sendable {
 
 /// The options of all engines. A store uses those of its own engine.
 public struct StoreOptions: Sendable {
-    /// `leveldb_*`
+    /// The `leveldb_*` options.
     public var leveldb = LevelDBOptions()
-    /// `rocksdb_*`
+    /// The `rocksdb_*` options.
     public var rocksdb = RocksDBOptions()
 
-    /// Makes a database if there is none, instead of refusing.
+    /// Whether to create the database if it does not exist.
     public var createIfMissing: Bool {
         get { leveldb.createIfMissing }
         set {
@@ -71,7 +71,7 @@ public struct StoreOptions: Sendable {
     }
 
     /// Sets one of Ceph's options by its name.
-    /// - Returns: false if there is no such option or the value is none for it.
+    /// - Returns: false if the option is unknown or the value is invalid.
     public mutating func set(_ name: String, to text: String) -> Bool {
         name.contains("rocksdb_") ? rocksdb.set(name, to: text) : leveldb.set(name, to: text)
     }

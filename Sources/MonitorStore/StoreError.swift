@@ -2,15 +2,15 @@
 public struct StoreError: Error, CustomStringConvertible, Sendable {
     /// The classes of failure that a caller may want to tell apart.
     public enum Kind: Sendable {
-        /// There is nothing, or something other than a store.
+        /// The path does not exist or does not hold a store.
         case notAStore
-        /// A store that this library does not open (RocksDB).
+        /// The store uses an engine, feature or option that is not supported.
         case unsupported
-        /// Another process has it open for writing.
+        /// Another process has the store open for writing.
         case locked
-        /// Its bytes are damaged.
+        /// The store's data is corrupt.
         case corruption
-        /// The system refused: permissions, full disk, broken device.
+        /// A system call failed, for example because of permissions, a full disk or a broken device.
         case inputOutput
     }
 

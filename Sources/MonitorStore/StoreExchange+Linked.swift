@@ -5,13 +5,13 @@ import LevelDBWriter
 #endif
 
 extension StoreExchange {
-    /// Makes the new database of the old one's files, for a change of a few keys. Tables are never written again, so a
-    /// second name for each is enough; the other files are copied. It takes milliseconds and hardly any room.
+    /// Creates the new database from the old one's files, for a change of a few keys. Tables are immutable,
+    /// so they are hard-linked; the other files are copied. This takes milliseconds and almost no disk space.
     public func linkTables() throws {
         let source = directory.database
         guard mkdir(newDatabase, 0o755) == 0 else { throw Self.failure(newDatabase) }
         do {
-            // The new database's own writer locks another file.
+            // The new database gets its own LOCK file when it is opened.
             for name in FolderContents.names(source) where name != "LOCK" {
                 let (old, new) = ("\(source)/\(name)", "\(newDatabase)/\(name)")
                 let isTable = name.hasSuffix(".ldb") || name.hasSuffix(".sst")
@@ -24,7 +24,8 @@ extension StoreExchange {
         }
     }
 
-    /// Copies a regular file and syncs it; anything else that lies there belongs to no database.
+    /// Copies a regular file and syncs it. Other file types are skipped, because they are not part of a
+    /// database.
     private static func copyFile(_ source: String, to target: String) throws {
         let input = open(source, O_RDONLY | O_CLOEXEC)
         guard input >= 0 else { throw failure(source) }
@@ -45,16 +46,17 @@ extension StoreExchange {
         guard fsync(output) == 0 else { throw failure(target) }
     }
 
-    /// The databases that earlier exchanges kept for a reason, the latest last.
+    /// The paths of the databases that earlier exchanges kept under `reason`, oldest first.
     public static func kept(of directory: MonitorDirectory, reason: String) -> [String] {
         let start = "\(directory.database).before-\(reason)"
         return numbers(after: start).map { "\(start)-\($0)" }
     }
 
-    /// Puts a database back that an exchange has kept. Its files are as they were then.
+    /// Restores a database that an exchange has kept, with its files as they were then.
     /// - Parameter kept: one of ``kept(of:reason:)``.
-    /// - Returns: the path of the database that it replaces.
-    /// - Throws: ``StoreError`` if a monitor runs on the folder, or it has got another engine.
+    /// - Returns: the new path of the database that was replaced.
+    /// - Throws: ``StoreError`` if a monitor is running on the directory, or the store's engine has changed
+    ///   since.
     public static func putBack(_ kept: String, in directory: MonitorDirectory) throws -> String {
         if let engine = FolderContents.engine(of: kept), engine != directory.engine {
             throw StoreError(

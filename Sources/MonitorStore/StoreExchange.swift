@@ -6,18 +6,18 @@ import LevelDBWriter
     import Glibc
 #endif
 
-/// Replaces the database of a data folder by a new one, which may have another engine. A crash at any moment leaves a
-/// complete store, either the old or the new one.
+/// Replaces the database of a data directory with a new one, which may use another engine. A crash at any
+/// moment leaves a complete store, either the old or the new one.
 ///
-/// Two names tell a monitor what to open, `store.db` and `kv_backend`, but Linux exchanges only one pair of names in one
-/// step. So `kv_backend` becomes a link into `store.db` for a moment, and moves with it:
+/// A monitor opens its store by two names, `store.db` and `kv_backend`, but Linux exchanges only one pair of
+/// names atomically. So `kv_backend` temporarily becomes a symlink into `store.db`, and switches with it:
 ///
-/// 1. The new database is made beside the old one, and gets the name that the old one will keep.
-/// 2. Both databases get a `kv_backend` of their own, and the one beside them becomes a link to `store.db/kv_backend`.
-/// 3. The folders are exchanged.
-/// 4. `kv_backend` becomes a file again.
+/// 1. The new database is built next to the old one, and renamed to the name that the old one will keep.
+/// 2. Each database gets its own `kv_backend`, and the outer file becomes a symlink to `store.db/kv_backend`.
+/// 3. The two directories are exchanged.
+/// 4. `kv_backend` becomes a regular file again.
 ///
-/// The old database is locked from the beginning, so no monitor can write to it any more.
+/// The old database is locked from the start, so that no monitor can write to it.
 public final class StoreExchange {
     /// The path at which to make the new database. Nothing is there yet.
     public let newDatabase: String
@@ -26,14 +26,17 @@ public final class StoreExchange {
     let directory: MonitorDirectory
     private let engine: StoreEngine
     private let lock: FolderLock
-    /// Called before every step. Tests copy the folder here, as a kill at this moment would leave it.
+    /// Called before every step. Tests copy the directory here to see what a crash at this moment would
+    /// leave.
     package var willStep: () throws -> Void = {}
 
+    /// Locks the old database and prepares the exchange.
     /// - Parameters:
-    ///   - directory: the data folder.
+    ///   - directory: the data directory.
     ///   - engine: the engine of the new database.
     ///   - reason: part of the old database's new name, `store.db.before-REASON-N`.
-    /// - Throws: ``StoreError`` if a monitor runs on the folder, or its file system can't exchange names.
+    /// - Throws: ``StoreError`` if a monitor is running on the directory, or its file system cannot exchange
+    ///   names.
     public init(
         _ directory: MonitorDirectory, by engine: StoreEngine, reason: String = "conversion"
     ) throws {
@@ -52,7 +55,8 @@ public final class StoreExchange {
         } catch let error as LevelDBWriterError {
             throw StoreError(.inputOutput, error.description)
         }
-        // An interrupted exchange left these: half a database, never the old one.
+        // An interrupted exchange may have left a partial new database at these paths, but never the old
+        // database.
         FolderContents.remove(newDatabase)
         FolderContents.remove(Self.unfinishedCopy(of: database))
         try refuseWithoutExchange()
@@ -60,12 +64,12 @@ public final class StoreExchange {
 
     private static func newDatabase(of database: String) -> String { "\(database).converting" }
 
-    /// The folder in which the new database grows until it is complete.
+    /// The directory in which the new database is built until it is complete.
     public static func unfinishedCopy(of database: String) -> String {
         UnfinishedFolder.path(for: newDatabase(of: database))
     }
 
-    /// `START-N`, after all that there are.
+    /// Returns `START-N`, with a number above all that are in use.
     package static func freeName(_ start: String) -> String {
         "\(start)-\((numbers(after: start).last ?? 0) + 1)"
     }
@@ -78,7 +82,7 @@ public final class StoreExchange {
         }.filter { $0 < .max }.sorted()
     }
 
-    /// Tried before the copy is made, which can take long.
+    /// Verifies that the file system can exchange names before the copy is made, which can take long.
     private func refuseWithoutExchange() throws {
         let names = ["\(newDatabase).unfinished", newDatabase]
         defer { for name in names { rmdir(name) } }
@@ -113,13 +117,13 @@ public final class StoreExchange {
             try step { try replace(backend) { symlink("store.db/kv_backend", $0) == 0 } }
             try step { try exchangeDatabases() }
         } catch {
-            // Back to the old state.
+            // Roll back to the old state.
             try? write(directory.engine, to: backend)
             for mark in marks { unlink(mark) }
             FolderContents.remove(oldDatabase)
             throw error
         }
-        // From here on the new database counts, even if a later step fails.
+        // From here on the new database is the live one, even if a later step fails.
         try sync(folder)
         try step { try write(engine, to: backend) }
         try step { for mark in marks { unlink(mark) } }
@@ -172,7 +176,8 @@ public final class StoreExchange {
         }
     }
 
-    /// The monitor may run as another user than this program.
+    /// Gives the new database the old one's owner, because the monitor may run as a different user than this
+    /// program.
     private func adoptOwner() throws {
         guard let owner, owner.user != geteuid() || owner.group != getegid() else { return }
         for path in [newDatabase] + FolderContents.names(newDatabase).map({ "\(newDatabase)/\($0)" }) {

@@ -5,10 +5,10 @@ import DatabaseReader
 public struct StoreHolder: Sendable {
     /// The process that holds the lock.
     public let processID: Int32
-    /// The command's name, if this system tells it.
+    /// The process's command name, if `/proc` provides it.
     public let command: String?
 
-    /// The holder of the lock of a database folder, or nil if nobody holds it.
+    /// Returns the process that holds a database directory's lock; nil if it is not locked.
     public static func find(of path: String) throws -> StoreHolder? {
         guard let processID = try DatabaseReader.StoreLock.holder(of: path) else { return nil }
         let name = contentsIfReadable(of: "/proc/\(processID)/comm").map { String(cephBytes: $0) }

@@ -5,7 +5,7 @@ import NIOCore
 /// `MonitorDBStore::Transaction`: changes of a store that are applied together. Paxos agrees on the bytes
 /// of one (src/mon/MonitorDBStore.h).
 public struct StoreTransaction: Equatable, Sendable {
-    /// In the order in which they are applied.
+    /// The operations, in the order in which they are applied.
     public private(set) var operations: [Operation] = []
     /// The encoded size as Ceph counts it while a transaction is built. It includes the 26 bytes of an empty
     /// one, again for each transaction that was appended.
@@ -13,13 +13,13 @@ public struct StoreTransaction: Equatable, Sendable {
     /// Operations other than compactions, as Ceph counts them.
     public private(set) var keyCount: UInt64 = 0
 
-    /// Envelope, count of operations and the two counters.
+    /// The encoded size of an empty transaction: the envelope, the operation count and the two counters.
     private static let emptyByteCount: UInt64 = 6 + 4 + 8 * 2
 
     /// An empty transaction.
     public init() {}
 
-    /// Whether it has no operations.
+    /// Whether the transaction has no operations.
     public var isEmpty: Bool { operations.isEmpty }
 
     /// Whether the erased keys depend on the contents of the store when this is applied.
@@ -41,12 +41,12 @@ public struct StoreTransaction: Equatable, Sendable {
         count(.put(StoreKey(prefix, key), value))
     }
 
-    /// Eight bytes, little-endian, as versions are stored.
+    /// Puts a version number as eight little-endian bytes.
     public mutating func put(_ prefix: String, _ key: String, version: UInt64) {
         put(prefix, key, ByteBuffer(integer: version, endianness: .little))
     }
 
-    /// A value under a version number.
+    /// Puts a value under a version number as its key.
     public mutating func put(_ prefix: String, _ version: UInt64, _ value: ByteBuffer) {
         put(prefix, String(version), value)
     }
@@ -78,7 +78,8 @@ public struct StoreTransaction: Equatable, Sendable {
         for operation in operations { count(operation) }
     }
 
-    /// Removes the operations of a prefix. The counts stay those of the whole, as a monitor of Ceph has them.
+    /// Removes the operations of a prefix. The counts still include them, to match the counts that ceph-mon
+    /// has.
     package mutating func leaveOut(prefix: String) { operations.removeAll { $0.prefix == prefix } }
 
     private mutating func count(_ operation: Operation) {
@@ -129,7 +130,7 @@ extension StoreTransaction: CephRecord {
 }
 
 extension StoreTransaction {
-    /// `MonitorDBStore::Op`.
+    /// One operation of a transaction (`MonitorDBStore::Op`).
     public enum Operation: Equatable, Sendable {
         /// Type 1: gives a key a value.
         case put(StoreKey, ByteBuffer)

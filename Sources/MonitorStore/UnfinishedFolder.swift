@@ -2,14 +2,14 @@
     import Glibc
 #endif
 
-/// The folder of a new database, which has another name until the database is complete.
+/// The directory of a new database, which has a temporary name until the database is complete.
 final class UnfinishedFolder {
-    /// The folder's name until then.
+    /// The temporary path.
     let path: String
     private let wanted: String
     private var isBegun = false
 
-    /// - Parameter wanted: absent or empty.
+    /// - Parameter wanted: the final path, which must be absent or an empty directory.
     init(for wanted: String) throws {
         self.wanted = wanted
         path = Self.path(for: wanted)
@@ -36,7 +36,7 @@ final class UnfinishedFolder {
         throw StoreError(.inputOutput, "\(wanted): the new store is complete")
     }
 
-    /// Gives it the wanted name. An empty folder that has it is replaced.
+    /// Renames the directory to its final path, replacing an empty directory there.
     func finish() throws {
         guard rename(path, wanted) == 0 else {
             throw StoreError(.inputOutput, "\(wanted): \(String(cString: strerror(errno)))")
