@@ -1,26 +1,26 @@
 import Glibc
 
-/// What went wrong while a database folder was read, and where.
+/// An error in reading a database directory, with its file and offset.
 public struct DatabaseReaderError: Error, CustomStringConvertible, Sendable {
     /// The classes of failure a caller may want to tell apart.
     public enum Kind: Sendable {
-        /// The folder is absent, is no folder, or holds no `CURRENT` file.
+        /// The path is absent, is not a directory, or holds no `CURRENT` file.
         case notADatabase
-        /// A file that the store's own records name is not there.
+        /// A file that the store's own records refer to is missing.
         case missingFile
-        /// The operating system refused (permissions, I/O errors, too many open files, memory).
+        /// A system call failed (permissions, I/O errors, too many open files, out of memory).
         case unreadable
-        /// Bytes that no library can have written, or that changed since it wrote them.
+        /// The data is invalid, or has changed since the engine wrote it.
         case corruption
         /// A well-formed store that this reader does not handle (another comparator, column families, ...).
         case unsupported
-        /// A running writer changed the store on every try to take a consistent view of it.
+        /// A running writer changed the store during every attempt to take a consistent view of it.
         case changing
     }
 
     /// The class of failure, on which a caller's reaction depends.
     public let kind: Kind
-    /// The file, as "folder/name" ("store.db/000042.ldb"), or the folder alone.
+    /// The file, as "directory/name" ("store.db/000042.ldb"), or the directory alone.
     public let file: String
     /// Byte offset in the file at which the failure was noticed, where there is one.
     public let offset: Int?

@@ -1,11 +1,11 @@
-/// A LevelDB or RocksDB folder as it was at one moment. Reading never changes the folder: no lock is taken,
-/// no file written, no access time touched (files of other owners excepted, for which only root
-/// may ask that). So read-only mounts and stores that a running process writes to can be read.
+/// A point-in-time view of a LevelDB or RocksDB directory. Reading never changes the directory: no lock is
+/// taken, no file is written, and no access time is updated (except on other users' files, where only root
+/// can prevent that). Read-only mounts, and stores that a running process writes to, can therefore be read.
 ///
-/// The snapshot holds its files open until it and all of its cursors are gone.
+/// The snapshot keeps its files open until it and all of its cursors are released.
 public final class DatabaseSnapshot: Sendable {
     private static let mostTries = 50
-    /// What the read-ahead of all parts of one cursor may take together.
+    /// The total read-ahead memory of one cursor, shared by its child cursors.
     private static let readaheadBudget = 64 << 20
 
     /// The newest sequence number in the snapshot.
@@ -20,16 +20,16 @@ public final class DatabaseSnapshot: Sendable {
     public let levels: [[DatabaseTableInfo]]
     /// The logs whose contents are in no table yet, ascending by number.
     public let logs: [DatabaseFileInfo]
-    /// The MANIFEST in use, with the bytes of it that were read.
+    /// The MANIFEST in use, with the number of bytes that were read.
     public let manifest: DatabaseFileInfo
-    /// Every file in the folder, by name: leftovers and LevelDB's own log of events too.
+    /// Every file in the directory, sorted by name, including leftovers and the engine's info log.
     public let files: [DatabaseFileInfo]
 
     /// The live tables of all levels.
     public var tableFiles: [DatabaseTableInfo] { levels.flatMap { $0 } }
-    /// The size in bytes of every file in the folder.
+    /// The total size in bytes of all files in the directory.
     public var totalBytes: UInt64 { files.reduce(0) { $0 &+ $1.size } }
-    /// The names of the files that make up the store: all others may go.
+    /// The names of the files that make up the store. Any other file may be deleted.
     package var namesInUse: Set<String> {
         Set([FileNames.current, manifest.name] + logs.map(\.name) + tableFiles.map(\.name))
     }
@@ -39,14 +39,14 @@ public final class DatabaseSnapshot: Sendable {
     private let cache: TableCache
     private let deletedRanges: DeletedRangeSource
 
-    /// Opens the store in the folder `path`, in which CURRENT lies. `verifyChecksums` makes every
-    /// block of a table be verified when it is read; logs and MANIFEST always are.
+    /// Opens the store in the directory `path`, which contains CURRENT. With `verifyChecksums`, every table
+    /// block is verified when it is read; logs and the MANIFEST always are.
     /// - Throws: ``DatabaseReaderError``.
     public convenience init(path: String, verifyChecksums: Bool = true) throws {
         try self.init(path: path, verifyChecksums: verifyChecksums, maximumTables: nil)
     }
 
-    /// A store whose lock the caller holds, so that nobody changes it.
+    /// Opens a store whose lock the caller holds, so that no other process can change it.
     package convenience init(lockedPath path: String) throws {
         try self.init(path: path, verifyChecksums: true, maximumTables: nil, isLocked: true)
     }
@@ -79,7 +79,8 @@ public final class DatabaseSnapshot: Sendable {
         }
     }
 
-    /// RocksDB can write a new log over one that is no longer needed, which is renamed before: then all is read anew.
+    /// Opens the files and reads the logs. RocksDB can rename an obsolete log and overwrite it meanwhile, in
+    /// which case everything is read again.
     private static func read(
         _ opener: StoreOpener, _ folder: Folder
     ) throws -> (StoreFiles, LogContents) {
@@ -94,7 +95,8 @@ public final class DatabaseSnapshot: Sendable {
                 try logs.requireStart(after: store.version.lastSequence, in: folder)
                 return (store, logs)
             }
-            // A writer may have made it meanwhile: then the next try finds it in the MANIFEST.
+            // A writer may have just created the table, in which case the next attempt finds it in the
+            // MANIFEST.
             if table == suspect { throw ForgottenTables.failure(table, store, in: folder) }
             suspect = table
         }
@@ -103,7 +105,7 @@ public final class DatabaseSnapshot: Sendable {
             reason: "a writer took the logs for new ones during each of \(mostTries) tries to read them")
     }
 
-    /// A cursor at no entry. Any number may be in use at a time.
+    /// Returns an unpositioned cursor. Any number of cursors may be in use at a time.
     public func makeCursor() -> DatabaseCursor {
         let count = tables[0].count + tables.count
         let readahead = max(32 << 10, min(ReadWindow.usualReadahead, Self.readaheadBudget / count))
@@ -117,10 +119,10 @@ public final class DatabaseSnapshot: Sendable {
     }
 
     /// The newest value of `key`; nil if it has none.
-    /// - Throws: ``DatabaseReaderError`` where a block on the way is damaged or unreadable.
+    /// - Throws: ``DatabaseReaderError`` if a block that the lookup needs is corrupt or unreadable.
     public func get(_ key: [UInt8]) throws -> [UInt8]? {
         try withBytes(of: key) { start in
-            // All ones sort before either kind of entry of that sequence number.
+            // A type byte of 0xff sorts before both puts and deletions with the same sequence number.
             let target = InternalKeyView(
                 userKey: start, userCount: key.count, trailer: lastSequence << 8 | 0xff)
             return try PointLookup(target: target, cache: cache, deletedRanges: deletedRanges.ranges())

@@ -1,30 +1,30 @@
-/// The changes in a store's logs, which are in no table yet.
+/// The changes in a store's write-ahead logs, which are not in any table yet.
 struct LogContents {
     /// Logs beyond this many bytes in total are refused: their contents are held in memory.
     private static let largestLogs = 4 << 30
 
-    /// One log, as far as the ones beside it are concerned.
+    /// The facts about one log that are needed to check its continuity with the adjacent logs.
     private struct Part {
         let name: String
         let size: Int
-        /// Of the first batch; nil where there is none.
+        /// The sequence number of the first batch; nil if the log has none.
         let firstSequence: UInt64?
         let lastSequence: UInt64?
-        /// The beginning of a record whose end is missing.
+        /// The offset of a truncated last record.
         let cutOff: Int?
         let isZeroFilled: Bool
     }
 
     let table = MemTable()
     private(set) var files: [DatabaseFileInfo] = []
-    /// Of the oldest change; nil if there is none.
+    /// The sequence number of the oldest change; nil if there is none.
     private(set) var firstSequence: UInt64?
     /// The logs whose last record ends in zeros, with the offset of that record.
     private(set) var zeroFilledTails: [String: Int] = [:]
 
-    /// Reads the newest log first: a log is final once a newer one exists, so that whatever is
-    /// found in the newest, nothing before it is missed in the others.
-    /// - Parameter logs: ascending by number.
+    /// Reads the logs, newest first. A log is final once a newer one exists, so this order cannot miss a
+    /// change that precedes one found in the newest log.
+    /// - Parameter logs: the logs in ascending order of number.
     init(_ logs: [StoreFiles.Log], in folder: Folder) throws {
         var total = 0
         var following: Part?
@@ -36,7 +36,8 @@ struct LogContents {
                     reason: "logs of more than \(Self.largestLogs) bytes")
             }
             total += size
-            // All at once: what grows step by step is in memory twice whenever it moves.
+            // Reserve all space at once, because a growing buffer needs twice the memory whenever it is
+            // reallocated.
             try table.reserve(size, for: log.file.displayName)
             let part = try read(log, size: size)
             try Self.requireNoGap(part, following)

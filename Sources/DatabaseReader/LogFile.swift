@@ -1,44 +1,45 @@
-/// Reads the records of a file in LevelDB's log format (LevelDB doc/log_format.md): the
-/// write-ahead logs and the MANIFEST, of LevelDB and of RocksDB (db/log_format.h).
+/// Reads the records of a file in LevelDB's log format (LevelDB doc/log_format.md): the write-ahead logs and
+/// the MANIFEST, of LevelDB and of RocksDB (db/log_format.h).
 ///
-/// A file is a run of 32 KiB blocks. A physical record never crosses a block: masked CRC-32C of
-/// type and payload (4 bytes), length (2), type (1), payload. A long record is cut in FIRST,
-/// MIDDLE and LAST pieces; too few bytes for a header at a block's end are padding.
+/// A file is a sequence of 32 KiB blocks. A physical record never crosses a block boundary. It consists of a
+/// masked CRC-32C of type and payload (4 bytes), a length (2), a type (1) and the payload. A long record is
+/// split into FIRST, MIDDLE and LAST pieces. Space at the end of a block that is too small for a header is
+/// padding.
 ///
-/// A record that the end of the file cuts short was being written, or its writer died: it ends the
-/// log, as for LevelDB. So do zeros up to the end, which preallocation and crashes leave, even if they
-/// begin at a sector within the last record. Anything else that is no record is corruption, even where
-/// LevelDB by default drops it and goes on.
+/// A record that is truncated by the end of the file is still being written, or its writer crashed. It ends
+/// the log, as in LevelDB. So do zeros that run to the end of the file, which preallocation and crashes
+/// leave, even if they start at a sector boundary within the last record. Any other invalid record is
+/// corruption, even where LevelDB by default drops it and continues.
 ///
-/// RocksDB can write a new log over an old one. Each record then has the log's number after its
-/// type, and the log ends where its own records do, with remains of the old one after them.
+/// RocksDB can recycle a log by writing a new one over it. Each record then carries the log's number after
+/// its type, and the log ends with the last record that has this number. Remains of the old log follow.
 final class LogFile {
     static let blockSize = 32 << 10
 
     private let file: ReadOnlyFile
     /// The log's own number; nil for a MANIFEST.
     private let number: UInt64?
-    /// Bytes of the file that count; a live log is read up to its size at one moment.
+    /// The number of bytes to read. A live log is read up to the size that it had at one moment.
     private let limit: Int
     private let window = ReadWindow()
     private var pieces: RecordPieces
-    /// Where the record begins whose pieces are being put together, if there is one.
+    /// The offset of the record whose pieces are being reassembled, if there is one.
     private var recordStart: Int?
-    /// Where zeros were found; a record after them means that something was lost.
+    /// The offset at which zeros were found. A record after them means that data was lost.
     private var zerosStart: Int?
     /// Set when records are compressed, which RocksDB says in the first one.
     private var unpacker: RecordUnpacker?
 
-    /// Where the last record ended that was handed out: reading can go on from here later.
+    /// The end offset of the last complete record, from which reading can resume later.
     private(set) var consumed: Int
-    /// The beginning of the record that the end of the file cuts short, if there is one.
+    /// The offset of the truncated last record, if there is one.
     private(set) var cutOff: Int?
-    /// Whether zeros, and not the end of the file, cut that record short.
+    /// Whether the last record is cut short by zeros rather than by the end of the file.
     private(set) var isZeroFilled = false
     /// Whether this log may have been written over an old one.
     private(set) var isRecycled = false
 
-    /// Reads from `start`, the file's beginning or a record's, up to `limit`.
+    /// Prepares to read from `start`, which is 0 or the offset of a record, up to `limit`.
     init(_ file: ReadOnlyFile, number: UInt64? = nil, from start: Int = 0, limit: Int) {
         self.file = file
         self.number = number
@@ -64,7 +65,7 @@ final class LogFile {
         cutOff = recordStart
     }
 
-    /// Answers false if the log ends in this block.
+    /// Reads the records of one block. Returns false if the log ends in this block.
     private func readBlock(
         _ block: UnsafePointer<UInt8>, offset: Int, count: Int, at blockStart: Int,
         _ body: (UnsafeBufferPointer<UInt8>, Int) throws -> Void
@@ -78,7 +79,7 @@ final class LogFile {
                     try requireZeros(block + offset, count: count - offset, at: position)
                     return true
                 }
-                // Padding before the next block, or else the end of what the old log's writer had reached.
+                // The zeros are padding before the next block, or else the end of the old log's data.
                 if Self.blockSize - offset < LogPiece.numberedHeaderSize { return true }
                 return try endRecycled(at: position, because: "record of type 0")
             }
@@ -96,7 +97,7 @@ final class LogFile {
                 return try endRecycled(at: position, because: reason)
             }
             guard piece.size <= count - offset else {
-                // What an old log has left may look like anything.
+                // The remains of a recycled log can contain anything.
                 if !isRecycled {
                     try requireLast(block + offset, piece, available: count - offset, at: position)
                 }
@@ -114,8 +115,8 @@ final class LogFile {
         return true
     }
 
-    /// A piece that seems to be cut off by the file's end is a damaged one if no writer makes its type, or if whole pieces
-    /// follow it and are no part of a value.
+    /// Verifies that a piece that runs past the end of the file is truncated rather than corrupt. It is
+    /// corrupt if its type is unknown, or if intact pieces follow that are not part of a value.
     private func requireLast(
         _ start: UnsafePointer<UInt8>, _ piece: LogPiece, available: Int, at position: Int
     ) throws {
@@ -166,8 +167,8 @@ final class LogFile {
         if zerosStart == nil { zerosStart = position }
     }
 
-    /// Bytes that are no record end a log that was written over an old one. If more of its own records follow,
-    /// they are damage. Answers false.
+    /// Handles invalid bytes in a recycled log. They end the log, unless more of its own records follow,
+    /// which means corruption. Always returns false.
     private func endRecycled(at position: Int, because reason: String) throws -> Bool {
         var blockStart = position - position % Self.blockSize + Self.blockSize
         while limit - blockStart >= LogPiece.numberedHeaderSize {
@@ -189,7 +190,7 @@ final class LogFile {
     ) throws {
         switch piece.kind {
         case .full, .first:
-            // Old writers left an empty FIRST piece at a block's end and began again after it.
+            // Old writers left an empty FIRST piece at the end of a block and restarted the record after it.
             if let recordStart, pieces.count > 0 {
                 throw damage(recordStart, "record without an end")
             }

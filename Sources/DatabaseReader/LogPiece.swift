@@ -1,31 +1,32 @@
-/// A physical record of a log, as its header describes it; the payload may not be there in full.
+/// A physical record of a log, as its header describes it. The payload may be incomplete.
 struct LogPiece {
     static let headerSize = 7
-    /// With the log's number, as in logs that are written over old ones.
+    /// The size of a header that includes the log's number, as in recycled logs.
     static let numberedHeaderSize = 11
 
     enum Kind {
         case full, first, middle, last
-        /// RocksDB: how the records after it are compressed.
+        /// A RocksDB record that states how the following records are compressed.
         case compression
-        /// RocksDB: that keys end with timestamps.
+        /// A RocksDB record that states that keys end with timestamps.
         case timestamps
-        /// Not needed for reading.
+        /// A record that a reader may skip.
         case ignorable
     }
 
     let type: UInt8
-    /// Nil for a type that is not known.
+    /// The kind of record; nil for an unknown type.
     let kind: Kind?
     private let start: UnsafePointer<UInt8>
     private let length: Int
-    /// Whether the log's number stands in the header.
+    /// Whether the header includes the log's number.
     let isNumbered: Bool
 
-    /// Reads a header of at least `headerSize` bytes. `isOfLog` is false for a MANIFEST, which has fewer types.
+    /// Reads a header of at least `headerSize` bytes. `isOfLog` is false for a MANIFEST, which has fewer
+    /// types.
     /// - Parameters:
-    ///   - type: the type that the header had before it was damaged.
-    ///   - length: the length, likewise.
+    ///   - type: a type to use instead of the stored one, which may be corrupt.
+    ///   - length: a length to use instead of the stored one.
     init(_ start: UnsafePointer<UInt8>, isOfLog: Bool, type: UInt8? = nil, length: Int? = nil) {
         self.start = start
         self.length = length ?? Int(start[4]) | Int(start[5]) << 8
@@ -49,9 +50,9 @@ struct LogPiece {
             }
     }
 
-    /// As at a block's end, and where a file was made larger before it was written.
+    /// Whether type and length are zero, as in block padding and preallocated space.
     var isZero: Bool { type == 0 && length == 0 }
-    /// Whether its payload is of a batch of changes, or of an edit.
+    /// Whether the payload belongs to a write batch or a version edit.
     var isData: Bool {
         switch kind {
         case .full, .first, .middle, .last: true
@@ -61,7 +62,7 @@ struct LogPiece {
     var size: Int { payloadStart + length }
     private var payloadStart: Int { isNumbered ? Self.numberedHeaderSize : Self.headerSize }
 
-    /// Whether the record says that it belongs to that log; `available` bytes of it are there.
+    /// Whether the header carries the number of `log`. Only `available` bytes of the record may be read.
     func isOf(_ log: UInt64?, available: Int) -> Bool {
         guard let log, isNumbered, available >= Self.numberedHeaderSize else { return false }
         return loadFixed32(start + Self.headerSize) == UInt32(truncatingIfNeeded: log)
@@ -71,17 +72,18 @@ struct LogPiece {
         UnsafeBufferPointer(start: start + payloadStart, count: length)
     }
 
-    /// Whether all of it is there, with the right checksum.
+    /// Whether the piece is complete and its checksum matches.
     func isWhole(available: Int) -> Bool {
         kind != nil && size <= available && problem(room: available, available: available) == nil
     }
 
-    /// What follows the header, whatever length it names.
+    /// All available bytes after the header, regardless of the stored length.
     func rest(available: Int) -> UnsafeBufferPointer<UInt8> {
         UnsafeBufferPointer(start: start + payloadStart, count: max(0, available - payloadStart))
     }
 
-    /// Why this is no record; nil if it is one, or if only `available` bytes of it are there, of `room` in its block.
+    /// Explains why the piece is invalid; nil if it is valid, or merely truncated after `available` bytes.
+    /// `room` is the space left in its block.
     func problem(room: Int, available: Int) -> String? {
         guard size <= room else { return "record of \(length) bytes runs over its block's end" }
         guard size <= available else { return nil }

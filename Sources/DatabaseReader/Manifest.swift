@@ -1,12 +1,13 @@
-/// The version of a store that its MANIFEST adds up to.
+/// The state of a store that results from all the edits in its MANIFEST.
 struct StoreVersion: Sendable {
-    /// Level 0 by file number, oldest first; the others by key, without overlaps.
+    /// The tables by level. Level 0 is sorted by file number, oldest first; the other levels by key, without
+    /// overlaps.
     let levels: [[TableMeta]]
     /// Whether RocksDB wrote the MANIFEST.
     let isOfRocksDB: Bool
     /// Logs with this number or a higher one hold data that is in no table yet.
     let logNumber: UInt64
-    /// One older log that does too, or 0.
+    /// The number of one older log that also holds such data, or 0.
     let previousLogNumber: UInt64
     let nextFileNumber: UInt64
     /// The newest sequence number in the tables.
@@ -17,16 +18,16 @@ struct StoreVersion: Sendable {
     }
 }
 
-/// Adds up the version edits of a MANIFEST, and those that a writer appends while it is watched.
+/// Applies the version edits of a MANIFEST, including those that a writer appends between calls.
 final class ManifestReader {
     private static let comparator = "leveldb.BytewiseComparator"
 
     let file: ReadOnlyFile
     private var consumed = 0
     private var tables = [[UInt64: TableMeta]](repeating: [:], count: levelCount)
-    /// Column families beside the first, by number.
+    /// The names of the column families other than the default one, by id.
     private var columnFamilies: [UInt32: String] = [:]
-    /// The edits so far of a group that counts only when it is complete.
+    /// The edits read so far of an atomic group, which is applied only when it is complete.
     private var group: [VersionEdit] = []
     private var isOfRocksDB = false
     private var oldestLogNumber: UInt64 = 0
@@ -39,8 +40,8 @@ final class ManifestReader {
         self.file = file
     }
 
-    /// The version that the first `size` bytes of the file make. A cut-off last record is not yet
-    /// part of it. Goes on where the last call ended; after an error there is no going on.
+    /// Returns the version that the first `size` bytes of the file describe, ignoring a truncated last
+    /// record. Each call resumes where the previous one ended. The reader must not be used after an error.
     func read(upTo size: Int) throws -> StoreVersion {
         let log = LogFile(file, from: consumed, limit: size)
         try log.forEachRecord { record, offset in

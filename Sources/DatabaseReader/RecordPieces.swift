@@ -1,13 +1,13 @@
-/// The pieces of a long record, put together.
+/// Reassembles the pieces of a long record.
 struct RecordPieces {
     private let buffer = ByteBuffer()
     private(set) var count = 0
-    /// For messages.
+    /// The file name for error messages.
     let file: String
 
     init(file: String) { self.file = file }
 
-    /// Valid until the next change.
+    /// The bytes collected so far. The view is valid until the next change.
     var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: buffer.base, count: count) }
 
     mutating func clear() { count = 0 }
@@ -19,7 +19,8 @@ struct RecordPieces {
         count += payload.count
     }
 
-    /// How far the batch reaches that a damaged or cut-off piece belongs to, counted from the piece's payload on.
+    /// Finds the extent of the write batch that a corrupt or truncated piece belongs to, measured from the
+    /// piece's payload.
     /// - Parameter available: bytes from the piece's beginning to the end of its block, or of the file.
     mutating func extent(of piece: LogPiece, available: Int) throws -> BatchExtent {
         guard piece.kind == .middle || piece.kind == .last else {
@@ -31,8 +32,8 @@ struct RecordPieces {
         return BatchExtent(bytes).dropping(before)
     }
 
-    /// The whole piece at a place whose length or type alone is damaged, as its checksum tells.
-    /// - Parameter available: as above.
+    /// Recovers the piece at `start` if its checksum proves that only its length or only its type is corrupt.
+    /// - Parameter available: bytes from the piece's beginning to the end of its block, or of the file.
     mutating func mended(
         at start: UnsafePointer<UInt8>, available: Int, isOfLog: Bool
     ) throws -> LogPiece? {
@@ -43,7 +44,7 @@ struct RecordPieces {
         let piece = LogPiece(start, isOfLog: isOfLog)
         let length: Int
         switch piece.kind {
-        // These fill their block.
+        // FIRST and MIDDLE pieces fill their block.
         case .first, .middle: length = piece.rest(available: available).count
         case .full, .last:
             let extent = try extent(of: piece, available: available)
@@ -55,23 +56,24 @@ struct RecordPieces {
         return mended.isWhole(available: available) ? mended : nil
     }
 
-    /// What its batch tells of a piece that runs over the file's end.
+    /// The verdict on a piece that runs past the end of the file, based on the structure of its write batch.
     enum Overrun {
-        /// The file was cut off there.
+        /// The file was truncated within the piece.
         case isCutOff
-        /// The batch ends before: the piece is damaged.
+        /// The batch ends before the stated length, so the piece is corrupt.
         case isFalse
         case isUnknown
     }
 
-    /// - Parameter room: bytes from the piece's beginning to the end of a whole block.
+    /// Classifies a piece that runs past the end of the file.
+    /// - Parameter room: bytes from the piece's beginning to the end of a full block.
     mutating func overrun(of piece: LogPiece, available: Int, room: Int) throws -> Overrun {
         let length = piece.payload.count
         switch (try extent(of: piece, available: available).end, piece.kind) {
         case (.whole, _): return .isFalse
         case (.cutOff(let needs, let isLast), .full), (.cutOff(let needs, let isLast), .last):
             return (isLast ? needs == length : needs <= length) ? .isCutOff : .isUnknown
-        // These fill their block, and go on in the next one.
+        // FIRST and MIDDLE pieces fill their block, and the record continues in the next one.
         case (.cutOff(let needs, let isLast), .first), (.cutOff(let needs, let isLast), .middle):
             return piece.size == room && (needs > length || !isLast) ? .isCutOff : .isUnknown
         default: return .isUnknown

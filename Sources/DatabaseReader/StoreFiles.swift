@@ -1,11 +1,11 @@
 import Glibc
 
-/// The files that make up a store at one moment, opened so that a writer cannot take them away.
+/// The files that make up a store at one moment, held open so that a writer cannot remove them.
 ///
-/// A running LevelDB changes its set of files by a record in the MANIFEST, and removes a table or
-/// log only after the record that makes it superfluous. So: read the MANIFEST, open all that it
-/// names, and if the MANIFEST is unchanged then, all of it belonged together. What is deleted
-/// later stays readable through the open descriptors.
+/// A running LevelDB records every change to its set of files in the MANIFEST, and deletes a table or log
+/// only after the record that makes it obsolete. The reader therefore reads the MANIFEST and opens every file
+/// that it names. If the MANIFEST is still unchanged afterwards, the files are consistent. Files that are
+/// deleted later stay readable through the open descriptors.
 struct StoreFiles {
     struct Log {
         let number: UInt64
@@ -13,19 +13,20 @@ struct StoreFiles {
         let file: ReadOnlyFile
     }
 
-    /// With the bytes of it that were read.
+    /// The MANIFEST, with the number of bytes that were read.
     let manifest: DatabaseFileInfo
     let version: StoreVersion
-    /// By level; the order within each is the version's.
+    /// The tables by level, each level in the order of `version`.
     let tables: [[TableFile]]
-    /// Ascending by number.
+    /// The write-ahead logs in ascending order of number.
     let logs: [Log]
 }
 
-/// Takes a consistent view of a store. Each try keeps what it has learned for the next one. So even with a
-/// long MANIFEST and many tables, a try soon takes less time than a writer between two changes.
+/// Takes a consistent view of a store. Each attempt reuses the work of the previous one, so that even with a
+/// long MANIFEST and many tables, an attempt soon fits between two changes by a writer.
 final class StoreOpener {
-    /// A busy machine may let the writer run between any two steps of a try, so the time counts too.
+    /// Opening fails only after both this many attempts and the timeout, because a busy machine may let the
+    /// writer run during every attempt.
     private static let tries = 50
     private static let patience = Duration.seconds(30)
     private static let longestPause: UInt32 = 20_000
@@ -39,8 +40,8 @@ final class StoreOpener {
         tableOpener = TableOpener(folder: folder, limit: maximumTables, isLocked: isLocked)
     }
 
-    /// Begins anew as long as a writer interferes. An error counts only when nothing changed
-    /// meanwhile: otherwise it may be the writer's doing.
+    /// Opens the files, and retries as long as a writer interferes. An error is reported only if the store
+    /// did not change during the attempt, because the writer may otherwise have caused it.
     func open() throws -> StoreFiles {
         let began = ContinuousClock.now
         var attempt: UInt32 = 0
@@ -59,7 +60,7 @@ final class StoreOpener {
             reason: "a writer changed the store during each of \(attempt) tries to read it")
     }
 
-    /// Nil if the logs changed meanwhile.
+    /// Makes one attempt to open the files. Returns nil if the logs changed meanwhile.
     private func openFiles(_ state: StoreState) throws -> StoreFiles? {
         let (reader, size) = try readManifest(state)
         let version = try reader.read(upTo: size)
@@ -77,7 +78,8 @@ final class StoreOpener {
             version: version, tables: tables, logs: logs)
     }
 
-    /// The reader of the MANIFEST in use: the last try's, if it still is the same file.
+    /// Returns a reader for the current MANIFEST, reusing the previous attempt's reader if the file is the
+    /// same.
     private func readManifest(_ state: StoreState) throws -> (ManifestReader, size: Int) {
         if let status = state.manifest {
             if let known = manifestReader, known.file.status.isSameFile(as: status) {
