@@ -13,11 +13,11 @@ public protocol MessageTransport: AnyObject, Sendable {
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
     func send(_ message: MessageEnvelope, on connection: ConnectionID)
     func close(_ connection: ConnectionID)
-    /// The peer has proven by messages who it is.
+    /// Reports that the peer has authenticated through messages.
     func proved(_ connection: ConnectionID)
     /// How long ago the peer last sent a keepalive; nil for a connection that has ended.
     func silence(of connection: ConnectionID) -> Duration?
-    /// This monitor's number is another: all connections end, and are made again under it.
+    /// Changes this monitor's rank. All connections are closed and reopened under the new rank.
     func rename(to rank: Int)
     func giveUpMonitors(except known: Set<EntityAddressVector>)
     /// Tries to connect. Calls back on the monitor's loop.
@@ -29,8 +29,8 @@ extension MessageTransport {
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
 }
 
-/// The environment of a running monitor: a database with its writer thread, the system's clocks, and one
-/// event loop on which everything of the monitor happens.
+/// The environment of a running monitor: a database with its writer thread, the system clocks, and the one
+/// event loop on which the monitor runs.
 public final class DaemonEnvironment: Environment {
     public let loop: any EventLoop
     /// The store, open for writing.
@@ -46,19 +46,20 @@ public final class DaemonEnvironment: Environment {
     var managerLink: ManagerLink?
     private var pendingWrites: [UInt64: (StoreError?) -> Void] = [:]
     private var nextWrite: UInt64 = 0
-    /// Writes that were submitted in the present tick of the loop.
+    /// Writes that were submitted in the current tick of the loop.
     private var submitted: [StoreWriter.Job] = []
-    /// The number of writes that the writer's thread still has.
+    /// The number of writes that the writer thread has not completed yet.
     private var handedOver = 0
-    /// A disk that takes long to sync may still be quick to take what need not be durable.
+    /// Synced and unsynced writes are timed separately, because a disk that syncs slowly may still be fast
+    /// without a sync.
     private var syncedPace = WritePace()
     private var unsyncedPace = WritePace()
     private let timers: LoopTimers
-    /// Called once when the monitor ends: with a reason after a failure, without one if it was removed.
+    /// Called once when the monitor stops: with the reason after a failure, or with nil if it was removed.
     public var onShutdown: ((String?) -> Void)?
-    /// Called when the monitor has other addresses.
+    /// Called when the monitor's addresses change.
     var onMove: ((EntityAddressVector) -> Void)?
-    /// Called when the monitor gives up the addresses that it had before.
+    /// Called when the monitor releases its former addresses.
     var onLeave: (() -> Void)?
     /// Called when the monitor has shut down to start again on another store.
     var onRestart: ((StoreChange) -> Void)?
@@ -67,7 +68,7 @@ public final class DaemonEnvironment: Environment {
     private let started = ContinuousClock.now
     private let authLines = LogLimiter(linesPerSecond: 50)
     private let slowWrites = LogLimiter(linesPerSecond: 1)
-    /// What stands before each line of a part of the monitor.
+    /// Returns the prefix for a subsystem's log lines.
     var logPrefix: ((LogSubsystem) -> String)?
 
     /// Must be called on the loop.
@@ -92,8 +93,8 @@ public final class DaemonEnvironment: Environment {
         }
     }
 
-    /// Ends the writer's thread after it has written everything. Must be called on the loop, like everything
-    /// here, because a write that was just submitted may be on its way there.
+    /// Stops the writer thread after it has written everything. Like every method here, this must be called
+    /// on the loop, because a write that was just submitted may not have reached the thread yet.
     public func close() {
         loop.preconditionInEventLoop()
         timers.cancelAll()
@@ -119,7 +120,7 @@ public final class DaemonEnvironment: Environment {
         writer.writeNow(jobs, finished)
     }
 
-    /// Commits wait for the disk, and with them every client that changes something.
+    /// Logs a slow write, because it delays commits and every client that is making a change.
     private func noteSlowWrite(_ time: Duration) {
         guard time >= .seconds(1) else { return }
         let text = "the disk of \(dataFolder) took \(time.inTenths) s for a commit; clients wait for it"
@@ -184,7 +185,8 @@ public final class DaemonEnvironment: Environment {
         guard submitted.count == 1 else { return }
         loop.assumeIsolated().execute { [self] in
             if sync { return writeSubmitted() }
-            // A peon finds the answers for its clients in a commit. These go out first.
+            // A peon finds the replies for its clients in a commit. Deferring the write lets them be sent
+            // first.
             loop.assumeIsolated().execute { self.writeSubmitted() }
         }
     }
@@ -193,7 +195,8 @@ public final class DaemonEnvironment: Environment {
         nextWrite += 1
         let id = nextWrite
         pendingWrites[id] = completion
-        // What is kept is written before the old tables go.
+        // A compaction writes the new tables before it deletes the old ones, so it may need the reserved
+        // space.
         DiskReserve(folder: dataFolder).giveUp(ifLeft: dataStatistics().storeStats.bytesTotal)
         let bound = NIOLoopBound(self, eventLoop: loop)
         writer?.compact(prefixes) { [loop] error in
@@ -262,7 +265,7 @@ public final class DaemonEnvironment: Environment {
         guard sink.isWanted(level, subsystem) else { return }
         let text = (logPrefix?(subsystem) ?? "") + line()
         guard subsystem == .auth else { return sink.write(level, subsystem, text, at: now) }
-        // Anybody can have themselves refused as often as they like.
+        // Authentication messages are rate-limited, because any peer can cause any number of failures.
         for line in authLines.admit(text, at: .now()) { sink.write(level, subsystem, line, at: now) }
     }
 
@@ -278,7 +281,7 @@ public final class DaemonEnvironment: Environment {
 
     public func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
 
-    /// Read once: it does not change while the process runs.
+    /// The host's metadata, read once because it does not change while the process runs.
     private lazy var hostMetadata = HostMetadata.collect(dataFolder: dataFolder)
 
     public func metadata() -> DaemonMetadata { hostMetadata }
@@ -300,7 +303,7 @@ public final class DaemonEnvironment: Environment {
 }
 
 extension Duration {
-    /// Seconds with one digit after the point.
+    /// The duration in seconds with one decimal place.
     fileprivate var inTenths: String {
         let tenths = components.seconds * 10 + components.attoseconds / 100_000_000_000_000_000
         return "\(tenths / 10).\(tenths % 10)"

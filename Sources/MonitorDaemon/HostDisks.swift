@@ -1,9 +1,10 @@
 import FoundationEssentials
 import Glibc
 
-/// The disks that a folder lies on (src/common/blkdev.cc).
+/// Identifies the disks that hold a directory (src/common/blkdev.cc).
 enum HostDisks {
-    /// `devices`, `device_ids` and `device_paths`: lists of names, of `name=id`, and of `name=path`.
+    /// Returns the metadata fields `devices`, `device_ids` and `device_paths`: lists of names, of `name=id`,
+    /// and of `name=path`.
     static func metadata(of folder: String, root: String = "") -> [String: String] {
         var status = stat()
         guard stat(folder, &status) == 0 else { return [:] }

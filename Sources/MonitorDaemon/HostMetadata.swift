@@ -5,7 +5,7 @@ import Glibc
 
 /// The host's part of `ceph mon metadata` (src/common/util.cc: `collect_sys_info`).
 enum HostMetadata {
-    /// - Parameter dataFolder: the folder whose disks are reported.
+    /// - Parameter dataFolder: the directory whose disks are reported.
     static func collect(
         dataFolder: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> DaemonMetadata {
@@ -22,7 +22,7 @@ enum HostMetadata {
         for name in ["created_at", "ceph_version_when_created"] {
             values[name] = firstLine(of: "\(dataFolder)/\(name)")
         }
-        // Ceph's tests make a daemon look old with it.
+        // Ceph's tests use this variable to make a daemon report an old version.
         values["ceph_version_short"] = environment["ceph_debug_version_for_testing"]
         return DaemonMetadata(CephMap(inAnyOrder: values.map { ($0.key, $0.value) }))
     }
@@ -65,8 +65,8 @@ enum HostMetadata {
         return facts
     }
 
-    /// Adds the names that operators of containers set. A container reports the name of its node as its
-    /// host's.
+    /// Adds the container names from the environment. In a container, the node's name is reported as the
+    /// hostname.
     private static func addContainer(_ environment: [String: String], to values: inout [String: String]) {
         let names = [
             "POD_NAME": "pod_name", "CONTAINER_NAME": "container_name", "CONTAINER_IMAGE": "container_image",
@@ -112,7 +112,7 @@ enum HostMetadata {
         line(of: "/proc/meminfo", name).flatMap { $0.split(separator: " ").first.map(String.init) }
     }
 
-    /// The limit of a control group of version 1, if there is one.
+    /// The cgroup v1 memory limit, if there is one.
     private static var memoryLimit: String? {
         let file = "/sys/fs/cgroup/memory/memory.limit_in_bytes"
         guard let text = try? String(contentsOfFile: file, encoding: .utf8),

@@ -1,10 +1,11 @@
 import HeapModule
 import NIOCore
 
-/// Timers on one event loop, which cost next to nothing to set and to cancel.
+/// Timers on one event loop that are very cheap to set and to cancel.
 ///
-/// Each round of Paxos sets several timers and cancels them a moment later. The loop would search its queue for each. Here a
-/// cancelled timer only loses its action, and the loop has one task: for the earliest.
+/// Each Paxos round sets several timers and cancels them a moment later, and the loop would search its queue
+/// for each. Here cancelling only removes the timer's action, and the loop has a single task, for the
+/// earliest timer.
 final class LoopTimers {
     private struct Entry: Comparable {
         let due: NIODeadline
@@ -13,7 +14,7 @@ final class LoopTimers {
         static func < (left: Entry, right: Entry) -> Bool { (left.due, left.id) < (right.due, right.id) }
     }
 
-    /// So many cancelled timers may stay in the queue, beside as many as there are others.
+    /// The queue is rebuilt when cancelled timers outnumber live ones by more than this.
     private static let mostCancelled = 1024
 
     private let loop: any EventLoop
@@ -24,10 +25,10 @@ final class LoopTimers {
 
     init(on loop: any EventLoop) { self.loop = loop }
 
-    /// How many are in the queue, cancelled or not.
+    /// The number of timers in the queue, including cancelled ones.
     var count: Int { queue.count }
 
-    /// - Returns: the number by which it can be cancelled.
+    /// - Returns: the id with which the timer can be cancelled.
     func schedule(after delay: TimeAmount, _ action: @escaping () -> Void) -> UInt64 {
         lastID += 1
         actions[lastID] = action
@@ -55,7 +56,8 @@ final class LoopTimers {
     }
 
     private func runDue() {
-        // What these actions set is for a later task, so that sockets have their turn between.
+        // Timers that these actions set run in a later task, so that the loop can serve its sockets in
+        // between.
         let (now, newest) = (loop.now, lastID)
         while let first = queue.min, first.due <= now, first.id <= newest {
             _ = queue.popMin()

@@ -4,14 +4,14 @@ import Messenger
 import Monitor
 import NIOCore
 
-/// The monitor's addresses while it runs.
+/// Changing the monitor's addresses while it runs.
 extension MonitorDaemon {
-    /// Listens at the addresses that the monmap has now. Where they are not this host's yet, it goes on at the old ones, from
-    /// where it reaches its peers, and tries again.
+    /// Listens at the monitor's new addresses from the monmap. If this host does not have them yet, the
+    /// monitor keeps using the old addresses to reach its peers, and retries.
     func move(to addresses: EntityAddressVector) {
         guard let messenger, let monitor, monitor.listeningAddresses == addresses else { return }
         if !monitor.formerAddresses.all.isEmpty { messenger.keepAddresses() }
-        // At once: what this monitor sends next goes to peers that are to know it by its new addresses.
+        // Announce before binding, because peers must know the next messages by the new addresses.
         messenger.announce(addresses)
         let result = loop.makeFutureWithTask { [configuration] in
             try await messenger.move(

@@ -3,10 +3,10 @@ import Monitor
 import NIOCore
 import NIOPosix
 
-/// The disk of the store.
+/// Monitoring the free space of the store's disk.
 extension MonitorDaemon {
-    /// Looks at it every second, because a monitor can write tens of megabytes in that time, and from another thread: some file
-    /// systems take long to set room aside.
+    /// Checks the disk every second, because a monitor can write tens of megabytes in that time. The check
+    /// runs on another thread, because some file systems are slow to allocate the reserve.
     func watchDisk() {
         let watch = DiskWatch(folder: configuration.dataFolder)
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop] task in

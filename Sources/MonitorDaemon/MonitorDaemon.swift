@@ -15,7 +15,8 @@ public final class MonitorDaemon: @unchecked Sendable {
     // Unchecked: the monitor's objects are used only on `loop`, and the rest does not change after `start`.
     let configuration: DaemonConfiguration
     private let group: MultiThreadedEventLoopGroup
-    /// A flood of strangers keeps this thread busy, not the monitor's.
+    /// A separate thread for unauthenticated peers, so that a flood of them cannot occupy the monitor's
+    /// thread.
     private let strangersGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop: any EventLoop
     let log: FileLog
@@ -43,7 +44,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         try StoreTasks.requireRoom(configuration)
         try StoreTasks.requireConsentToSync(configuration)
         daemonStore = try DaemonStore(configuration, after: handover)
-        // The existing store counts, not the default for new ones.
+        // Report the engine of the existing store, not the default for new stores.
         try configuration.options.set(
             "mon_keyvaluedb", to: daemonStore.database.counters.engine.rawValue, at: .default)
         self.configuration = configuration
@@ -142,7 +143,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         }
         let place = Result { try OwnAddresses(configuration, monmap: monitor.monmap) }
         monitor.listeningAddresses = (try? place.get().announced) ?? EntityAddressVector()
-        // Who was removed needs no address.
+        // Check for removal first: a removed monitor may have no address, and that error would hide the
+        // cause.
         if let reason = monitor.removal { throw UsageError(reason) }
         let own = try place.get()
         if !monitor.monmap.contains(configuration.id) {
@@ -173,7 +175,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         managerLink = link
     }
 
-    /// `--force-sync`: at its next start, the monitor erases its store and copies another's.
+    /// Marks the store for `--force-sync`, so that the monitor erases it when it starts and copies a peer's.
     private func markForSync() throws {
         var transaction = StoreTransaction()
         transaction.put("mon_sync", "force_sync", version: 1)
@@ -204,7 +206,7 @@ public final class MonitorDaemon: @unchecked Sendable {
                 adminSocket = try await AdminSocket.open(
                     path, mode: adminSocketMode(), on: loop, commands: commands)
             } catch {
-                // A monitor without it serves its cluster all the same.
+                // The monitor can serve its cluster without an admin socket.
                 log.note(
                     "admin_socket \(path): \(Self.reason(error)); 'ceph daemon' can't reach this monitor",
                     level: -1)
@@ -244,13 +246,13 @@ public final class MonitorDaemon: @unchecked Sendable {
             page: audience == .nobody ? nil : LivePage(of: monitor, on: loop), audience: audience)
     }
 
-    /// Waits for the end of the monitor. The reason is nil for a clean end.
+    /// Waits until the monitor stops. Returns the reason for a failure, or nil for a clean stop.
     func waitUntilEnd() async throws -> String? { try await ended.futureResult.get() }
 
-    /// Ends the monitor. May be called from any thread.
+    /// Asks the monitor to stop. May be called from any thread.
     func requestEnd() { ended.succeed(nil) }
 
-    /// Tells the operator which releases can take the folder over.
+    /// Logs the store's engine, which determines the ceph-mon releases that can open the data directory.
     private func noteEngine() {
         guard store.counters.engine == .leveldb else { return note("the store is kept by RocksDB") }
         note(
@@ -274,16 +276,16 @@ public final class MonitorDaemon: @unchecked Sendable {
         (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
     }
 
-    /// The number of event loops. The first one runs the monitor and serves a few sockets. The second one serves the others
-    /// while the monitor works.
+    /// The number of event loops. The first loop runs the monitor and serves a few sockets. The second loop
+    /// serves the other sockets while the monitor works.
     private static func loops(_ options: MonitorOptions) -> Int {
         let name = "ms_async_op_threads"
         return options.namesSet.contains(name) ? options.int(name) : min(System.coreCount, 2)
     }
 
-    /// Ends everything in order. First the monitor gives up its lease, and what it leads: the others may have a new
-    /// quorum as soon as they see one of its sockets close. Then no more messages, what waits is written, and the store
-    /// is closed.
+    /// Shuts everything down in order. The monitor first gives up its lease and leadership, because the
+    /// others may form a new quorum as soon as they see one of its sockets close. Then messaging stops,
+    /// queued writes are completed, and the store is closed.
     func stop() async throws {
         messenger?.letNobodyIn()
         try await loop.submit { self.monitor?.shutDown() }.get()

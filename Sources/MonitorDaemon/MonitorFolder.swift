@@ -11,9 +11,9 @@ import SystemPackage
     import Glibc
 #endif
 
-/// The data folder of a monitor, as `ceph-mon --mkfs` makes it.
+/// Creates a monitor's data directory, as `ceph-mon --mkfs` does.
 public enum MonitorFolder {
-    /// Makes `store.db`, `kv_backend` and `keyring` in a folder that is absent or empty.
+    /// Creates `store.db`, `kv_backend` and `keyring` in a directory that is absent or empty.
     /// - Parameter engine: the engine of the new store.
     /// - Throws: ``StoreError`` if there is a store already.
     public static func mkfs(
@@ -28,8 +28,8 @@ public enum MonitorFolder {
         try write("\(engine.rawValue)\n", to: "\(folder)/kv_backend")
         var mkfs = mkfs
         if let keyring = mkfs.keyring {
-            // The monitors' own key stays beside the store. All others are the cluster's: one that is removed there
-            // must not be left here.
+            // Only the `mon.` key stays in the data directory. The other keys belong to the cluster's auth
+            // database, and a key that is removed there must not survive in this file.
             let (own, others) = try MonitorKeyring.split(keyring)
             if !own.keys.isEmpty { try write(own.plain, to: "\(folder)/keyring") }
             mkfs.keyring = ByteBuffer(string: others.plain)
@@ -70,7 +70,7 @@ public enum MonitorFolder {
         guard fsync(file.rawValue) == 0 else { throw Errno(rawValue: errno) }
     }
 
-    /// A folder for its owner only; one that is there stays as it is.
+    /// Creates a directory that only its owner can access. An existing directory is left unchanged.
     private static func makeFolder(_ path: String) throws {
         let parent = FilePath(path).removingLastComponent().string
         if !parent.isEmpty {
@@ -84,7 +84,7 @@ public enum MonitorFolder {
 
 /// A keyring for a new cluster.
 enum MonitorKeyring {
-    /// The key that monitors know each other by, and the rest.
+    /// Splits a keyring into the `mon.` key and all other keys.
     static func split(_ bytes: ByteBuffer) throws -> (own: KeyRing, others: KeyRing) {
         var others = try KeyRing(bytes: bytes)
         let own = others.monitors
@@ -92,7 +92,7 @@ enum MonitorKeyring {
         return (own, others)
     }
 
-    /// With a fresh key for `mon.`.
+    /// Returns the text of a keyring with a new key for `mon.`.
     static func generate(_ kind: CryptoKey.Kind = .aes) -> String {
         "[mon.]\n\tkey = \(newKey(kind))\n\tcaps mon = \"allow *\"\n"
     }
@@ -115,7 +115,7 @@ enum MonitorKeyring {
 }
 
 extension KeyRing {
-    /// The key of `mon.` alone: a monitor's own file must let nobody else in.
+    /// A keyring with only the `mon.` key, because a monitor's own file must not admit any other entity.
     var monitors: KeyRing {
         let name = AuthEntityName(.mon)
         return KeyRing(keys[name].map { [name: $0] } ?? [:])

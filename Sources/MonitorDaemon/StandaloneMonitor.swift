@@ -18,7 +18,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
         self.environment = environment
     }
 
-    /// Makes a new cluster's store in a new folder, and starts its only monitor.
+    /// Creates a new cluster's store in a new directory, and starts its only monitor.
     /// - Parameters:
     ///   - engine: the engine of the new store.
     ///   - synced: false gives up durability, to measure its cost.
@@ -51,7 +51,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
         }.wait()
     }
 
-    /// Ends the monitor after its submitted changes are written.
+    /// Stops the monitor after its submitted changes are written.
     public func stop() throws {
         try loop.submit { [self] in
             monitor.shutDown()

@@ -20,7 +20,7 @@ extension AdminCommands {
             commands, call in
             commands.dumpLabeled(call) { $0.dumpSchema(to: &$1) }
         },
-        // An old name of Ceph's, which is not in the help.
+        // Ceph's old names for these commands, which are hidden from the help.
         Entry("perfcounters_dump", "") { commands, call in
             try commands.dumpCounters(call) { $0.dumpValue(to: &$1) }
         },
@@ -55,7 +55,8 @@ extension AdminCommands {
     private static let selection =
         " name=logger,type=CephString,req=false name=counter,type=CephString,req=false"
 
-    /// Dumps all groups as `ceph-exporter` reads them: a list each, of counters with labels. None of ours has any.
+    /// Dumps all groups in the format that `ceph-exporter` reads: a list of labelled counter sets per group.
+    /// The monitor's counters have no labels.
     private func dumpLabeled(
         _ call: AdminCall, _ body: (PerfCounter, inout CephFormatter) -> Void
     ) -> CommandReply {

@@ -68,8 +68,8 @@ extension AdminCommands {
 
     private var options: MonitorOptions { monitor.options }
 
-    /// Sets an option until the process ends.
-    /// - Returns: the changes.
+    /// Overrides an option until the process exits.
+    /// - Returns: a description of the changes.
     private func set(_ name: String, _ value: String) throws -> String {
         let start = "error setting '\(name)' to '\(value)': "
         guard options.table.option(named: name) != nil else {

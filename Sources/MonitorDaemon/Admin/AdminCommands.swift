@@ -6,13 +6,13 @@ import Messenger
 import Monitor
 import NIOCore
 
-/// The commands of this process, on its admin socket and over the network (`ceph daemon`, `ceph tell mon.a`):
-/// its own, and those of the monitor that need no cluster.
+/// The commands for this process, over its admin socket and the network (`ceph daemon`, `ceph tell mon.a`):
+/// the daemon's own commands, and the monitor's commands that need no quorum.
 final class AdminCommands {
     let monitor: Monitor
     let log: FileLog
     let counters: CounterCollection
-    /// By the names that Ceph's monitor gives them.
+    /// The messengers, by the names that ceph-mon gives them.
     var messengers: [String: Messenger] = [:]
     private let session: Session
 
@@ -72,7 +72,7 @@ final class AdminCommands {
         }
     }
 
-    /// Answers one command, or writes the answer into the file that the command names.
+    /// Runs one command, and writes its output to a file if the command names one.
     func run(_ arguments: CommandArguments, for session: Session, _ done: @escaping (CommandReply) -> Void) {
         guard case .string(let path)? = arguments["output-file"], !path.isEmpty else {
             return answer(arguments, for: session, done)
@@ -107,7 +107,7 @@ final class AdminCommands {
 
     // MARK: The list of commands
 
-    /// All commands, sorted by their words.
+    /// All commands, sorted by prefix.
     private var known: [(prefix: String, signature: CommandSignature, help: String)] {
         let ofMonitor = monitor.commands.commands.filter {
             $0.isTold && Self.entriesByPrefix[$0.prefix] == nil
@@ -132,18 +132,18 @@ final class AdminCommands {
     }
 }
 
-/// A command to the process.
+/// One invocation of an admin command.
 struct AdminCall {
     let arguments: CommandArguments
 
-    /// An object in the requested format, by default indented JSON.
+    /// Builds a reply with one object in the requested format, by default indented JSON.
     func formatted(_ name: String, _ body: (inout CephFormatter) throws -> Void) rethrows -> CommandReply {
         var formatter = self.formatter
         try formatter.object(name) { try body(&$0) }
         return CommandReply(output: formatter.output)
     }
 
-    /// As ``formatted(_:_:)``, for a list.
+    /// Builds a reply like ``formatted(_:_:)``, with a list instead of an object.
     func list(_ name: String, _ body: (inout CephFormatter) throws -> Void) rethrows -> CommandReply {
         var formatter = self.formatter
         try formatter.array(name) { try body(&$0) }

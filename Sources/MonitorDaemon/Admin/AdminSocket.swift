@@ -9,8 +9,9 @@ import WebPort
 
 /// The socket of `ceph daemon PATH …` (src/common/admin_socket.cc).
 ///
-/// A client sends one command: JSON, ended by a zero byte. The answer is a length (u32, big-endian) and as
-/// many bytes. Before there was JSON, a command was a number of four bytes; some programs still ask so.
+/// A client sends one command as JSON, terminated by a zero byte. The reply is a length (u32, big-endian)
+/// followed by that many bytes. In the older protocol, which some programs still use, a command is a
+/// four-byte number.
 final class AdminSocket: Sendable {
     private let path: String
     private let channel: any Channel
@@ -20,8 +21,9 @@ final class AdminSocket: Sendable {
         self.channel = channel
     }
 
-    /// - Parameter mode: `admin_socket_mode`, who may use the socket: three octal digits; nil: the owner, with everybody else
-    ///   only looking.
+    /// Creates the socket.
+    /// - Parameter mode: the socket's permissions (`admin_socket_mode`); nil for 0755, which admits only the
+    ///   owner.
     /// - Throws: ``UsageError`` if another process is listening on this socket.
     static func open(
         _ path: String, mode: mode_t? = nil, on loop: any EventLoop, commands: NIOLoopBound<AdminCommands>
@@ -61,12 +63,12 @@ private final class AdminConnection: ChannelInboundHandler {
     typealias OutboundOut = ByteBuffer
 
     private static let longestCommand = 1 << 20
-    /// How long a command may take to come.
+    /// The timeout for receiving the command.
     private static let patience = TimeAmount.seconds(10)
     private let commands: NIOLoopBound<AdminCommands>
     private let loop: any EventLoop
     private var received = ByteBuffer()
-    /// One command a connection.
+    /// Whether the connection's one command has been received.
     private var hasCommand = false
 
     init(commands: NIOLoopBound<AdminCommands>, loop: any EventLoop) {

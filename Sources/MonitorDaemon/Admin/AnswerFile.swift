@@ -4,8 +4,9 @@ import Glibc
 import Monitor
 import NIOCore
 
-/// The file on this host that takes a command's answer (`ceph tell --daemon-output-file`): long answers would hold up the
-/// connection. It must be a new one, whoever asks: this process can write its store too.
+/// A file on this host that receives a command's output (`ceph tell --daemon-output-file`), so that large
+/// output does not block the connection. The file must not exist yet, for any caller, because this process
+/// could otherwise be made to overwrite its own store.
 struct AnswerFile {
     private let path: String
 
@@ -30,8 +31,8 @@ struct AnswerFile {
         options.expand(options.string("tmp_file_template"))
     }
 
-    /// Writes the answer.
-    /// - Returns: what its sender is told instead: where it is.
+    /// Writes the command's output to the file.
+    /// - Returns: the reply to send instead, which gives the file's path.
     func take(_ answer: CommandReply) -> CommandReply {
         let bytes = answer.output
         do {

@@ -6,7 +6,7 @@ import Monitor
 struct InjectedArguments {
     /// The options with their values, in the given order.
     private(set) var settings: [(option: ConfigOption, value: String)] = []
-    /// The complaints about other options, one on each line.
+    /// The error messages for invalid options, one per line.
     private(set) var complaints = ""
     /// Words that are not options.
     private(set) var unknown: [String] = []
@@ -38,7 +38,7 @@ struct InjectedArguments {
         }
     }
 
-    /// A switch needs no value, and accepts few.
+    /// Adds a boolean option. Its value is optional, and must be `true`, `false`, `1` or `0`.
     private mutating func addSwitch(
         _ option: ConfigOption, _ value: String?, _ rest: inout ArraySlice<Substring>
     ) {

@@ -15,7 +15,8 @@ final class LivePage {
     private var lastLook: NIODeadline?
     private var made: (time: NIODeadline, data: [UInt8])?
 
-    /// Must be called on the loop, which notes from then on how long commits take, and whether there is a quorum.
+    /// Must be called on the loop. From then on the page periodically samples commit latency and quorum
+    /// membership.
     init(of monitor: Monitor, on loop: any EventLoop) {
         self.monitor = monitor
         let bound = NIOLoopBound(Weak(self), eventLoop: loop)

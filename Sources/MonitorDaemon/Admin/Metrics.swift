@@ -87,7 +87,8 @@ final class Metrics {
         return lines.joined(separator: "\n") + "\n"
     }
 
-    /// `throttle_mon_client_bytes_val`: Prometheus allows no other characters.
+    /// Builds a metric name such as `throttle_mon_client_bytes_val`, replacing characters that Prometheus
+    /// does not allow.
     private static func name(of counter: PerfCounter) -> String {
         let prefix = counter.group + "_"
         let name = counter.name.hasPrefix(prefix) ? counter.name : prefix + counter.name

@@ -1,11 +1,11 @@
 import CTCMalloc
 
-/// The heap of this process. It is tcmalloc's, as in Ceph's monitor: a commit makes and frees many small objects, often on
-/// different threads, and the C library's `malloc` takes longer for that.
+/// The heap of this process. As in ceph-mon, the allocator is tcmalloc: a commit allocates and frees many
+/// small objects, often on different threads, and the C library's `malloc` is slower at that.
 enum ProcessHeap {
-    /// What is in use and what is free, in tcmalloc's words.
+    /// The summary of used and free memory that tcmalloc prints.
     static var statistics: String {
-        // Given more room, it adds a table of all sizes.
+        // With a larger buffer, tcmalloc would add a table of all size classes.
         var text = [CChar](repeating: 0, count: 2048)
         MallocExtension_GetStats(&text, Int32(text.count))
         return String(decoding: text.prefix { $0 != 0 }.map(UInt8.init(truncatingIfNeeded:)), as: UTF8.self)

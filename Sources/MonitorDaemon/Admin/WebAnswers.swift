@@ -2,8 +2,8 @@ import Monitor
 import StatusPage
 import WebPort
 
-/// The answers of the metrics port: `/metrics` for Prometheus, `/healthz` (the process works), `/readyz` (it is in a
-/// quorum), and `/`, the status page.
+/// The endpoints of the metrics port: `/metrics` for Prometheus, `/healthz` (the process is alive), `/readyz`
+/// (the monitor is in a quorum), and `/`, the status page.
 final class WebAnswers {
     private let monitor: Monitor
     private let metrics: Metrics

@@ -4,32 +4,34 @@ import HeapModule
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Whose messages wait for the monitor in one line.
+/// Identifies a sender whose messages are queued in order.
 enum FairLane: Hashable, Sendable {
-    /// A connection's own.
+    /// The messages of one connection.
     case connection(UInt64)
-    /// What another monitor, over this connection, forwards for the client with these addresses.
+    /// The requests that another monitor forwards over this connection for the client with these addresses.
     case forwarded(UInt64, EntityAddressVector)
 }
 
-/// Items that wait for the monitor: first messages of other monitors, then those of the client that has had the least of
-/// the monitor's time, wherever it is connected. A client that asks for a thousand things at once, or for large ones, delays
-/// only itself. Clients can be held back.
+/// Queues items for the monitor fairly, by cost per client. Messages from other monitors come first, then
+/// those of the client that has used the least of the monitor's time, whichever monitor it is connected to. A
+/// client that sends a thousand requests at once, or expensive ones, delays only itself. A client can also be
+/// paused.
 ///
-/// There is a clock for all, and each lane has a time on it, which moves on by what its items cost (start-time fair
-/// queueing). Who has not asked for anything in a while comes in at the present: nobody saves turns up.
+/// This is start-time fair queueing: there is one virtual clock, and each lane has a virtual time that
+/// advances by the cost of its items. An idle lane rejoins at the current virtual time, so it cannot
+/// accumulate credit.
 final class FairQueue<Item: Sendable>: Sendable {
     /// Unchecked: used under the queue's lock only.
     private final class Lane: @unchecked Sendable {
         var items: Deque<Item> = []
         var time = TimeAmount.zero
-        /// It has no turn for now.
+        /// Whether the lane is paused.
         var isHeld = false
     }
 
     private struct Turn: Comparable {
         var time: TimeAmount
-        /// Equal times have their turns in the order in which they asked.
+        /// Breaks ties between equal times in arrival order.
         var number: UInt64
         var lane: Lane
 
@@ -43,7 +45,7 @@ final class FairQueue<Item: Sendable>: Sendable {
     private struct State {
         var urgent: Deque<Item> = []
         var lanes: [FairLane: Lane] = [:]
-        /// One for each lane with items, but for those that are held, and the one that an item was just taken of.
+        /// One entry for each lane with items, except paused lanes and the lane that is being served.
         var turns = Heap<Turn>()
         var lastNumber: UInt64 = 0
         var time = TimeAmount.zero
@@ -63,7 +65,7 @@ final class FairQueue<Item: Sendable>: Sendable {
         mutating func giveTurn(to lane: Lane) {
             guard !lane.items.isEmpty, !lane.isHeld else { return }
             lastNumber += 1
-            // Now and then, those are forgotten who have nothing here and owe nothing.
+            // Periodically forget lanes that are empty and not ahead of the virtual clock.
             if lastNumber % 4096 == 0 {
                 lanes = lanes.filter { _, lane in
                     !lane.items.isEmpty || lane.isHeld || lane.time > time || lane === served
@@ -87,8 +89,9 @@ final class FairQueue<Item: Sendable>: Sendable {
 
     private let state = NIOLockedValueBox(State())
 
-    /// - Parameter name: whom the item comes from; nil for items that precede all others.
-    /// - Returns: whether nothing takes items at the moment, so that the caller must start that.
+    /// Adds an item to a lane.
+    /// - Parameter name: the sender's lane; nil for items that precede all others.
+    /// - Returns: whether no consumer is running, so that the caller must start one.
     func add(_ item: Item, lane name: FairLane?) -> Bool {
         state.withLockedValue { state in
             if let name {
@@ -103,18 +106,18 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
-    /// The next item. After nil, nothing takes items any more.
+    /// Removes and returns the next item. After nil, the consumer counts as stopped.
     func next() -> Item? {
         state.withLockedValue { state in
             if let item = state.takeNext() { return item }
             state.isServed = false
-            // Nobody waits, so nobody owes anything.
+            // The queue is empty, so past costs are forgiven.
             state.time = max(state.time, state.latest)
             return nil
         }
     }
 
-    /// The item that was taken last has cost so much.
+    /// Charges the cost of the most recently taken item to its lane.
     func charge(_ cost: TimeAmount) {
         state.withLockedValue { state in
             guard let served = state.served else { return }
@@ -123,7 +126,7 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
-    /// Puts an item back, as the next of its lane, which has no turn until ``release(_:)``.
+    /// Puts an item back at the front of its lane, and pauses the lane until ``release(_:)``.
     func hold(_ item: Item, lane name: FairLane) {
         state.withLockedValue { state in
             let lane = state.lane(name)
@@ -135,7 +138,8 @@ final class FairQueue<Item: Sendable>: Sendable {
 
     var held: Set<FairLane> { state.withLockedValue { $0.held } }
 
-    /// - Returns: as ``add(_:lane:)``.
+    /// Resumes paused lanes.
+    /// - Returns: whether the caller must start a consumer, as for ``add(_:lane:)``.
     func release(_ names: Set<FairLane>) -> Bool {
         state.withLockedValue { state in
             for name in names where state.held.remove(name) != nil {
@@ -149,7 +153,7 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
-    /// Drops the waiting items of one whose connection has ended.
+    /// Drops the queued items of a lane whose connection has closed.
     func drop(lane name: FairLane) {
         let dropped: Deque<Item> = state.withLockedValue { state in
             state.held.remove(name)
@@ -157,7 +161,8 @@ final class FairQueue<Item: Sendable>: Sendable {
             defer { lane.items = [] }
             return lane.items
         }
-        // Released outside the lock, because this may free room in throttles and so wake others.
+        // The items are released outside the lock, because that may free throttle capacity and wake other
+        // senders.
         withExtendedLifetime(dropped) {}
     }
 }

@@ -1,12 +1,14 @@
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Global ids that the monitor has set aside while many clients log in, so that these need not wait for its thread.
+/// Global ids that the monitor preallocates while many clients authenticate, so that they need not wait for
+/// its thread.
 ///
-/// An id is given once or never: what is not taken in time is forgotten.
+/// An id is handed out at most once. Ids that are not taken in time are discarded.
 final class GlobalIDStock: Sendable {
     static let size = 32
-    /// A monitor that has lost its quorum gives no ids, so that clients go elsewhere. The stock delays that by this time at most.
+    /// How long preallocated ids stay valid. A monitor without a quorum must stop handing out ids so that
+    /// clients go elsewhere, and the stock delays that by at most this time.
     static let life = TimeAmount.milliseconds(100)
 
     private struct State {
@@ -21,8 +23,9 @@ final class GlobalIDStock: Sendable {
         state.withLockedValue { now < $0.end ? $0.ids.popFirst() : nil }
     }
 
-    /// The monitor has given an id itself. One client now and then gets no stock, whose ids would be wasted.
-    /// - Parameter spare: gives so many more ids, or as many as there are.
+    /// Refills the stock after the monitor has allocated an id itself. Infrequent clients cause no refill,
+    /// because the ids would be wasted.
+    /// - Parameter spare: allocates up to the given number of further ids.
     func refill(at now: NIODeadline, from spare: (Int) -> [UInt64]) {
         let isDue = state.withLockedValue { state in
             defer { state.lastRefill = now }

@@ -13,11 +13,11 @@ final class ManagerLink: Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `connection` are only touched on `loop`.
     private let loop: any EventLoop
     private let monitor: Monitor
-    /// The present connection. Events of earlier ones are ignored.
+    /// The current connection. Events from earlier connections are ignored.
     private var connection: Connection?
     private let messenger = NIOLockedValueBox<Messenger?>(nil)
 
-    /// - Parameter settings: those of the monitor's messenger. Keys and log are shared with it.
+    /// - Parameter settings: the settings of the monitor's messenger, whose keys and log are shared.
     init(loop: any EventLoop, group: any EventLoopGroup, monitor: Monitor, settings: MessengerConfiguration) {
         self.loop = loop
         self.monitor = monitor
@@ -46,10 +46,10 @@ final class ManagerLink: Dispatcher, @unchecked Sendable {
         connection = nil
     }
 
-    /// Ends every connection. A new one uses the new name.
+    /// Closes every connection. New connections use the new rank.
     func rename(to rank: Int) { messenger.withLockedValue { $0 }?.rename(to: Int64(rank)) }
 
-    /// Asks from now on for what `policy` says.
+    /// Applies an authentication policy to new connections.
     func adopt(_ policy: AuthPolicy) { messenger.withLockedValue { $0 }?.adopt(policy) }
 
     func shutdown() async {

@@ -3,8 +3,8 @@ import Messenger
 import NIOCore
 
 extension MessengerConfiguration {
-    /// Takes over what the options say of connections. Where nobody has set an option, a monitor's own value stays: monitors
-    /// try to reach each other more often than Ceph's defaults ask for.
+    /// Applies the `ms_*` options. An option that is not set keeps the monitor's own default, because
+    /// monitors retry connections to each other more often than Ceph's defaults would.
     mutating func adopt(_ options: MonitorOptions) {
         func time(_ name: String, atLeast least: Double = 0) -> TimeAmount? {
             guard options.isSet(name) else { return nil }

@@ -7,7 +7,7 @@ import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// The monitor's keys, and what is asked of peers, as the messenger's threads see them: a copy, made anew when they
+/// A copy of the monitor's keys and peer requirements for the messenger's threads, replaced whenever they
 /// change.
 final class KeySnapshot: Sendable {
     private let keys: NIOLockedValueBox<KeyServer?>
@@ -18,7 +18,7 @@ final class KeySnapshot: Sendable {
 
     var currentPolicy: AuthPolicy { policy.withLockedValue { $0 } }
 
-    /// What peers must understand to use the cluster's maps.
+    /// The feature bits that each type of peer needs to use the cluster's maps.
     var requiredFeatures: [EntityType: CephFeatures] {
         get { features.withLockedValue { $0 } }
         set { features.withLockedValue { $0 = newValue } }

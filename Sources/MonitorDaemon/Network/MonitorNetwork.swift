@@ -79,7 +79,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         }
     }
 
-    /// Only a refusal by the host itself proves that nothing listens there.
+    /// Only `ECONNREFUSED` proves that no process listens at the address.
     private static func reachability(_ error: any Error) -> PeerReachability {
         let isRefusal = (error as? IOError)?.errnoCode == ECONNREFUSED
         return isRefusal ? .refused : .unknown
@@ -103,7 +103,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
             features: connection.features, created: monitor.environment.now)
         session.reached = connection.reached
         if let auth = connection.auth {
-            // The messenger takes nobody for a monitor who has not proven the monitors' key.
+            // The messenger accepts a peer as a monitor only if it has authenticated with the `mon.` key.
             if connection.peerType == .mon {
                 session.acceptMonitor()
             } else if !session.accept(auth) {
@@ -126,12 +126,12 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     private final class Incoming: Sendable {
         let message: MessageEnvelope
         let connection: UInt64
-        /// That connection, where it is a client's.
+        /// The sender's connection if the sender is a client.
         let client: Connection?
-        /// The message counts against its sender's throttle until the request is done with.
+        /// The message counts against its sender's throttle until the request is finished.
         let reservation: MessageReservation
-        /// Of a forwarded request that waits among the clients': the election epoch in which it came. Used on the
-        /// monitor's loop only.
+        /// For a forwarded request that waits in a client lane: the election epoch in which it arrived. Used
+        /// on the monitor's loop only.
         nonisolated(unsafe) var epoch: UInt32?
 
         init(
@@ -145,9 +145,10 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         }
     }
 
-    /// A forwarded request is its client's, and has its turn among those of all clients. It comes in order with the
-    /// other messages of its monitor first: in a later election epoch it counts no more, and is sent again.
-    /// - Returns: whether the item waits again.
+    /// Moves a forwarded request into its client's lane, so that it is queued fairly with all other clients.
+    /// The request first arrives in order with its monitor's other messages, which fixes its election epoch.
+    /// In a later epoch it is dropped, and the peon resends it.
+    /// - Returns: whether the item was queued again.
     private func queueForwarded(_ item: Incoming) -> Bool {
         guard item.epoch == nil, let forward = item.message.body.as(MForward.self)
         else { return false }
@@ -162,7 +163,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         defer { monitor.isGathering = false }
         let end = NIODeadline.now() + Self.slice
         let messenger = messenger
-        // A short message can ask for a large map. Sockets have their turn before hundreds of such answers wait.
+        // A short request can ask for a large map. Yield to the sockets before hundreds of such replies pile
+        // up.
         let most = (messenger?.waitingBytes ?? 0) + Self.mostBytesInSlice
         while let item = waiting.next() {
             guard takesAnswers(item.client) else {
@@ -180,8 +182,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
             item.reservation.handedOver()
             let now = NIODeadline.now()
             waiting.charge(now - began)
-            // Work that is due now keeps the loop from its sockets, where leases and their answers come in: so this is due in a
-            // moment.
+            // Continue after a short delay. A task that is due at once would keep the loop from its sockets,
+            // where leases and their acknowledgements arrive.
             if now >= end || messenger?.waitingBytes ?? 0 > most {
                 _ = loop.assumeIsolated().scheduleTask(in: .microseconds(20)) { [self] in deliver() }
                 return
@@ -192,9 +194,9 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     private static let slice = TimeAmount.milliseconds(2)
     private static let mostBytesInSlice = 16 << 20
 
-    // MARK: Clients that take no answers
+    // MARK: Clients that do not read their replies
 
-    /// A client with so many bytes of answers waiting gets no more of them.
+    /// A client with this many bytes of unsent replies is paused.
     private static let mostWaitingBytes = 1 << 20
 
     private func takesAnswers(_ client: Connection?) -> Bool {
@@ -202,7 +204,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         return client.waitingBytes < Self.mostWaitingBytes || client.isClosed
     }
 
-    /// Gives those their turn again that have taken their answers, as soon as they have.
+    /// Polls the paused clients, and resumes each one once it has read its replies.
     private func lookAgain() {
         guard !isLookingAgain else { return }
         isLookingAgain = true

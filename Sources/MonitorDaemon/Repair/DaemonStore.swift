@@ -3,7 +3,7 @@ import MonitorStore
 
 /// The store that one run of the daemon works on: the monitor's own, or the copy that is to replace it.
 final class DaemonStore {
-    /// What the run before this one has handed over.
+    /// The outcome of the previous run in this process.
     enum Handover {
         case none
         /// The store turned out to be corrupt, for this reason.

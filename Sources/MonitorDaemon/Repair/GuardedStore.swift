@@ -15,7 +15,7 @@ final class GuardedStore: DatabaseStore, Sendable {
     let counters: StoreCounters
     private let state: NIOLockedValueBox<UncheckedState>
 
-    /// The lock protects the witness.
+    /// The wrapper is safe because the lock protects the witness.
     private struct UncheckedState: @unchecked Sendable { var value: State }
 
     init(_ database: any DatabaseStore, witness: SyncWitness?) {
@@ -56,7 +56,7 @@ final class GuardedStore: DatabaseStore, Sendable {
 
     func property(_ name: String) -> String? { try? database.property(name) }
 
-    /// One thread at a time writes, so the witness counts in the order of the database.
+    /// Only one thread writes at a time, so the witness counts operations in the database's order.
     func write(_ batch: borrowing WriteBatch, sync: Bool) throws {
         do {
             try database.write(batch, sync: sync)

@@ -64,7 +64,8 @@ struct RepairFiles: Sendable {
 
     var hasDiverged: Bool { StoreGeneration(ofDatabase: database)?.number(in: divergedNote.read()) != nil }
 
-    /// Checksums cannot show this fault, so a later process would not find it again.
+    /// Records that the store has diverged. Checksums cannot show this, so a later process would not detect
+    /// it again.
     func noteDivergence() throws {
         if let generation = StoreGeneration(ofDatabase: database) {
             try divergedNote.write(generation.note(1))
@@ -85,8 +86,8 @@ struct RepairFiles: Sendable {
             }
     }
 
-    /// Puts the complete copy in the place of the corrupt store. Neither may be open.
-    /// - Returns: where the corrupt store is kept.
+    /// Replaces the corrupt store with the complete copy. Neither may be open.
+    /// - Returns: the path at which the corrupt store is kept.
     func replaceStore() throws -> String {
         let kept = keptPath((keptNumbers.max() ?? 0) &+ 1)
         try move(database, to: kept)

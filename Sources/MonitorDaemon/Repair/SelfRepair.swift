@@ -8,7 +8,7 @@ final class SelfRepair {
     /// A disk that corrupts one store after the other needs an operator, and the kept stores would fill it.
     private static let mostKeptStores = 3
 
-    /// What is wrong with the store.
+    /// A description of the corruption.
     let cause: String
     /// The empty store that receives the copy.
     let store: GuardedStore
@@ -60,7 +60,7 @@ final class SelfRepair {
         "run 'monstore-tool \(files.directory) check', then 'monstore-tool \(files.directory) repair'"
     }
 
-    /// What the operator can do while this monitor waits for a quorum.
+    /// Advice for the operator while this monitor waits for a quorum.
     var advice: String { "stop this monitor and \(Self.advice(files))" }
 
     /// Replaces the corrupt store. The copy must be complete and closed.

@@ -16,7 +16,7 @@ struct StoreGeneration {
             endianness: .little)
     }
 
-    /// A note that holds for this generation.
+    /// Encodes a number into a note that is valid only for this generation.
     func note(_ number: UInt64) -> ByteBuffer {
         var note = bytes
         note.writeInteger(number, endianness: .little)

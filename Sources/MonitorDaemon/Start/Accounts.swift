@@ -1,8 +1,8 @@
 import FoundationEssentials
 import Glibc
 
-/// The host's users and groups. `/etc/passwd` and `/etc/group` count first: containers have theirs there, and a program
-/// without shared libraries may not be able to ask the system's other sources.
+/// Looks up the host's users and groups. `/etc/passwd` and `/etc/group` are read first: containers define
+/// their accounts there, and a static program may be unable to use other NSS sources.
 enum Accounts {
     static func user(named name: String) -> (id: uid_t, group: gid_t)? {
         if let fields = line(of: "/etc/passwd", where: { $0[0] == name }), fields.count > 3,

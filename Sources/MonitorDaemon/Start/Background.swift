@@ -11,7 +11,7 @@ enum Background {
     /// Whether this process was started by ``start(_:)``.
     static var isChild: Bool { ProcessInfo.processInfo.environment[variable] != nil }
 
-    /// - Returns: the exit code of the process in the foreground.
+    /// - Returns: the exit status for the foreground process.
     static func start(_ arguments: [String]) throws -> Int32 {
         var ends: [Int32] = [0, 0]
         guard pipe(&ends) == 0 else { throw UsageError("no pipe: \(String(cString: strerror(errno)))") }
@@ -43,13 +43,13 @@ enum Background {
             throw UsageError("cannot start \(own): \(String(cString: strerror(status)))")
         }
         var byte: UInt8 = 0
-        // The other process writes one byte when it listens. If it ends before that, the pipe closes, and it
-        // has printed the reason.
+        // The child writes one byte once it listens. If it exits before that, it has printed the reason, and
+        // the pipe closes.
         return read(ends[0], &byte, 1) == 1 ? 0 : 1
     }
 
-    /// The new process gets none of the files that this one was given. Whoever started this one may wait for the end of a
-    /// pipe, which would not come as long as the monitor runs.
+    /// Keeps the child from inheriting this process's descriptors. The caller may be waiting for end of file
+    /// on a pipe, which would not come while the monitor runs.
     private static func closeOnStart(exceptFor kept: Int32) {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")) ?? []
         for descriptor in names.compactMap({ Int32($0) }) where descriptor > 2 && descriptor != kept {
@@ -57,7 +57,7 @@ enum Background {
         }
     }
 
-    /// Tells the process in the foreground that this one listens now.
+    /// Notifies the foreground process that the monitor is listening.
     static func tellReady() {
         guard let text = ProcessInfo.processInfo.environment[variable], let descriptor = Int32(text) else {
             return

@@ -3,11 +3,12 @@ import FoundationEssentials
 import NIOCore
 
 extension DaemonConfiguration {
-    /// The key of `mon.` that a running monitor uses. Other entries are dropped, because only the cluster's auth database
-    /// decides which clients are admitted.
+    /// The key of `mon.` that a running monitor uses. Other entries are dropped, because only the cluster's
+    /// auth database decides which clients are admitted.
     ///
-    /// The file in the data directory comes first, as in `ceph-mon`: the `keyring` option often names the administrator's
-    /// file for every program. The other files count only where the data directory has no key.
+    /// The file in the data directory comes first, as in `ceph-mon`: the `keyring` option often names the
+    /// administrator's file for every program. The other files are used only if the data directory has no
+    /// key.
     var monitorKeyring: KeyRing {
         let paths = ["\(dataFolder)/keyring", commandLine.keyring, path("keyring")].compactMap(\.self)
         for path in paths {

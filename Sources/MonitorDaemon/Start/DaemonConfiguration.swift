@@ -5,14 +5,14 @@ import FoundationEssentials
 /// The configuration of the daemon, from command line, environment and configuration file.
 struct DaemonConfiguration {
     let commandLine: MonitorCommandLine
-    /// `a` for `mon.a`.
+    /// The monitor's id: `a` for `mon.a`.
     let id: String
     var options: MonitorOptions
     /// The configuration file; empty if there is none.
     let file: ConfigFile
-    /// Complaints about the configuration, a line each.
+    /// Warnings about the configuration, one line each.
     let complaints: [String]
-    /// The release of the `ceph-mon` in whose place this program is installed; nil if it runs under its own name.
+    /// The release of the `ceph-mon` that this program replaces; nil if it runs under its own name.
     let replacedRelease: CephRelease?
 
     /// - Parameter program: the name under which this process was started.
@@ -46,7 +46,7 @@ struct DaemonConfiguration {
         self.complaints = complaints
     }
 
-    /// The arguments in `CEPH_ARGS`, which count for every program of Ceph.
+    /// The arguments in `CEPH_ARGS`, which apply to every Ceph program.
     static func arguments(in environment: [String: String]) -> [String] {
         (environment["CEPH_ARGS"] ?? "").split(separator: " ").map(String.init)
     }
@@ -70,7 +70,8 @@ struct DaemonConfiguration {
         do { return try ConfigFile(saved: data) } catch { throw UsageError("\(path): \(error)") }
     }
 
-    /// - Returns: complaints.
+    /// Sets the given options at one level.
+    /// - Returns: warnings about the options that were ignored.
     private static func set(
         _ given: [(name: String, value: String)], _ level: MonitorOptions.Level,
         in options: inout MonitorOptions
@@ -83,7 +84,8 @@ struct DaemonConfiguration {
                 switch error {
                 case .unknownOption: throw UsageError("there is no option \(name)")
                 case .badValue where value.isEmpty || value.hasPrefix("$("):
-                    // Whoever starts monitors passes on what was not given: `--public-bind-addr=$(ADDRESS)`.
+                    // Orchestrators pass on empty or unexpanded variables, such as
+                    // `--public-bind-addr=$(ADDRESS)`.
                     complaints.append("\(name) = '\(value)' is left out: it has no value")
                 case .badValue(let error):
                     let reason = error.description.isEmpty ? "that is not a valid value" : error.description
@@ -103,7 +105,7 @@ struct DaemonConfiguration {
         }
     }
 
-    /// What `--show-config` and `--show-config-value` print; nil for other tasks.
+    /// The output of `--show-config` and `--show-config-value`; nil for other tasks.
     var answer: String? {
         get throws {
             switch commandLine.task {

@@ -9,8 +9,8 @@ import NIOConcurrencyHelpers
 /// in this process, so supervisors see no exit, and the configuration need not be readable without privileges.
 final class DaemonProcess: Sendable {
     private struct State {
-        /// Weak, because signal handlers are released on another thread, perhaps during exit. They must not be the ones
-        /// that close the store while RocksDB's library is being unloaded.
+        /// The reference is weak because signal handlers are released on another thread, perhaps during exit.
+        /// Releasing them must not close the store while the RocksDB library is being unloaded.
         weak var daemon: MonitorDaemon?
         var isStopping = false
         var isAnnounced = false
@@ -52,7 +52,7 @@ final class DaemonProcess: Sendable {
                 handover = next
             }
         } catch {
-            // Operators look into the log first.
+            // Log the error too, because operators check the log first.
             log.writeToFileOnly("\(error)")
             throw error
         }

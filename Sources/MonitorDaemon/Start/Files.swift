@@ -2,7 +2,7 @@ import FoundationEssentials
 import Glibc
 import SystemPackage
 
-/// Reads files that somebody has named, and says why one cannot be read.
+/// Reads and writes files that the operator has named, with errors that explain a failure.
 enum Files {
     /// - Parameter purpose: completes "… cannot be read": `the configuration`.
     /// - Throws: ``UsageError``
@@ -24,7 +24,7 @@ enum Files {
         }
     }
 
-    /// Writes a file that everybody may read, whatever this process's `umask`, in one step.
+    /// Atomically writes a world-readable file, regardless of this process's `umask`.
     /// - Throws: ``UsageError``
     static func write(_ bytes: some Sequence<UInt8>, toPublic path: String) throws {
         let new = "\(path).new"
@@ -44,7 +44,8 @@ enum Files {
 
     static func write(_ text: String, toPublic path: String) throws { try write(text.utf8, toPublic: path) }
 
-    /// Gives a file or folder of this process's user to another. Nothing happens to links, whoever made them.
+    /// Changes the owner of a file or directory that this process's user owns. Symlinks and hard-linked files
+    /// are left alone.
     static func give(_ path: String, to user: uid_t, _ group: gid_t) {
         let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
         guard descriptor >= 0 else { return }
@@ -58,7 +59,8 @@ enum Files {
         _ = fchown(descriptor, user, group)
     }
 
-    /// Gives a monitor's data folder's files to who has the folder: root may have written to them.
+    /// Gives the files in a data directory to the directory's owner, because root may have created some of
+    /// them.
     static func giveToOwner(ofFolder folder: String) {
         var status = stat()
         guard geteuid() == 0, stat(folder, &status) == 0, status.st_uid != 0 else { return }
@@ -73,7 +75,7 @@ enum Files {
         }
     }
 
-    /// An error with what may be done about it.
+    /// Describes an error, with advice if there is any.
     static func reason(_ error: Errno) -> String {
         switch error {
         case .permissionDenied, .notPermitted:

@@ -8,10 +8,11 @@ import NIOCore
 
 /// The first monmap of a new store (`MonMap::build_initial`).
 enum InitialMonMap {
-    /// Reads `--monmap FILE`, or else makes a map from `mon_host` and `mon_initial_members`, and adds this
+    /// Reads `--monmap FILE`, or else builds a map from `mon_host` and `mon_initial_members`, and adds this
     /// monitor.
-    /// - Parameter engine: of the new store. Without `--release`, the cluster begins at the newest release whose `ceph-mon`
-    ///   opens such a store, or at the release of the `ceph-mon` that this program replaces.
+    /// - Parameter engine: the engine of the new store. Without `--release`, the cluster starts at the newest
+    ///   release whose `ceph-mon` opens such a store, or at the release of the `ceph-mon` that this program
+    ///   replaces.
     static func make(_ configuration: DaemonConfiguration, for engine: StoreEngine) throws -> MonMap {
         var map = try given(configuration) ?? fromHosts(configuration)
         let fsid = configuration.options.uuid("fsid")
@@ -21,7 +22,8 @@ enum InitialMonMap {
                 "which cluster? Give its id with --fsid (a new one: uuidgen), or a monmap that has it")
         }
         try takeOwnPlace(in: &map, configuration)
-        // Tools write their own release into the map of a new cluster, which decides nothing there.
+        // Tools write their own release into a new cluster's monmap, so that value does not restrict
+        // `--release`.
         let isNew = map.isOfNewCluster
         map.epoch = 0
         if let release = configuration.commandLine.release {
@@ -69,7 +71,8 @@ enum InitialMonMap {
         return map
     }
 
-    /// `[mon.a]` with `mon addr`: as old configurations have it, an address of msgr v1.
+    /// Adds monitors from sections such as `[mon.a]` with `mon addr`. As in old configurations, the address
+    /// defaults to msgr v1.
     private static func addSections(of configuration: DaemonConfiguration, to map: inout MonMap) throws {
         for section in configuration.file.sections.keys where section.hasPrefix("mon.") && section != "mon." {
             guard let text = configuration.file.value(of: "mon_addr", in: [section, "mon", "global"]) else {
@@ -85,8 +88,8 @@ enum InitialMonMap {
         map.removedRanks = []
     }
 
-    /// The member at whose place this monitor's name stands in `mon_initial_members`, where both lists have as many entries:
-    /// what is left to go by if the monitor does not know its own address.
+    /// The placeholder member at the same index as this monitor's name in `mon_initial_members`, if both
+    /// lists have the same length. This is the fallback if the monitor does not know its own address.
     static func namesake(of id: String, in map: MonMap, _ options: MonitorOptions) -> String? {
         let names = options.string("mon_initial_members").split { " ,;=\t".contains($0) }.map(String.init)
         guard names.count == map.count, let index = names.firstIndex(of: id) else { return nil }
@@ -94,9 +97,9 @@ enum InitialMonMap {
         return map.contains(member) ? member : nil
     }
 
-    /// Gives this monitor's name to its own address: a map made from addresses has no names. A monitor whose address is not in
-    /// the map joins the others when it starts. It never takes the place of one, not even of the only one: it would lead alone,
-    /// as a second cluster with the same id.
+    /// Gives this monitor's name to the member at its address, because a map built from addresses has no
+    /// names. A monitor whose address is not in the map joins the others when it starts. It never replaces a
+    /// member, not even the only one: it would then lead alone, as a second cluster with the same fsid.
     private static func takeOwnPlace(in map: inout MonMap, _ configuration: DaemonConfiguration) throws {
         guard !map.contains(configuration.id) else { return }
         let given =
@@ -104,7 +107,7 @@ enum InitialMonMap {
             ?? configuration.address("public_addr").map(\.asMonitors)
         let here = members(of: map, at: given)
         let namesake = namesake(of: configuration.id, in: map, configuration.options)
-        // Several monitors may share a host. Their names say then which one this is.
+        // Several monitors may share a host. `mon_initial_members` then identifies this one.
         let isNamed = namesake.map { here.contains($0) || (here.isEmpty && given == nil) } ?? false
         if let known = isNamed ? namesake : here.first {
             if MonMap.isPlaceholder(known) || given != nil { _ = map.rename(known, to: configuration.id) }
@@ -116,8 +119,8 @@ enum InitialMonMap {
         }
     }
 
-    /// Members at the given addresses, or else at any of this host's. A port of 0 matches any port, and an unknown protocol
-    /// any protocol.
+    /// The members at the given addresses, or else at any address of this host. A port of 0 matches any port,
+    /// and the protocol is ignored.
     static func members(of map: MonMap, at given: EntityAddressVector?) -> [String] {
         let sockets = given?.addresses.map(\.socket) ?? HostAddress.all().map(\.address)
         return map.ranks.filter { name in

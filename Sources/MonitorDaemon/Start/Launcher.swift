@@ -5,7 +5,7 @@ import Monitor
 
 /// Runs the daemon from the command line to the exit code.
 public enum Launcher {
-    /// A call that is understood, in a process that has become who it shall be.
+    /// A parsed invocation, in a process that has already switched to its final user.
     public struct Job: Sendable {
         let configuration: DaemonConfiguration
         let arguments: [String]
@@ -17,8 +17,8 @@ public enum Launcher {
         case ready(Job)
     }
 
-    /// The steps that must come before a second thread exists: files are made private, and the process changes to the
-    /// user that it shall run as.
+    /// Runs the steps that must precede the creation of a second thread: setting a private `umask`, and
+    /// switching to the configured user.
     public static func prepare(_ arguments: [String], environment: [String: String]) -> Preparation {
         umask(0o077)
         do {

@@ -21,7 +21,7 @@ public struct MonitorCommandLine: Sendable {
     public var id: String?
     public var cluster = "ceph"
     public var configurationFile: String?
-    /// Files for mkfs.
+    /// The input files for `--mkfs`.
     public var monMap: String?
     public var keyring: String?
     public var osdMap: String?
@@ -30,28 +30,28 @@ public struct MonitorCommandLine: Sendable {
     public var compact = false
     public var forceSync = false
     public var reallyMeanIt = false
-    /// `--use-mon-keyring`
+    /// Whether to read the `mon.` key from the data directory (`--use-mon-keyring`).
     public var prefersKeyring = false
     /// `-f`: stay in the foreground; `-d`: also write no log file.
     public var isForeground = false
     public var logsToStandardError = false
-    /// `TYPE=BUCKET …`: this monitor's site in a stretched cluster.
+    /// This monitor's site in a stretch cluster, as `TYPE=BUCKET` pairs.
     public var crushLocation: [String] = []
     /// `HOST:PORT` of the server for Prometheus and health checks.
     public var metricsAddress: String?
-    /// Whether that server has the status page although others than this host can connect.
+    /// Whether the metrics server also serves the status page to other hosts.
     public var showsPage = false
     public var logsJSON = false
-    /// Options with their texts, in the given order.
+    /// The options and their values, in the given order.
     public var options: [(name: String, value: String)] = []
-    /// Those that `CEPH_ARGS` gives.
+    /// The options from `CEPH_ARGS`.
     public var environmentOptions: [(name: String, value: String)] = []
-    /// `--default-NAME=VALUE`: they count where nobody says anything else.
+    /// The defaults from `--default-NAME=VALUE`, which apply if no other source sets the option.
     public var defaults: [(name: String, value: String)] = []
-    /// Arguments that are left out, a sentence each.
+    /// One warning for each ignored argument.
     public var notes: [String] = []
 
-    /// - Parameter environment: the arguments in `CEPH_ARGS`; those of the call count before them.
+    /// - Parameter environment: the arguments in `CEPH_ARGS`, which `arguments` override.
     /// - Throws: ``UsageError`` if an argument is unknown or malformed.
     public init(_ arguments: [String], after environment: [String] = []) throws {
         try takeAll(environment)
@@ -120,8 +120,8 @@ public struct MonitorCommandLine: Sendable {
         }
     }
 
-    /// Programs that start monitors give defaults that the newest release knows. One that means nothing here changes
-    /// nothing.
+    /// Records a default. An unknown option is ignored, because orchestrators pass defaults for the newest
+    /// release.
     private mutating func takeDefault(_ name: String, _ value: String) {
         if ConfigOptionTable.option(named: name) == nil {
             notes.append("--default-\(name.withDashes) is left out: this monitor has no such option")
@@ -135,7 +135,7 @@ public struct MonitorCommandLine: Sendable {
         case "mkfs": task = .makeStore
         case "-h", "help": task = .help
         case "-v", "version": task = .version
-        // A new store is made with its map, and needs no other.
+        // `--mkfs` takes precedence over these two, because a new store is created with its monmap.
         case "extract_monmap": takeStoreTask(.extractMonMap(try value()))
         case "inject_monmap": takeStoreTask(.injectMonMap(try value()))
         case "show_config": task = .showConfiguration
@@ -213,7 +213,7 @@ public struct MonitorCommandLine: Sendable {
     }
 }
 
-/// The command line or the configuration is wrong.
+/// An error in the command line or the configuration.
 public struct UsageError: Error, CustomStringConvertible {
     public let description: String
     /// The process's exit status.

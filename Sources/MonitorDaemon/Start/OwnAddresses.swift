@@ -7,7 +7,7 @@ import Messenger
 /// The addresses at which this monitor listens, and those that it announces (src/ceph_mon.cc,
 /// src/common/pick_address.cc).
 struct OwnAddresses: Equatable {
-    /// The addresses for others.
+    /// The addresses that peers and clients connect to.
     var announced: EntityAddressVector
     /// The addresses to bind. They differ from the announced ones if something in between translates
     /// addresses (`public_bind_addr`).
@@ -54,7 +54,7 @@ struct OwnAddresses: Equatable {
             return EntityAddress(kind: .any, socket: host).asMonitors
         }
         let map = try InitialMonMap.fromHosts(configuration)
-        // An address of another member is not this one's, though it may be on this host.
+        // An address that belongs to another member is not this monitor's, even if it is on this host.
         let here = InitialMonMap.members(of: map, at: nil).filter { name in
             let taken = map.monitors[name]?.publicAddresses.addresses.compactMap(monmap.name(of:)) ?? []
             return taken.allSatisfy(MonMap.isPlaceholder)
@@ -71,7 +71,7 @@ struct OwnAddresses: Equatable {
 }
 
 extension DaemonConfiguration {
-    /// Nil if the option is not set.
+    /// The value of an address vector option; nil if it is not set.
     func addresses(_ option: String) throws -> EntityAddressVector? {
         guard case .addresses(let vector)? = options[option] else { return nil }
         let set = vector.addresses.filter { $0.socket.family != 0 }
@@ -118,7 +118,7 @@ struct PublicNetwork {
     private let takesIPv4: Bool
     private let takesIPv6: Bool
 
-    /// Nil if the option is not set.
+    /// Fails if `public_network` is not set.
     init?(_ options: MonitorOptions) throws {
         text = options.string("public_network")
         func list(_ text: String) -> [String] {

@@ -2,16 +2,16 @@ import CephTypes
 import Glibc
 import Monitor
 
-/// `setuser`, `setgroup`, `setuser_match_path`: who this process is.
+/// The user and group to run as (`setuser`, `setgroup`, `setuser_match_path`).
 ///
-/// Changed before there is a second thread: the first one ends when the others take over, and what has ended keeps the
-/// user that it had.
+/// They are switched before a second thread exists. The main thread exits when the others take over, and a
+/// thread that has exited keeps its old user.
 struct Privileges: Equatable {
     var user: uid_t?
     var group: gid_t?
-    /// A sentence for the log.
+    /// A message for the log.
     private(set) var note: String?
-    /// A sentence for standard error: not all that was asked for is done.
+    /// A warning for standard error if the requested switch is not made.
     private(set) var warning: String?
 
     /// - Throws: ``UsageError`` if there is no such user or group.
@@ -32,7 +32,7 @@ struct Privileges: Equatable {
             self.group = id
         }
         note = "set uid:gid to \(self.user ?? 0):\(self.group ?? 0) (\(user):\(group))"
-        // Somebody else cannot change: the process goes on as who it is.
+        // Only root can switch, so any other user keeps running as itself.
         guard geteuid() == 0 else {
             let isAlreadyThem = self.user ?? geteuid() == geteuid() && self.group ?? getegid() == getegid()
             self = Privileges(
@@ -47,7 +47,8 @@ struct Privileges: Equatable {
 
     private init(warning: String?) { self.warning = warning }
 
-    /// A store that belongs to somebody else is served as root: Ceph's monitors did so before they had a user.
+    /// Stays root if `path` has a different owner, as Ceph does for stores from before its monitors had their
+    /// own user.
     private mutating func match(_ path: String) throws {
         guard !path.isEmpty, user ?? 0 != 0 || group ?? 0 != 0 else { return }
         var status = stat()
@@ -64,26 +65,26 @@ struct Privileges: Equatable {
         }
     }
 
-    /// Changes the process.
+    /// Switches the process to the user and group.
     func take() throws {
         if let group {
-            // The groups of whoever started this come along otherwise.
+            // The process would otherwise keep its caller's supplementary groups.
             let isAlone = setgroups(1, [group]) == 0
             guard isAlone, setgid(group) == 0 else { throw failure("--setgroup \(group)") }
         }
         if let user, setuid(user) != 0 { throw failure("--setuser \(user)") }
     }
 
-    /// Makes the folder of the admin socket, while this process may, for who it will be.
+    /// Creates the admin socket's directory for the target user, while this process still has its privileges.
     func makeRunFolder(_ path: String) {
         guard !path.isEmpty, mkdir(path, 0o755) == 0 else { return }
-        // `umask` has taken others' permissions, and clients of the socket need them.
+        // The `umask` has removed the permissions that the socket's clients need.
         chmod(path, 0o755)
         if user != nil || group != nil { chown(path, user ?? geteuid(), group ?? getegid()) }
     }
 
-    /// Gives the store's files and the logs to who this process will be: root may have made them (`--mkfs`,
-    /// `--inject-monmap`). A folder that belongs to somebody else stays as it is.
+    /// Gives the store's files and the logs to the target user, because root may have created them (`--mkfs`,
+    /// `--inject-monmap`). A data directory that belongs to another user is left unchanged.
     func handOver(_ configuration: DaemonConfiguration) {
         guard let user, user != 0, geteuid() == 0 else { return }
         let group = group ?? getegid()

@@ -7,9 +7,10 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// The daemon's tasks on a store before it runs, or instead.
+/// The daemon's operations on a store before the monitor runs, or instead of running it.
 enum StoreTasks {
-    /// `--mkfs`. Where there is a store it stays, and that is no failure: Kubernetes runs this before every start.
+    /// Runs `--mkfs`. An existing store is kept and is not an error, because Kubernetes runs this before
+    /// every start.
     static func makeStore(_ configuration: DaemonConfiguration, _ log: FileLog) throws {
         let folder = configuration.dataFolder
         if FileManager.default.fileExists(atPath: "\(folder)/store.db") {
@@ -38,7 +39,7 @@ enum StoreTasks {
     /// `ceph-mon` of 17.2 or later, which aborts on LevelDB.
     static func engineOfNewStore(_ configuration: DaemonConfiguration) throws -> StoreEngine {
         let option = "mon_keyvaluedb"
-        // The option takes no other names than these.
+        // The option accepts only engine names, so the fallback is never used.
         let named = StoreEngine(rawValue: configuration.options.string(option)) ?? .leveldb
         guard !configuration.options.isSet(option) else { return named }
         let joined = try InitialMonMap.given(configuration).flatMap {
@@ -48,7 +49,7 @@ enum StoreTasks {
         return releases.contains { $0 >= .quincy } ? .rocksdb : named
     }
 
-    /// When and by what the store was made, as `mon metadata` shows it since 18.
+    /// Records when and by which version the store was created, which `mon metadata` shows since Ceph 18.
     private static func writeOrigin(level: CephRelease, to folder: String) throws {
         let now = "\(SystemTime.now)".replacing("+0000", with: "Z")
         try MonitorFolder.write("\(now)\n", to: "\(folder)/created_at")
@@ -56,7 +57,7 @@ enum StoreTasks {
         try MonitorFolder.write("\(version)\n", to: "\(folder)/ceph_version_when_created")
     }
 
-    /// The keys of the new store; nil where nobody has to prove who he is.
+    /// The initial keyring of the new store; nil if none is given and cephx is disabled.
     private static func firstKeys(_ configuration: DaemonConfiguration) throws -> ByteBuffer? {
         let path = configuration.commandLine.keyring ?? configuration.path("keyring")
         let policy = AuthPolicy(options: configuration.options)
@@ -108,7 +109,7 @@ enum StoreTasks {
                 + "add --yes-i-really-mean-it if that is what you want")
     }
 
-    /// Why there is no store to open.
+    /// Explains why there is no store to open.
     private static func missing(_ folder: String, _ code: Int32) -> UsageError {
         guard code != EACCES else {
             return UsageError(
@@ -124,7 +125,7 @@ enum StoreTasks {
         return UsageError("monitor data directory at '\(folder)' does not exist: have you run 'mkfs'?\(hint)")
     }
 
-    /// `--extract-monmap FILE`: reads the store without a change to it.
+    /// Runs `--extract-monmap FILE`, which does not modify the store.
     static func extractMonMap(_ path: String, _ configuration: DaemonConfiguration) throws {
         let folder = configuration.dataFolder
         guard access("\(folder)/store.db", F_OK) == 0 else { throw missing(folder, errno) }
@@ -133,14 +134,14 @@ enum StoreTasks {
         StandardError.write("wrote monmap to \(path)\n")
     }
 
-    /// Whether the disk has room for a monitor's work (`mon_data_avail_crit`).
-    /// - Throws: ``UsageError`` with the exit status of a full disk.
+    /// Refuses to start without enough free space (`mon_data_avail_crit`).
+    /// - Throws: ``UsageError`` with the exit status `ENOSPC`.
     static func requireRoom(_ configuration: DaemonConfiguration) throws {
         let folder = configuration.dataFolder
         let stats = DataStats(dataFolder: folder, at: .zero)
         let least: Int = configuration.options.int("mon_data_avail_crit")
         guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else {
-            // Who starts it on a full disk wants to delete something there.
+            // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
             DiskReserve(folder: folder).giveUp(ifLeft: 4 * DiskWatch.least)
             return
         }
@@ -168,7 +169,7 @@ enum StoreTasks {
 
     private static func inject(_ map: inout MonMap, into store: any DatabaseStore) throws {
         let last = try store.version("monmap", "last_committed") ?? 0
-        // One above all existing epochs, so that none is overwritten.
+        // Use an epoch above all existing ones, so that none is overwritten.
         map.epoch = max(1, UInt32(clamping: last + 1))
         var transaction = StoreTransaction()
         let value = CephEncoder.encode(map, level: map.level)

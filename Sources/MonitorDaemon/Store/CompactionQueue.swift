@@ -1,10 +1,11 @@
 import DequeModule
 
-/// Ranges of keys that wait for compaction. Touching ranges are joined (`LevelDBStore::compact_range_async`),
-/// so that a log that is trimmed step by step is compacted once.
+/// Key ranges that wait for compaction. Adjacent and overlapping ranges are merged
+/// (`LevelDBStore::compact_range_async`), so that a log that is trimmed step by step is compacted once.
 ///
-/// Maps are trimmed by their number of versions, which under load is every second. Each compaction rewrites megabytes, and commits
-/// wait behind its syncs. So after one there is a rest, in which ranges gather.
+/// Maps are trimmed by version count, which under load happens every second. Each compaction rewrites
+/// megabytes, and its syncs delay commits. A compaction is therefore followed by a pause, in which ranges
+/// accumulate.
 struct CompactionQueue {
     typealias Range = (from: [UInt8], to: [UInt8])
 
@@ -17,14 +18,14 @@ struct CompactionQueue {
         case known
     }
 
-    /// A rest is so many times as long as the compaction before it.
+    /// The length of a pause as a multiple of the duration of the preceding compaction.
     private static let restFactor = 100
     private static let longestRest = Duration.seconds(60)
 
     private var ranges: Deque<Range> = []
     private var restEnd: ContinuousClock.Instant?
 
-    /// How long a range that comes now has to wait.
+    /// How long a range that is added now has to wait.
     func rest(at now: ContinuousClock.Instant) -> Duration { Swift.max((restEnd ?? now) - now, .zero) }
 
     mutating func noteCompaction(from began: ContinuousClock.Instant, to end: ContinuousClock.Instant) {

@@ -4,7 +4,8 @@ import FoundationEssentials
 import Glibc
 
 extension DataStats {
-    /// Measures a data folder and its disk (`Monitor::get_data_stats`, `LevelDBStore::get_estimated_size`).
+    /// Measures a data directory and its disk (`Monitor::get_data_stats`,
+    /// `LevelDBStore::get_estimated_size`).
     init(dataFolder: String, at time: UTime) {
         self.init()
         var disk = statvfs()

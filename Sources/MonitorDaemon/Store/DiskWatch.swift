@@ -3,13 +3,14 @@ import Glibc
 import Monitor
 import MonitorStore
 
-/// Looks after the disk of the store: keeps room aside while there is some, and ends the monitor before a write fails.
+/// Watches the store's disk: reserves space while there still is some, and stops the monitor before a write
+/// fails.
 struct DiskWatch: Sendable {
     private let folder: String
     private let reserve: DiskReserve
     private let space: @Sendable () -> DiskSpace?
 
-    /// With less than that, a monitor ends. The largest table that RocksDB writes at once is not larger.
+    /// The monitor exits with less free space than this. RocksDB writes no larger table at once.
     static let least: UInt64 = 32 << 20
 
     init(folder: String, space: (@Sendable () -> DiskSpace?)? = nil) {
@@ -20,15 +21,16 @@ struct DiskWatch: Sendable {
 
     enum Outcome: Equatable, Sendable {
         case enough
-        /// Something for the log.
+        /// A message for the log.
         case news(String)
-        /// The monitor has to end.
+        /// The disk is full, and the monitor must exit with this message.
         case full(String)
     }
 
+    /// Checks the free space, and creates or removes the reserve.
     /// - Parameters:
-    ///   - size: how much is to be kept aside (`mon_data_reserve`), once no more than 32 times as much is free.
-    ///   - warning: `mon_data_avail_warn`, a percentage. Above it nothing is kept aside.
+    ///   - size: the size of the reserve (`mon_data_reserve`), created once at most 32 times as much is free.
+    ///   - warning: `mon_data_avail_warn`, a percentage. With more free space than this, nothing is reserved.
     func look(size: UInt64, warning: Int) -> Outcome {
         guard let disk = space() else { return .enough }
         let free = disk.free
@@ -40,7 +42,7 @@ struct DiskWatch: Sendable {
                 "the disk of \(folder) fills up, \(CephUnits.bytes(free)) are free: \(CephUnits.bytes(size)) of it are kept "
                     + "aside in \(reserve.path)")
         }
-        // Not at once: it shall not come and go with each compaction.
+        // The higher threshold for removal keeps the reserve from coming and going with each compaction.
         if !isLow || free / 64 > size, reserve.giveUp() {
             return .news("the disk of \(folder) has room again: \(reserve.path) is removed")
         }

@@ -3,9 +3,9 @@ import Dispatch
 import MonitorStore
 import NIOConcurrencyHelpers
 
-/// Writes the store on a queue of its own. Waiting writes are joined, with a single sync for all.
+/// Writes to the store on a dedicated queue. Queued writes are batched, with a single sync for the batch.
 ///
-/// Compactions have another queue, so that commits do not wait for them.
+/// Compactions have a separate queue, so that commits do not wait for them.
 final class StoreWriter: Sendable {
     /// Called on the writing thread.
     typealias Completion = @Sendable (Done) -> Void

@@ -1,17 +1,19 @@
-/// The average time of a write, which decides where the next one is made.
+/// The average duration of a write, which decides whether the next write runs on the loop or on the writer
+/// thread.
 ///
-/// A synced write to a good disk takes about as long as waking another thread twice, so handing it over would
-/// double a commit's latency. A slower disk must not hold up the monitor's loop.
+/// A synced write to a fast disk takes about as long as two thread wake-ups, so handing it over would double
+/// a commit's latency. A slower disk must not block the monitor's loop.
 struct WritePace {
-    /// Below this, the loop may wait for a write itself.
+    /// Below this average, the loop performs writes itself.
     static let fast = Duration.microseconds(500)
-    /// The same for a write of a few dozen requests at most: their clients wait for it, so the loop has little else to do.
+    /// The threshold for a small write of at most a few dozen requests. Their clients are waiting for it, so
+    /// the loop has little else to do.
     private static let fastForLittle = Duration.microseconds(1500)
     private static let little: UInt64 = 32 << 10
     /// The weight of the newest write in the average.
     private static let weight = 0.125
 
-    /// In seconds. Nothing is known of the disk before the first write, so it counts as slow.
+    /// The average in seconds. The disk is assumed to be slow until writes have been measured.
     private var average = 1.0
 
     var isFast: Bool { average < Self.fast / .seconds(1) }
