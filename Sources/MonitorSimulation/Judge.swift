@@ -5,7 +5,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// What must never be.
+/// The properties that must hold in every run.
 public enum Invariant: String, Sendable {
     case oneValue = "one value per version, ever"
     case nothingLost = "what was committed is never lost"
@@ -27,39 +27,40 @@ public enum Invariant: String, Sendable {
     case newestData = "no site serves alone without the newest data"
 }
 
-/// How a run was found to be wrong.
+/// An invariant violation found in a run.
 public struct Violation: Error, Sendable, CustomStringConvertible {
     public var invariant: Invariant
     public var text: String
-    /// Virtual seconds.
+    /// The time of the violation in virtual seconds.
     public var time: Double
     public var description: String { "\(invariant.rawValue): \(text) (at \(time) s)" }
 }
 
-/// Looks at every write, message, state and answer, and knows what all of them must agree with.
+/// The invariant checker. It observes every write, message, state and reply, and compares them with the
+/// history of committed values.
 final class Judge {
     unowned let simulation: Simulation
     private(set) var violation: Violation?
 
-    /// By Paxos version: the value that somebody committed.
+    /// The committed value of each Paxos version.
     private var chosen: [UInt64: ByteBuffer] = [:]
-    /// Of these, the ones that are new in the write or message under way.
+    /// The versions that the current write is the first to commit.
     private var newlyChosen: [UInt64] = []
     private(set) var newestCommitted: UInt64 = 0
-    /// When the last new version was committed by anybody.
+    /// When a new version was last committed by any monitor.
     private(set) var lastCommitTime: Int64 = 0
     private var leaders: [UInt32: Int] = [:]
     private var numbers: [UInt64: NumberUser] = [:]
-    /// By version of the registers: what was written. Version 1 is empty.
+    /// The writes in each version of the register service. Version 1 is empty.
     private var history: [UInt64: [(register: String, text: String)]] = [:]
-    /// By text: in which version it was written.
+    /// The version in which each text was written.
     private var written: [String: UInt64] = [:]
-    /// The newest version of the registers that a client was told of.
+    /// The newest version of the registers that any client has seen.
     private(set) var newestSeen: UInt64 = 0
     private(set) var writesDone = 0
     private(set) var readsDone = 0
     private(set) var lastWriteTime: Int64 = 0
-    /// The cluster's level, as of this epoch of its monmap.
+    /// The cluster's release, as of the monmap epoch `levelEpoch`.
     var level = CephRelease.pacific
     var levelEpoch: UInt32 = 0
 
@@ -76,7 +77,7 @@ final class Judge {
     private var steps = 0
     private var epochAtCommit: (version: UInt64, epoch: UInt32) = (0, 0)
 
-    /// Monitors that elect for ever would keep a run from its end.
+    /// Detects endless elections, which would keep a run from finishing.
     func countStep() {
         steps += 1
         guard steps % 1024 == 0 else { return }
@@ -91,7 +92,7 @@ final class Judge {
 
     // MARK: Disks
 
-    /// What only grows on a disk.
+    /// The keys whose values must never decrease on a disk.
     private static let counters: Set<StoreKey> = [
         StoreKey("paxos", "last_committed"), StoreKey("paxos", "accepted_pn"), StoreKey("paxos", "last_pn"),
         StoreKey("paxos", "pending_pn"), StoreKey("monitor", "election_epoch"),
@@ -133,7 +134,7 @@ final class Judge {
                 value = put
             }
             guard let value else { continue }
-            // After a round, the changes of the value are in the same write.
+            // When a round commits one version, the value's changes are in the same write.
             choose(value, as: version, by: host, changes: new == old + 1 ? transaction : nil)
         }
     }
@@ -156,8 +157,8 @@ final class Judge {
         }
     }
 
-    /// What somebody is the first to commit lies on the disks of a majority, where no power failure takes it
-    /// away.
+    /// Checks that each newly committed value is durable on a majority of disks, so that no power loss can
+    /// undo it.
     func judgeDurability(for process: SimulatedProcess) {
         guard !newlyChosen.isEmpty else { return }
         let versions = newlyChosen
@@ -224,12 +225,12 @@ final class Judge {
         numbers[paxos.pn] = user
     }
 
-    /// A host lost its disk, and with it the memory of the numbers that it made.
+    /// Forgets the proposal numbers of a host that has lost its disk, and so may reuse them.
     func forgetNumbers(of host: SimulatedHost) {
         numbers = numbers.filter { $0.value.host != host.index }
     }
 
-    /// Who proposes values under a number.
+    /// The leader that proposes values under a proposal number.
     private struct NumberUser: Equatable, CustomStringConvertible {
         let host: Int
         let process: Int
@@ -295,13 +296,13 @@ final class Judge {
         return ""
     }
 
-    // MARK: The end
+    // MARK: Final checks
 
-    /// All disks, once nothing happens any more.
+    /// Compares all stores once the cluster is idle.
     func compareStores() {
         let hosts = simulation.hosts.filter { !$0.isRetired }
         guard let first = hosts.first else { return }
-        // As with Ceph, what monitors say of themselves is not copied, but committed again when it changes.
+        // These prefixes may differ. As in Ceph, monitor metadata is committed again when it changes.
         let own: Set<String> = ["monitor", "monitor_store", "mon_sync", "mkfs", "paxos"]
         let expected = first.disk.listing { !own.contains($0) }
         for host in hosts {

@@ -9,27 +9,27 @@ import SeededRandom
 final class Network {
     unowned let simulation: Simulation
     private var random: SeededRandom
-    /// Which way is shut: from host to host.
+    /// The blocked directions between hosts.
     private var shut: Set<Way> = []
-    /// What waits for a shut way, as packets that are sent again and again do.
+    /// The deliveries that wait for a blocked direction, like packets that are being retransmitted.
     private var stuck: [Way: [() -> Void]] = [:]
-    /// Packets wait for a way that is shut, or are lost with their connection.
+    /// Whether messages wait while their direction is blocked. Otherwise they are lost.
     var keepsStuck = false
-    /// Parts of a million.
+    /// The rates of loss, duplication and reordering, in parts per million.
     var loss = 0
     var duplication = 0
     var reordering = 0
     var delay: ClosedRange<Int64> = 100_000...1_000_000
-    /// When the last message of one to the other arrives.
+    /// The arrival time of the last in-order message in each direction.
     private var lastArrival: [Way: Int64] = [:]
     private var nextConnection: UInt64 = 1
-    /// From one host, or client (from 100 on), to another.
+    /// A direction from one host or client to another. Clients are numbered from 100.
     private struct Way: Hashable, Comparable {
         let number: Int
         init(_ from: Int, _ to: Int) { number = from << 16 | to }
         static func < (left: Way, right: Way) -> Bool { left.number < right.number }
     }
-    /// Both ends of what goes over a connection.
+    /// The remote end of a connection.
     private enum Peer {
         case process(Int)
         case client(SimulatedClient)
@@ -42,7 +42,7 @@ final class Network {
         random = SeededRandom(seed: simulation.seed &+ 77)
     }
 
-    // MARK: Ways
+    // MARK: Partitions
 
     func shut(_ from: Int, _ to: Int) { shut.insert(Way(from, to)) }
     func isShut(_ from: Int, _ to: Int) -> Bool { !shut.isEmpty && shut.contains(Way(from, to)) }
@@ -56,7 +56,7 @@ final class Network {
         for action in waiting { action() }
     }
 
-    /// What waits owns this network.
+    /// Drops the waiting deliveries, which would otherwise keep this network alive in a reference cycle.
     func forgetStuck() { stuck = [:] }
 
     private func chance(_ perMillion: Int) -> Bool {
@@ -99,7 +99,7 @@ final class Network {
             return simulation.note(.lost(from, to, message.body))
         }
         let message = simulation.recoded(message)
-        // A copy relies on what the messenger promises: each message once, in order.
+        // A store sync relies on the messenger's guarantee that each message arrives once and in order.
         let isRepeatable = !(message.body is MMonSync)
         deliver(message, process, host, at: arrival(from, to, inOrder: !isRepeatable))
         if isRepeatable, chance(duplication) { deliver(message, process, host, at: arrival(from, to)) }
@@ -150,7 +150,8 @@ final class Network {
         return connection
     }
 
-    /// A process has died: who was connected with it is told, as far as packets come through.
+    /// Notifies the peers of a dead process that their connections were reset, unless the direction is
+    /// blocked.
     func died(_ process: SimulatedProcess) {
         let host = process.host
         for (serial, connection) in process.connections.sorted(by: { $0.key < $1.key }) {
@@ -167,7 +168,7 @@ final class Network {
         }
     }
 
-    /// A connection breaks although both ends live.
+    /// Breaks the connection between two running processes.
     func reset(_ one: SimulatedProcess, _ other: SimulatedProcess) {
         for (process, peer) in [(one, other), (other, one)] {
             guard let connection = process.connections.removeValue(forKey: peer.serial) else { continue }
@@ -213,7 +214,7 @@ final class Network {
         return connection
     }
 
-    /// For daemons that only report: nobody listens to the answers.
+    /// Opens a session for a daemon that only sends reports. Replies are discarded.
     func connect(_ name: EntityName, at addresses: EntityAddressVector, to process: SimulatedProcess)
         -> ConnectionID
     {

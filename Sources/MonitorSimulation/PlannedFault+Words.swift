@@ -1,6 +1,6 @@
 extension PlannedFault {
-    /// What happens, for people: `mon.b hears nothing from mon.a for 3.2 s`.
-    /// - Parameter names: of the monitors.
+    /// Describes the fault, for example `mon.b hears nothing from mon.a for 3.2 s`.
+    /// - Parameter names: the names of the monitors.
     func words(_ names: [String]) -> String {
         let one = "mon.\(names[host])"
         let peer = "mon.\(names[other % names.count])"
@@ -38,7 +38,7 @@ extension PlannedFault {
         return chosen.isEmpty ? "nobody" : chosen.joined(separator: ", ")
     }
 
-    /// Rounded to hundredths.
+    /// Formats nanoseconds as seconds, rounded to hundredths.
     private static func seconds(_ nanoseconds: Int64) -> String {
         "\((Double(nanoseconds) / 1e7).rounded() / 100) s"
     }

@@ -4,8 +4,8 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// A service that exists only in simulations: registers that clients read and write. Every write's text is one of
-/// its kind, and its versions say which writes they carry out, so that what a client saw can be judged.
+/// A service that exists only in simulations: registers that clients read and write. Every write has a unique
+/// text, and each version lists its writes, so that the invariant checker can verify what a client saw.
 final class RegisterService: ServiceState, PaxosService {
     static let prefix = "sim"
     private var pending: [(register: String, text: String)] = []

@@ -1,8 +1,8 @@
-// What scripts say of stretched clusters.
+// Script commands for stretch clusters.
 
 extension ScenarioRunner {
-    /// `stretch`, `site west lost`, `site west cut`, `site west back`; `sites healthy` waits up to five minutes for a
-    /// state.
+    /// Runs `stretch`, `site west lost`, `site west cut`, `site west back`, or `sites healthy`, which waits
+    /// up to five minutes for that state.
     func sites(_ command: String, _ words: [String]) throws -> [String] {
         let simulation = try cluster()
         switch command {

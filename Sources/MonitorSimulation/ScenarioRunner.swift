@@ -36,7 +36,7 @@ final class ScenarioRunner {
                 try cluster().corrupt(host, .unreadable)
                 host.process?.noticeCorruption()
             }
-        // As `quorum exit` and `quorum enter` do through the monitor's own socket.
+        // These match `quorum exit` and `quorum enter` on the monitor's admin socket.
         case "exit": for host in try hosts(rest) { host.process?.run { host.process?.monitor.exitQuorum() } }
         case "enter":
             for host in try hosts(rest) { host.process?.run { host.process?.monitor.enterQuorum() } }
@@ -76,9 +76,9 @@ final class ScenarioRunner {
         names.isEmpty ? try cluster().hosts : try names.map { try host($0) }
     }
 
-    // MARK: What happens
+    // MARK: Actions
 
-    /// `monitors 3`, `monitors 3 paxos_min=5`
+    /// Creates the cluster: `monitors 3`, `monitors 3 paxos_min=5`.
     private func create(_ words: [String]) throws {
         var plan = SimulationPlan(seed: 1, monitors: words.first.flatMap { Int($0) } ?? 3, clients: 9)
         plan.slowestMessage = 200_000
@@ -99,11 +99,11 @@ final class ScenarioRunner {
         simulation.isTracing = true
         simulation.logLevel = -1
         self.simulation = simulation
-        // Its story begins anew.
+        // The new simulation starts with an empty trace.
         (answersShown, logShown) = (0, 0)
     }
 
-    /// `die a before write 2`, `die a after write 1`
+    /// Plans a crash: `die a before write 2`, `die a after write 1`.
     private func die(_ words: [String]) throws {
         guard words.count == 4, let number = Int64(words[3]), number > 0 else {
             throw ScenarioError(description: "die NAME before|after write N")
@@ -111,7 +111,7 @@ final class ScenarioRunner {
         try cluster().planDeath(of: host(words[0]), at: number, isAfter: words[1] == "after")
     }
 
-    /// `cut a | b c`
+    /// Partitions the network: `cut a | b c`.
     private func cut(_ words: [String]) throws {
         let sides = words.split(separator: "|", omittingEmptySubsequences: false).map { Array($0) }
         guard sides.count == 2 else { throw ScenarioError(description: "cut NAME… | NAME…") }
@@ -123,7 +123,7 @@ final class ScenarioRunner {
         }
     }
 
-    /// `lose commit`, `lose commit from a to c`, `lose nothing`
+    /// Drops messages of one kind: `lose commit`, `lose commit from a to c`, `lose nothing`.
     private func lose(_ words: [String]) throws {
         guard let what = words.first, what != "nothing" else {
             try cluster().messageFilter = nil
@@ -153,7 +153,7 @@ final class ScenarioRunner {
         }
     }
 
-    /// `wait quorum a b c`, `wait leader b`, `wait write` (that all asked is answered)
+    /// Waits up to a minute for a quorum or a leader: `wait quorum a b c`, `wait leader b`.
     private func wait(_ words: [String]) throws -> [String] {
         let simulation = try cluster()
         let names = Array(words.dropFirst())
@@ -169,12 +169,12 @@ final class ScenarioRunner {
                 }
             }
         }
-        // Until the leader's lease has reached all.
+        // Let the leader's lease reach all peons.
         simulation.run(seconds: 0.01)
         return try state()
     }
 
-    /// `ask write r1 text via b`, `ask read r1 via b`
+    /// Sends a request without waiting for the reply: `ask write r1 text via b`, `ask read r1 via b`.
     private func ask(_ words: [String]) throws {
         guard let place = words.firstIndex(of: "via"), place + 1 < words.count, place >= 2 else {
             throw ScenarioError(
@@ -196,7 +196,7 @@ final class ScenarioRunner {
         asker.ask(operation, of: process)
     }
 
-    /// `mon rm name=c`: words, and arguments by their names.
+    /// Converts a command with named arguments, such as `mon rm name=c`, to JSON.
     private static func json(_ words: ArraySlice<String>) -> String {
         let prefix = words.filter { !$0.contains("=") }.joined(separator: " ")
         let arguments = words.filter { $0.contains("=") }.map { word in
@@ -206,14 +206,14 @@ final class ScenarioRunner {
         return #"{"prefix":"\#(prefix)"\#(arguments.joined())}"#
     }
 
-    /// `move c 10.0.0.9`: to another address; it is down then.
+    /// Stops a monitor and gives its host another address: `move c 10.0.0.9`.
     private func move(_ words: [String]) throws {
         guard words.count == 2 else { throw ScenarioError(description: "move NAME ADDRESS") }
         try cluster().takeDown(host(words[0]))
         try host(words[0]).move(to: words[1])
     }
 
-    /// `damage c sim register_r1 text`: another value on a disk, which nobody wrote.
+    /// Changes a value on one disk, bypassing Paxos: `damage c sim register_r1 text`.
     private func damage(_ words: [String]) throws {
         guard words.count == 4 else { throw ScenarioError(description: "damage NAME PREFIX KEY VALUE") }
         var transaction = StoreTransaction()
@@ -233,7 +233,7 @@ final class ScenarioRunner {
         return found.isEmpty ? ["no answer"] : found
     }
 
-    // MARK: What is seen
+    // MARK: Output
 
     private func answers() throws -> [String] {
         let simulation = try cluster()
@@ -245,8 +245,8 @@ final class ScenarioRunner {
         }
     }
 
-    /// `log a clock skew`: the lines of the cluster log that a monitor wrote down and that have these words, without
-    /// what follows them; since the last `log a`, which shows nothing.
+    /// Shows a monitor's cluster log lines that contain some words, cut off after those words:
+    /// `log a clock skew`. Only lines since the last plain `log a`, which shows nothing, are included.
     private func log(_ words: [String]) throws -> [String] {
         let (simulation, index) = (try cluster(), try host(words.first).index)
         if words.count == 1 { logShown = simulation.trace.count }
@@ -279,7 +279,7 @@ final class ScenarioRunner {
         }
     }
 
-    /// `messages`, `messages election`: those since the last time.
+    /// Shows the messages since the previous call: `messages`, `messages election`.
     private func messages(_ words: [String]) throws -> [String] {
         let simulation = try cluster()
         defer { shown = simulation.trace.count }

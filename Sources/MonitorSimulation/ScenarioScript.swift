@@ -1,6 +1,7 @@
-/// A story as text: blocks of commands, a line `----`, and what they print. See `CONTRIBUTING.md`.
+/// A scenario as text. Each block has commands, a line `----`, and their expected output. See
+/// `CONTRIBUTING.md`.
 public struct ScenarioScript {
-    /// One block. Lines that begin with `#` are for the reader.
+    /// One block of commands with its output. Lines that begin with `#` are comments.
     public struct Block: Equatable {
         public var commands: [String]
         public var expected: [String]
@@ -27,13 +28,13 @@ public struct ScenarioScript {
         if isOutput || block.commands.contains(where: { !$0.isEmpty }) { blocks.append(block) }
     }
 
-    /// What each block really prints.
+    /// Runs the script, and returns the actual output of each block.
     public func run() throws -> [[String]] {
         let runner = ScenarioRunner()
         return try blocks.map { block in try block.commands.flatMap { try runner.run($0) } }
     }
 
-    /// The script with `outputs` as what is expected.
+    /// Returns the script's text with `outputs` as the expected output.
     public func text(with outputs: [[String]]) -> String {
         zip(blocks, outputs).map { block, output in
             (block.commands + ["----"] + output).joined(separator: "\n") + "\n"
@@ -41,7 +42,7 @@ public struct ScenarioScript {
     }
 }
 
-/// What is wrong with a script's line.
+/// An error in a line of a script.
 public struct ScenarioError: Error, CustomStringConvertible {
     public let description: String
 }

@@ -2,7 +2,7 @@ import CephMessages
 
 /// A trace as a picture: a lane for each monitor, an arrow for each message, time downwards.
 extension Simulation {
-    /// The trace within a range of virtual seconds, a line an event.
+    /// Returns the trace within a range of virtual seconds, one line per event.
     public func traceLines(in range: ClosedRange<Double>) -> [String] {
         events(in: range).compactMap { $0.text(names) }
     }
@@ -11,10 +11,10 @@ extension Simulation {
         trace.filter { range.contains(Double($0.time) / 1e9) }
     }
 
-    /// An SVG picture of its own.
+    /// Returns the diagram as a standalone SVG image.
     public func sequenceDiagram(in range: ClosedRange<Double>) -> String { diagram(in: range).svg }
 
-    /// A page with the picture, in which one can search and choose a time.
+    /// Returns an HTML page with the diagram, which can be searched and filtered by time.
     public func tracePage(in range: ClosedRange<Double>, title: String) -> String {
         diagram(in: range).page(title: title)
     }
@@ -30,7 +30,7 @@ extension Simulation {
 struct SequenceDiagram {
     private struct Row {
         let time: String
-        /// The whole text, where the picture has only a part.
+        /// The tooltip with the full text, which the diagram may shorten.
         let hint: String
         let content: String
     }
@@ -64,7 +64,7 @@ struct SequenceDiagram {
         }
     }
 
-    /// What a message says, in few words.
+    /// A short label for a message.
     static func label(_ message: any CephMessage) -> String {
         switch message {
         case let message as MMonElection: "\(message.op) e\(message.epoch)"
@@ -163,7 +163,7 @@ struct SequenceDiagram {
             """)
     }
 
-    /// Each row is a picture of its own, so that the page can leave some out.
+    /// Renders the HTML page. Each row is a separate SVG image, so that the page can hide rows.
     func page(title: String) -> String {
         let lanes = lanes(height: step)
         let drawn = rows.map { row in

@@ -5,8 +5,8 @@ import Monitor
 import NIOCore
 import SeededRandom
 
-/// A client that reads and writes registers, one request after the other, and gives up one that is not answered in
-/// time: nobody knows then whether it was carried out.
+/// A client that reads and writes registers, one request at a time. It abandons a request that times out,
+/// whose outcome is then unknown.
 final class SimulatedClient {
     unowned let simulation: Simulation
     let number: Int
@@ -14,7 +14,7 @@ final class SimulatedClient {
     private var process: SimulatedProcess?
     private(set) var connection: ConnectionID?
     private var tid: UInt64 = 0
-    /// What is being asked.
+    /// The outstanding request.
     private var request: ClientRequest?
     private(set) var isStopped = false
 
@@ -54,7 +54,7 @@ final class SimulatedClient {
         }
     }
 
-    /// Asks something now, for a script.
+    /// Sends a request immediately, for a script.
     func ask(_ operation: ClientRequest.Operation, of process: SimulatedProcess) {
         attach(to: process)
         tid += 1
@@ -143,6 +143,6 @@ struct ClientRequest {
     let tid: UInt64
     let operation: Operation
     let begun: Int64
-    /// The newest version that any client had been told of when this began.
+    /// The newest version that any client had seen when this request began.
     let floor: UInt64
 }

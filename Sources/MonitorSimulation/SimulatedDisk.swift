@@ -3,17 +3,17 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A store that knows which of its transactions a power failure would undo: those after the last synced one,
-/// from the end, each as a whole. A loss in any other order is a ``StoreCorruption``.
+/// A store that tracks which transactions a power loss could undo: those after the last synced one, newest
+/// first, each atomically. A loss in any other order is a ``StoreCorruption``.
 final class SimulatedDisk: KeyValueReader {
     private(set) var values: [StoreKey: ByteBuffer] = [:]
     private var sorted: [(key: [UInt8], name: StoreKey)]?
-    /// How to take back what is not synced, oldest first.
+    /// The undo records of the unsynced transactions, oldest first.
     private var unsynced: [[(key: StoreKey, old: ByteBuffer?)]] = []
 
     var unsyncedCount: Int { unsynced.count }
 
-    /// Whether a power failure now could not take away what a key has.
+    /// Whether a key's current value would survive a power loss.
     func isDurable(_ key: StoreKey) -> Bool { unsynced.allSatisfy { !$0.contains { $0.key == key } } }
 
     func value(of key: StoreKey) -> ByteBuffer? { values[key] }
@@ -60,7 +60,7 @@ final class SimulatedDisk: KeyValueReader {
         if old == nil || value == nil { sorted = nil }
     }
 
-    /// A power failure, or the death of a machine: `lost` transactions that were not synced are gone.
+    /// Simulates a power loss that undoes the last `lost` unsynced transactions. The rest become durable.
     func lose(_ lost: Int) {
         for _ in 0..<min(lost, unsynced.count) {
             for (key, old) in unsynced.removeLast().reversed() { values[key] = old }
@@ -69,7 +69,7 @@ final class SimulatedDisk: KeyValueReader {
         sorted = nil
     }
 
-    /// What a disk held at one time.
+    /// A snapshot of a disk's contents.
     struct Copy { let values: [StoreKey: ByteBuffer] }
 
     func copy() -> Copy { Copy(values: values) }
@@ -98,7 +98,7 @@ final class SimulatedDisk: KeyValueReader {
 
     func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 { 0 }
 
-    /// Prefix and key of everything in some prefixes, in order, with the values.
+    /// Lists the keys and values under the wanted prefixes, in order.
     func listing(where isWanted: (String) -> Bool) -> [(key: String, value: ByteBuffer)] {
         order().filter { isWanted($0.name.prefix) }.map { ("\($0.name)", values[$0.name] ?? ByteBuffer()) }
     }

@@ -13,12 +13,12 @@ final class SimulatedHost {
     private(set) var addresses: EntityAddressVector
     let disk = SimulatedDisk()
     var process: SimulatedProcess?
-    /// How far its wall clock is from the true one, in nanoseconds.
+    /// The offset of the host's wall clock from true time, in nanoseconds.
     var clockError: Int64 = 0
-    /// How many times slower its disk is.
+    /// The factor by which the host's disk is slowed down.
     var diskSlowness: Int64 = 1
     var isDiskFull = false
-    /// Whether its next sync fails with an I/O error.
+    /// Whether the host's next sync fails with an I/O error.
     var failsNextSync = false
     var corruption: StoreCorruption?
     /// Whether `disk` is the incomplete copy that is to replace a corrupt store.
@@ -28,9 +28,9 @@ final class SimulatedHost {
     var keptStore: SimulatedDisk.Copy?
     var savedMonMap: MonMap?
     var pausedUntil: Int64 = 0
-    /// What is installed.
+    /// The monitor program that is installed on the host.
     var program = MonitorProgram.own
-    /// It was taken out of the monmap and stays away.
+    /// Whether the monitor was removed from the monmap and is not restarted.
     var isRetired = false
 
     init(index: Int) {
@@ -40,10 +40,10 @@ final class SimulatedHost {
         addresses = Self.addresses(of: "10.0.0.\(index + 1)")
     }
 
-    /// Gives it another address, while nothing runs on it.
+    /// Gives the host another address while its monitor is down.
     func move(to address: String) { addresses = Self.addresses(of: address) }
 
-    /// Its monitor listens at other addresses from now on.
+    /// Changes the addresses at which the host's running monitor listens.
     func listen(at new: EntityAddressVector) { addresses = new }
 
     private static func addresses(of address: String) -> EntityAddressVector {
@@ -51,23 +51,23 @@ final class SimulatedHost {
     }
 }
 
-/// A monitor's process: its world, as the simulation gives it.
+/// A monitor's process, which provides the simulated environment.
 final class SimulatedProcess: Environment {
     unowned let simulation: Simulation
     let host: SimulatedHost
-    /// Counts processes.
+    /// A number that is unique among the processes of a run.
     let serial: Int
-    /// When its monotonic clock showed 0.
+    /// The virtual time at which the process's monotonic clock was 0.
     private let clockOrigin: Int64
     private(set) var monitor: Monitor!
     private(set) var isAlive = true
     private var nextTimer: UInt64 = 0
     private var timers: [UInt64: () -> Void] = [:]
     private var random: SeededRandom
-    /// Writes that the disk has not done yet, in order.
+    /// The writes that the disk has not completed yet, in order.
     private var writes: [(transaction: StoreTransaction, sync: Bool, completion: (StoreError?) -> Void)] = []
     private var diskFreeAt: Int64 = 0
-    /// Connections to other processes, by their serials, and to clients.
+    /// The connections to other processes, by their serial numbers.
     var connections: [Int: ConnectionID] = [:]
     var failure: String?
     /// Set after a failed read or sync. The process sends and writes nothing any more, and exits.
@@ -78,7 +78,8 @@ final class SimulatedProcess: Environment {
         self.host = host
         self.serial = serial
         random = SeededRandom(seed: simulation.seed &* 1_000_003 &+ UInt64(serial))
-        // As a daemon's, it counts from its start; but clocks that agree would hide who compares those of two.
+        // As in the daemon, the clock starts with the process. Some clocks get an extra offset, to expose
+        // code that compares the monotonic times of two processes.
         clockOrigin = simulation.now - (serial % 3 == 1 ? Int64(serial) * 1_000_000_007 : 0)
     }
 
@@ -101,7 +102,8 @@ final class SimulatedProcess: Environment {
         UTime(nanosecondCount: 1_700_000_000_000_000_000 + simulation.now + host.clockError)
     }
     var monotonicTime: Duration {
-        // What a monitor holds may ask once more when it is taken apart, perhaps with the simulation.
+        // Objects of a dead monitor may read the clock while they are deinitialized, after the simulation is
+        // gone.
         guard isAlive else { return .zero }
         return .nanoseconds(simulation.now - clockOrigin)
     }
@@ -124,12 +126,13 @@ final class SimulatedProcess: Environment {
 
     func cancel(_ timer: TimerID) { timers[timer.rawValue] = nil }
 
-    /// Runs something in this process at a time, as ``run(_:)`` does.
+    /// Schedules `action` to run in this process at `time`, as ``run(_:)`` does.
     func wake(at time: Int64, _ action: @escaping () -> Void) {
         simulation.schedule(at: time) { [self] in run(action) }
     }
 
-    /// Runs something in this process: not while it is stopped, and not when it is dead.
+    /// Runs `action` in this process. It is deferred while the process is paused, and dropped if the process
+    /// is dead.
     func run(_ action: @escaping () -> Void) {
         guard isAlive else { return }
         guard host.pausedUntil <= simulation.now else { return wake(at: host.pausedUntil, action) }
@@ -137,7 +140,8 @@ final class SimulatedProcess: Environment {
         simulation.checkState(of: self)
     }
 
-    /// Gives the monitor a message. In every third run, those of a moment are gathered, as a busy daemon does it.
+    /// Delivers a message to the monitor. In every third run, messages that arrive close together are
+    /// batched, as in a busy daemon.
     func receive(_ message: MessageEnvelope, on connection: ConnectionID) {
         if simulation.seed.isMultiple(of: 3), !monitor.isGathering {
             monitor.isGathering = true
@@ -217,7 +221,7 @@ final class SimulatedProcess: Environment {
 
     func dataStatistics() -> DataStats { DataStats() }
 
-    /// Power fails: what was not synced may be gone, and of what was on its way some may be there.
+    /// Simulates a power loss: unsynced writes may be lost, and some writes in flight may reach the disk.
     func die(_ random: inout SeededRandom) {
         guard isAlive else { return }
         isAlive = false
@@ -240,7 +244,7 @@ final class SimulatedProcess: Environment {
         simulation.stopped(self, reason)
     }
 
-    /// The process is gone, and its disk as it was left.
+    /// Ends the process without losing any of its completed writes.
     func end() {
         // Both engines sync what they replay at the next start.
         host.disk.lose(0)
@@ -249,7 +253,7 @@ final class SimulatedProcess: Environment {
         host.process = nil
     }
 
-    /// Process and monitor own each other: for the time when nothing runs in either any more.
+    /// Breaks the reference cycle between process and monitor. Neither may be running.
     func release() {
         monitor?.operations.stop()
         monitor = nil
@@ -272,7 +276,7 @@ final class SimulatedProcess: Environment {
         simulation.network.probe(addresses, from: self, completion)
     }
 
-    /// It listens elsewhere from now on, and its peers have to connect anew.
+    /// Listens at the new addresses, and resets the connections so that peers reconnect.
     func move(to addresses: EntityAddressVector) {
         host.listen(at: addresses)
         for serial in connections.keys.sorted() {
@@ -281,7 +285,7 @@ final class SimulatedProcess: Environment {
         }
     }
 
-    // MARK: The rest
+    // MARK: Logs and metadata
 
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
         if simulation.isTracing, level <= simulation.logLevel { simulation.note(.line(host.index, line())) }

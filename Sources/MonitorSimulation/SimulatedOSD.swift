@@ -4,14 +4,15 @@ import CephTypes
 import Monitor
 import NIOCore
 
-/// An OSD as monitors see it: it boots, watches the others, and reports those that it does not hear.
+/// An OSD as the monitors see it: it boots, watches its peers, and reports those whose heartbeats are
+/// missing.
 final class SimulatedOSD {
     unowned let sites: SimulatedSites
     let number: Int32
-    /// 0 or 1.
+    /// The index of the OSD's site: 0 or 1.
     let site: Int
     var isRunning = true
-    /// Until it has copied what the other site wrote without it.
+    /// Whether the OSD has yet to recover data that the other site wrote without it.
     var isStale = false
     private var lastHeard: [Int32: Int64] = [:]
     private var reported: Set<Int32> = []
@@ -30,7 +31,7 @@ final class SimulatedOSD {
             ?? EntityAddressVector()
     }
 
-    /// Every two seconds.
+    /// Exchanges heartbeats and reports to a monitor. Called every two seconds.
     func beat(at now: Int64) {
         guard isRunning else {
             (lastHeard, reported, session) = ([:], [], nil)
@@ -59,7 +60,7 @@ final class SimulatedOSD {
             heartbeatBackAddresses: addresses(7200), clusterAddresses: addresses(6804),
             heartbeatFrontAddresses: addresses(7204), metadata: ["hostname": "host\(number)"],
             features: CephFeatures.all.rawValue)
-        // An older one than the map that shows it up before would be a message that was late.
+        // With an epoch from before the OSD was last marked up, the boot message would be treated as stale.
         message.paxos.version = UInt64(map.epoch)
         message.superblock.clusterFSID = sites.simulation.fsid
         message.superblock.osdFSID = uuid

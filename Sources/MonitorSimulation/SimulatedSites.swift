@@ -4,16 +4,16 @@ import CephTypes
 import Monitor
 import NIOCore
 
-/// Two sites with OSDs and their data, and a manager: what a stretched cluster has besides its monitors. Of these `a`
-/// and `b` are in `west`, `c` and `d` in `east`, and `e` is the tiebreaker.
+/// The parts of a stretch cluster besides its monitors: two sites with OSDs and their data, and a manager.
+/// Monitors `a` and `b` are in `west`, `c` and `d` are in `east`, and `e` is the tiebreaker.
 final class SimulatedSites {
     static let names = ["west", "east"]
     static let hosts = [0...1, 2...3]
     unowned let simulation: Simulation
     private(set) var osds: [SimulatedOSD] = []
-    /// When the pool last took a write.
+    /// When the pool last accepted a write.
     private(set) var lastWrite: Int64 = 0
-    /// How long an OSD copies what it has missed.
+    /// How long an OSD takes to recover the writes that it missed.
     private let copyTime: Int64
     private var copyingSince: [Int32: Int64] = [:]
     private var isStopped = false
@@ -29,7 +29,7 @@ final class SimulatedSites {
     func start() { beat() }
     func stop() { isStopped = true }
 
-    /// Two sites reach each other where their monitors do.
+    /// Whether two sites can reach each other, judging by the link between their first monitors.
     func isLinked(_ one: Int, _ other: Int) -> Bool {
         one == other || !simulation.network.isShut(Self.hosts[one].lowerBound, Self.hosts[other].lowerBound)
     }
@@ -46,7 +46,7 @@ final class SimulatedSites {
             .max { $0.monitor.electionEpoch < $1.monitor.electionEpoch }
     }
 
-    /// The map as the cluster has it.
+    /// The leader's osdmap.
     var map: OSDMap? { leader?.monitor.service(OSDMapService.self).map }
 
     private func beat() {
@@ -70,7 +70,8 @@ final class SimulatedSites {
             && (member == PGPool.noItem || buckets.contains(member))
     }
 
-    /// A write goes to all OSDs that are up; one that does not answer holds it up until the map says that it is down.
+    /// Simulates a write to all OSDs that are up. An unresponsive OSD blocks the write until the map marks it
+    /// down.
     private func writeData(at now: Int64) {
         guard let map, let pool = map.pools.values.first else { return }
         let up = osds.filter { map.isUp($0.number) }
@@ -94,7 +95,7 @@ final class SimulatedSites {
         }
     }
 
-    /// What the manager says of the data (`MMonMgrReport`).
+    /// Sends the manager's PG statistics to the leader (`MMonMgrReport`).
     private func reportDigest() {
         guard let leader, let map else { return }
         var digest = PGMapDigest()
@@ -121,9 +122,10 @@ final class SimulatedSites {
         }
     }
 
-    // MARK: For people
+    // MARK: Summary
 
-    /// `epoch 12, 4 of 4 OSDs up: healthy, 2 sites needed, min_size 2`
+    /// A one-line summary of the OSDs that are up, the stretch mode state and the pool's peering
+    /// requirements.
     var text: String {
         guard let map, let pool = map.pools.values.first else { return "no leader, or no pool" }
         let state =

@@ -3,7 +3,8 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// What is wrong with a host's store. Checksums reveal each of these, so a read fails and never returns wrong bytes.
+/// The kinds of store corruption. Checksums reveal each of them, so a read fails and never returns wrong
+/// bytes.
 enum StoreCorruption {
     /// A bit has flipped in the value of this key.
     case flippedBit(StoreKey)
@@ -43,7 +44,8 @@ extension Simulation {
         host.corruption = corruption
     }
 
-    /// Before a start, as in the daemon: a corrupt store is put aside, and the monitor gets an empty one for the copy.
+    /// Prepares a start as the daemon does: a corrupt store is set aside, and the monitor gets an empty one
+    /// for the copy.
     func prepareRepair(of host: SimulatedHost) {
         guard host.hasLostStore, let monmap = host.savedMonMap else { return }
         if host.corruption != nil { (host.keptStore, host.corruption) = (host.disk.copy(), nil) }
@@ -69,7 +71,7 @@ final class CorruptStore: KeyValueReader {
         throw failure()
     }
 
-    /// A walk may pass any block, so it fails at once.
+    /// A scan may touch any block, so it fails at once.
     func makeCursor() throws -> any StoreCursor { throw failure() }
 
     func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 { 0 }

@@ -1,17 +1,18 @@
 import Monitor
 
-/// How a monitor is lost.
+/// The ways in which a monitor can fail.
 public enum MonitorLoss: String, CaseIterable, Sendable {
-    /// Its process ends, and its connections are reset.
+    /// The process dies, and its connections are reset.
     case death
-    /// Its packets vanish.
+    /// All of the monitor's packets are dropped.
     case cut
-    /// Its process stands still.
+    /// The process stalls.
     case hang
 }
 
 extension Simulation {
-    /// Loses the leader of a working cluster, or a peon, and says how many virtual seconds later the next write was committed.
+    /// Fails the leader of a working cluster, or a peon, and returns the virtual seconds until commits
+    /// resume.
     public static func failover(
         seed: UInt64, monitors: Int, by loss: MonitorLoss, ofPeon: Bool = false,
         showing show: ((String) -> Void)? = nil

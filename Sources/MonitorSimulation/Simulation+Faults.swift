@@ -4,7 +4,7 @@ import CephTypes
 import Monitor
 import SeededRandom
 
-/// What goes wrong, and how all of it ends.
+/// Injecting faults, and ending them.
 extension Simulation {
     func carryOut(_ fault: PlannedFault) {
         guard !isMended, !isBusyRecovering else { return }
@@ -17,7 +17,8 @@ extension Simulation {
             crash(host)
         case .crashAtWrite:
             restartAfter[host.index] = fault.span
-            // A leader's writes take turns: one accepts, one commits. Each can be the last, done or not.
+            // A leader's writes alternate between accept and commit. The crash may come before or after
+            // either.
             deathAtWrite[host.index] = (fault.amount % 12 + 1, fault.amount / 12 % 2 == 0)
         case .partition:
             network.keepsStuck = fault.amount % 2 == 0
@@ -49,7 +50,8 @@ extension Simulation {
         case .upgrade:
             restartAfter[host.index] = fault.span
             crash(host)
-            // A cluster that is being founded begins at the level of those who are there.
+            // A new cluster takes its release from its first monitors, so programs change only after the
+            // first commit.
             if host.process == nil, judge.newestCommitted > 0 { install(fault.amount, on: host) }
         case .crashAgain:
             restartAfter[host.index] = fault.span
@@ -65,7 +67,7 @@ extension Simulation {
         }
     }
 
-    /// Those whom `other` names lose their power, and come back one by one.
+    /// Cuts the power of the hosts in the bit set `other`. They restart at different times.
     private func cutPower(_ fault: PlannedFault) {
         for host in hosts where fault.other >> host.index & 1 == 1 {
             restartAfter[host.index] = fault.span / Int64((fault.amount + Int64(host.index)) % 4 + 1)
@@ -73,7 +75,7 @@ extension Simulation {
         }
     }
 
-    /// What a monitor that was away begins with, a copy of another's store perhaps, is cut short.
+    /// Plans a crash or pause during a restarted monitor's first writes, which may belong to a store sync.
     private func troubleAtWrite(of host: SimulatedHost, _ fault: PlannedFault) {
         let write = fault.amount / 4 % 60 + 1
         if fault.amount % 4 < 2 {
@@ -100,15 +102,15 @@ extension Simulation {
         later(pause * 2) { $0.flap(one, other, until: end) }
     }
 
-    /// Whether a monitor that lost its disk has not learned yet what the others know. Only one may lack that at a
-    /// time, with all others there: what a majority has agreed on is not on a majority's disks otherwise.
+    /// Whether a monitor that lost its disk has not caught up yet. No other fault is injected meanwhile,
+    /// because a committed value may no longer be on a majority of disks.
     private var isBusyRecovering: Bool {
         guard let index = recovering else { return false }
         if isWhole, hosts[index].process?.monitor.isInQuorum == true { recovering = nil }
         return recovering != nil
     }
 
-    /// Takes a monitor out of the map, and lets one with a new disk join in its place later.
+    /// Removes a monitor from the monmap, and later lets it rejoin with a new disk.
     private func changeMembers(_ host: SimulatedHost, _ fault: PlannedFault) {
         let staying = hosts.filter { !$0.isRetired }
         guard staying.count > 3, !host.isRetired else { return }
@@ -126,12 +128,13 @@ extension Simulation {
         }
     }
 
-    /// The newest monmap that anybody uses.
+    /// The newest monmap that any monitor uses.
     private var newestMap: MonMap? {
         hosts.compactMap { $0.process?.monitor.monmap }.max { $0.epoch < $1.epoch }
     }
 
-    /// Only once those who stay have elected without it: before, its disk is one of a majority's.
+    /// Rejoins a removed monitor with a new disk. This waits until the others have elected a leader without
+    /// it, because until then its disk may be needed for a majority.
     private func rejoin(_ host: SimulatedHost) {
         let isOut = hosts.contains { other in
             guard let monitor = other.process?.monitor, monitor.isLeader else { return false }
@@ -139,7 +142,7 @@ extension Simulation {
         }
         guard isOut else { return later(1_000_000_000) { $0.rejoin(host) } }
         guard let fresh = try? mkfs(newestMap, on: host) else { return }
-        // It may not have noticed yet that it was taken out.
+        // The monitor may still be running because it has not noticed its removal.
         takeDown(host)
         (host.isRetired, host.isRebuilding, host.corruption) = (false, false, nil)
         host.program = .own
@@ -149,7 +152,8 @@ extension Simulation {
         start(host)
     }
 
-    /// Tells a newcomer of today's members, as an operator would, where all that it was told of have left since.
+    /// Recreates a joining monitor with the current monmap, as an operator would, if all the members that it
+    /// knew have left.
     func introduceStrangers() {
         guard let members = newestMap else { return }
         for host in hosts {
@@ -161,7 +165,7 @@ extension Simulation {
     private func loseDisk(of host: SimulatedHost, _ fault: PlannedFault) {
         guard isWhole, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else { return }
         if fault.kind == .oldStore, oldDisks[host.index] == nil {
-            // The first one of a run only keeps what the second one brings back.
+            // The first such fault on a host only saves the snapshot that later ones restore.
             oldDisks[host.index] = host.disk.copy()
             return
         }

@@ -3,9 +3,9 @@ import CephTypes
 import Monitor
 import SeededRandom
 
-/// A stretched cluster, whose sites are lost and come back.
+/// Losing and restoring the sites of a stretch cluster.
 extension Simulation {
-    /// How long ``loseSites(rounds:)`` saw no writes, and how long it took to heal.
+    /// The durations of the write outages and the recoveries in ``loseSites(rounds:)``.
     public struct SiteTimes: Sendable {
         public var withoutWrites: [Double] = []
         public var untilHealthy: [Double] = []
@@ -13,7 +13,7 @@ extension Simulation {
         public init() {}
     }
 
-    /// Makes the cluster one over two sites, as an operator would.
+    /// Enables stretch mode over two sites, as an operator would.
     func stretch() throws {
         let sites = SimulatedSites(self)
         self.sites = sites
@@ -34,7 +34,7 @@ extension Simulation {
                 #"{"prefix":"mon set_location","name":"\#(host.name)","args":["datacenter=\#(site)"]}"#)
         }
         sites.start()
-        // Placement groups are to be clean before.
+        // The PGs must be clean before stretch mode is enabled.
         run(seconds: 120) { sites.map?.upOSDCount == 4 && !sites.osds.contains(where: \.isStale) }
         try order(
             #"{"prefix":"mon enable_stretch_mode","tiebreaker_mon":"e","new_crush_rule":"both","#
@@ -42,7 +42,7 @@ extension Simulation {
         run(seconds: 60) { self.isWhole && sites.map?.stretchModeEnabled == true }
     }
 
-    /// Gives the leader a command, until it is carried out.
+    /// Sends the leader a command, and retries until it succeeds.
     private func order(_ json: String, isDone: @escaping (MonMap) -> Bool = { _ in false }) throws {
         let arguments = try CommandArguments(json: [json])
         var last = "no leader"
@@ -69,7 +69,7 @@ extension Simulation {
         throw Violation(invariant: .progress, text: "\(json): \(last)", time: seconds)
     }
 
-    /// Takes a site away: its power fails, or only its links to everybody else.
+    /// Fails a site by cutting its power or, with `isCut`, only its links to the other sites.
     func lose(site: Int, isCut: Bool) {
         note(.fault("\(SimulatedSites.names[site]) is \(isCut ? "cut off" : "lost")"))
         let inside = SimulatedSites.hosts[site]
@@ -86,7 +86,7 @@ extension Simulation {
         }
     }
 
-    /// Brings back what was lost.
+    /// Restores both sites.
     func returnSites() {
         note(.fault("both sites are there"))
         network.openAll()
@@ -94,10 +94,10 @@ extension Simulation {
         for host in hosts { start(host) }
     }
 
-    /// Loses one site after the other, each for a while, and looks whether writes go on and all heals by itself.
+    /// Fails one random site per round, and checks that writes continue and the cluster recovers by itself.
     public func loseSites(rounds: Int) throws -> SiteTimes {
         var times = SiteTimes()
-        // Connections send lost packets again. Here, a message that vanishes would end a quorum every minute.
+        // Real connections retransmit lost packets. Random message loss would end a quorum every minute here.
         network.loss = 0
         startAll()
         try stretch()
@@ -107,7 +107,7 @@ extension Simulation {
             let (site, lost) = (Int.random(in: 0...1, using: &random), now)
             lose(site: site, isCut: Bool.random(using: &random))
             if Int.random(in: 0..<5, using: &random) == 0 {
-                // Too short for anybody to be sure.
+                // This outage may be too short to be detected, so only the recovery is checked.
                 run(seconds: Double.random(in: 0...30, using: &random))
             } else {
                 run(seconds: 90) {
@@ -139,7 +139,7 @@ extension Simulation {
             && hosts.allSatisfy { $0.process?.monitor.monmap.stretchMarkedDownMonitors.isEmpty ?? false }
     }
 
-    /// One of the monitors that are left starts again, stands still, or has another time.
+    /// May crash or pause one of the surviving monitors, or shift its clock.
     private func troubleTheRest(besides site: Int) {
         let others = hosts.filter { !SimulatedSites.hosts[site].contains($0.index) }
         guard let host = others.randomElement(using: &random) else { return }

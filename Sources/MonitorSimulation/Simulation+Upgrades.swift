@@ -3,10 +3,10 @@ import CephTypes
 import Monitor
 import SeededRandom
 
-/// Quorums of monitors of several releases, as an upgrade makes them: each host runs this program, or acts as one of
-/// Ceph's releases, and is given another one now and then.
+/// Mixed-release quorums, as during an upgrade. Each host runs swift-ceph-mon or models the ceph-mon of one
+/// release, and changes its program from time to time.
 extension Simulation {
-    /// A run with upgrades begins with Ceph's own monitors of one release on some hosts.
+    /// In a run with upgrades, starts some hosts with the ceph-mon of one release.
     func chooseFirstPrograms() {
         guard plan.events.contains(where: { $0.kind == .upgrade }) else { return }
         var random = SeededRandom(seed: seed &+ 4242)
@@ -21,8 +21,8 @@ extension Simulation {
         hosts.compactMap { $0.process?.monitor.level }.max() ?? judge.level
     }
 
-    /// Installs another program on a host that is down. An operator knows what the cluster needs, or will as soon as all
-    /// Ceph's monitors are there, and that these go up two releases at most.
+    /// Installs another program on a host that is down. Like an operator, it chooses no release below the
+    /// cluster's or the oldest ceph-mon's, and upgrades ceph-mon by at most two releases.
     func install(_ choice: Int64, on host: SimulatedHost) {
         let oldest = hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest).min()
         let (lowest, highest) = (max(level, oldest ?? level).rawValue, level.rawValue + 2)
@@ -31,13 +31,13 @@ extension Simulation {
         host.program = programs[Int(choice) % programs.count]
     }
 
-    /// Upgrades monitors that know less than the cluster needs, as an operator would. One got an older program while a value
-    /// that raises the level had been accepted, and was not committed yet.
+    /// Upgrades the monitors that are too old for the cluster, as an operator would. A host can get an older
+    /// program while a value that raises the release is accepted but not yet committed.
     func upgradeExcluded() {
         for host in hosts where host.process != nil { upgrade(host) }
     }
 
-    /// Gives a monitor that knows less than the cluster needs a program that knows it.
+    /// Upgrades a monitor to the cluster's release if its program is older.
     func upgrade(_ host: SimulatedHost) {
         guard host.program.newest < level else { return }
         takeDown(host)
@@ -47,7 +47,7 @@ extension Simulation {
 }
 
 extension Judge {
-    /// The level only rises, never above what a member of the quorum knows.
+    /// Checks that the cluster's release never falls, and never exceeds what a quorum member supports.
     func judgeLevel(of monitor: Monitor) {
         let found = monitor.level
         if monitor.monmap.epoch > levelEpoch {
@@ -57,7 +57,8 @@ extension Judge {
             (levelEpoch, level) = (monitor.monmap.epoch, found)
         }
         for host in simulation.hosts where monitor.quorum.contains(monitor.monmap.rank(of: host.name) ?? -1) {
-            // One that has started again with another program is not back in the quorum yet.
+            // A monitor that was restarted with another program may be listed although it has not rejoined
+            // yet.
             if host.process?.monitor.isInQuorum == true, host.program.newest < found {
                 accuse(
                     .level, "the cluster is at \(found), and mon.\(host.name) knows \(host.program.newest)")
@@ -65,7 +66,7 @@ extension Judge {
         }
     }
 
-    /// Once all are there, the cluster has followed the oldest of Ceph's monitors.
+    /// Checks that, with all monitors up, the cluster has reached the release of its oldest ceph-mon.
     func judgeFinalLevel() {
         let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest)
             .min()

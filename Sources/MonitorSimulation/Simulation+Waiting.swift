@@ -1,8 +1,8 @@
 import Monitor
 
 extension Simulation {
-    /// Clients ask all monitors without a pause, and so the leader commits without one.
-    /// - Returns: for how many virtual seconds the unluckiest request waited.
+    /// Runs clients that send requests to all monitors back to back, so that the leader commits continuously.
+    /// - Returns: the longest wait of any request, in virtual seconds.
     public static func longestWait(seed: UInt64, monitors: Int, clients: Int) throws -> Double {
         var plan = SimulationPlan(seed: seed, monitors: monitors, seconds: 60, clients: clients)
         plan.thinkTime = 0
@@ -19,7 +19,7 @@ extension Simulation {
         return simulation.longestWait
     }
 
-    /// Of what was asked since the trace began, answered or not.
+    /// The longest wait of any request since the trace began, including unanswered requests.
     private var longestWait: Double {
         var (asked, longest) = ([Int: Int64](), Int64(0))
         for event in trace {

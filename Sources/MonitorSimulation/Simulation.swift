@@ -6,7 +6,7 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 
-/// A cluster of monitors in virtual time, with clients, faults, and a judge who looks at everything.
+/// A cluster of monitors in virtual time, with clients, injected faults and an invariant checker.
 public final class Simulation {
     public let plan: SimulationPlan
     var seed: UInt64 { plan.seed }
@@ -22,23 +22,23 @@ public final class Simulation {
     private var hash = TraceHash()
     private var lastStates: [MonitorState?] = []
 
-    /// Collects what happens, for `trace`.
+    /// Whether events are recorded in `trace`.
     public var isTracing = false
     public var logLevel = 1
     public private(set) var trace: [TraceEvent] = []
 
-    /// Decides about a message whether it is lost; for scripts.
+    /// Returns true for messages that are to be dropped. Used by scripts.
     var messageFilter: ((any CephMessage, Int, Int) -> Bool)?
-    /// Which host dies at which of its coming writes.
+    /// The hosts that crash at one of their coming writes, and whether before or after it.
     var deathAtWrite: [Int: (writes: Int64, isAfter: Bool)] = [:]
     /// The hosts that pause after one of their coming writes, and for how long.
     var pauseAtWrite: [Int: (writes: Int64, span: Int64)] = [:]
     var restartAfter: [Int: Int64] = [:]
     var oldDisks: [Int: SimulatedDisk.Copy] = [:]
-    /// A disk lost what it had promised: nothing else may happen until it has learned all again.
+    /// The host that has lost its disk. No other fault is injected until it has caught up.
     var recovering: Int?
     var isMended = false
-    /// What runs beside the monitors where the cluster is stretched.
+    /// The OSDs and the manager of a stretch cluster.
     var sites: SimulatedSites?
 
     public init(_ plan: SimulationPlan) throws {
@@ -58,9 +58,9 @@ public final class Simulation {
         for event in plan.events { schedule(at: event.time) { [unowned self] in carryOut(event) } }
     }
 
-    /// A new monitor's store.
-    /// - Parameter known: the cluster's monmap, where there is one: with the first one, enough monitors on
-    ///   new disks would make a cluster of their own.
+    /// Returns the contents of a new monitor's store.
+    /// - Parameter known: the cluster's current monmap, if there is one. With the initial monmap, enough
+    ///   monitors on new disks would form a separate cluster.
     func mkfs(_ known: MonMap? = nil, on own: SimulatedHost) throws -> StoreTransaction {
         var map = known ?? MonMap()
         if known == nil {
@@ -89,7 +89,7 @@ public final class Simulation {
 
     func schedule(at time: Int64, _ action: @escaping () -> Void) { self.time.schedule(at: time, action) }
 
-    /// Lets time pass; false if an invariant was broken.
+    /// Advances virtual time. Returns false if an invariant was violated.
     @discardableResult
     public func run(seconds: Double, until isDone: () -> Bool = { false }) -> Bool {
         let end = now + Int64(seconds * 1e9)
@@ -100,14 +100,14 @@ public final class Simulation {
         return judge.violation == nil
     }
 
-    /// The whole run: faults, then quiet, then the comparison of all that is left.
+    /// Runs the whole plan: the faults, then a quiet period, then the final checks.
     public func runPlan() -> Violation? {
         startAll()
         run(seconds: Double(plan.span) / 1e9)
         return violation ?? judgeEnd()
     }
 
-    /// Lets all be quiet, and looks at what is left.
+    /// Ends all faults, waits for the cluster to recover, and checks its final state.
     func judgeEnd() -> Violation? {
         mend()
         let quiet = now
@@ -117,7 +117,8 @@ public final class Simulation {
             judge.accuse(.progress, "no write within 60 s of quiet: \(stateText)")
             return violation
         }
-        // One whose provider fell silent waits for `mon_sync_timeout`, a minute, before it looks for another.
+        // A monitor whose sync provider fell silent waits for `mon_sync_timeout`, a minute, before it tries
+        // another.
         for _ in 0..<30 where violation == nil && !isWhole {
             introduceStrangers()
             upgradeExcluded()
@@ -148,7 +149,7 @@ public final class Simulation {
         }.joined(separator: ", ")
     }
 
-    /// Every monitor is in one quorum.
+    /// Whether all monitors that were not removed are in one quorum.
     var isWhole: Bool {
         let staying = hosts.filter { !$0.isRetired }
         guard let leader = staying.compactMap(\.process).first(where: { $0.monitor.isLeader }) else {
@@ -202,7 +203,7 @@ public final class Simulation {
         network.died(process)
         processes[process.serial] = nil
         lastStates[process.host.index] = nil
-        // It may be in the middle of something.
+        // The release is deferred because the process may be in the middle of a turn.
         schedule(at: now) { process.release() }
     }
 
@@ -224,7 +225,7 @@ public final class Simulation {
         schedule(at: now + 50_000_000) { [unowned self] in start(process.host) }
     }
 
-    /// A monitor gave up.
+    /// Handles a monitor that has shut itself down.
     func stopped(_ process: SimulatedProcess, _ reason: String) {
         let host = process.host
         guard !process.hasDiskFailed else { return restart(process) }
@@ -235,20 +236,20 @@ public final class Simulation {
             host.isRetired = true
             return
         }
-        // It got its program while the cluster's level was being raised. Ceph would lock it out too.
+        // The host got its program while the cluster's release was being raised. Ceph would lock it out too.
         if host.program.newest < level {
             return schedule(at: now + 1_000_000_000) { [weak self] in self?.upgrade(host) }
         }
         judge.accuse(.stability, "mon.\(host.name): \(reason)")
     }
 
-    /// For scripts: dies at its `number`th write from now, and stays down.
+    /// For scripts: makes the host crash at its `number`th write from now, and stay down.
     func planDeath(of host: SimulatedHost, at number: Int64, isAfter: Bool) {
         deathAtWrite[host.index] = (number, isAfter)
         restartAfter[host.index] = .max / 2
     }
 
-    /// For scripts: a new disk with what `mkfs` puts on it.
+    /// For scripts: replaces the host's disk with a new store from `mkfs`.
     func replaceDisk(of host: SimulatedHost) throws {
         takeDown(host)
         judge.forgetNumbers(of: host)
@@ -272,7 +273,7 @@ public final class Simulation {
         return death.writes > 0 ? nil : death.isAfter ? .after : .before
     }
 
-    // MARK: What is looked at
+    // MARK: Checks and tracing
 
     func checkState(of process: SimulatedProcess) {
         guard process.isAlive else { return }
@@ -303,7 +304,7 @@ public final class Simulation {
         messageFilter?(message, from, to) ?? false
     }
 
-    /// A part of all messages goes through its bytes.
+    /// Encodes and decodes one in 16 messages, to exercise the wire format.
     func recoded(_ message: MessageEnvelope) -> MessageEnvelope {
         guard random.next() % 16 == 0 else { return message }
         let (front, version) = message.body.encodedPayload()

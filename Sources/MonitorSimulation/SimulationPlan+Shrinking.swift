@@ -1,7 +1,8 @@
 extension SimulationPlan {
-    /// A plan with as few faults as possible that still breaks an invariant; nil where this one breaks none.
+    /// Returns a plan with as few faults as possible that still violates an invariant; nil if this plan
+    /// violates none.
     ///
-    /// Takes away halves, then quarters, and so on, as long as what is left still fails.
+    /// Removes halves of the faults, then quarters, and so on, as long as the remaining plan still fails.
     public func shrunk() throws -> SimulationPlan? {
         guard try isBroken() else { return nil }
         var best = self

@@ -1,7 +1,7 @@
 import Monitor
 import SeededRandom
 
-/// What goes wrong in a run, and when.
+/// A fault to inject in a run, with its time.
 public struct PlannedFault: Sendable, CustomStringConvertible {
     public enum Kind: String, CaseIterable, Sendable {
         case crash
@@ -18,7 +18,7 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case membership
         /// The power of several hosts fails at one moment.
         case powerCut = "power-cut"
-        /// A monitor is down for a while, and dies or stands still again at one of its first writes.
+        /// A monitor is down for a while, and crashes or stalls again at one of its first writes.
         case crashAgain = "crash-again"
         /// A monitor is replaced by one of another program or release.
         case upgrade
@@ -35,13 +35,13 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
     public var kind: Kind
     /// Nanoseconds since the run began.
     public var time: Int64
-    /// How long it lasts.
+    /// The duration of the fault in nanoseconds.
     public var span: Int64
-    /// Whom it hits.
+    /// The index of the affected host.
     public var host: Int
-    /// Another one, or a set of hosts as bits.
+    /// A second host, or a bit set of hosts, depending on the kind.
     public var other: Int
-    /// A number that the kind has a use for.
+    /// A random parameter whose meaning depends on the kind.
     public var amount: Int64
 
     public var description: String {
@@ -54,23 +54,25 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
 public struct SimulationPlan: Sendable {
     public var seed: UInt64
     public var monitors: Int
-    /// Nanoseconds in which faults happen; then all is mended, and the end is judged.
+    /// The nanoseconds during which faults are injected. Afterwards all faults end and the final state is
+    /// checked.
     public var span: Int64
     public var clients: Int
-    /// A client's pause between requests, at most.
+    /// A client's longest pause between requests, in nanoseconds.
     public var thinkTime: Int64 = 400_000_000
     public var tunables = MonitorTunables()
     public var events: [PlannedFault] = []
-    /// Parts of a million messages.
+    /// The rates of message loss, duplication and reordering, in parts per million.
     public var loss = 0
     public var duplication = 0
     public var reordering = 0
     public var slowestMessage: Int64 = 1_000_000
-    /// Planted into every monitor.
+    /// The bugs that are injected into every monitor.
     public var faults: Set<PlantedFault> = []
     /// New monitors know the others' addresses, not their names.
     public var knowsAddressesOnly = false
-    /// Whether monitors stop at their own rules. Otherwise a planted mistake takes its course.
+    /// Whether a monitor's own invariant checks fail the run. Otherwise an injected bug is allowed to take
+    /// effect.
     public var heedsRules = true
 
     /// A run without faults.
@@ -81,7 +83,7 @@ public struct SimulationPlan: Sendable {
         span = Int64(seconds) * 1_000_000_000
     }
 
-    /// A run with the faults that its seed makes, of the kinds that are wanted.
+    /// A run with faults of the given kinds, generated from the seed.
     public init(
         seed: UInt64, monitors: Int, seconds: Int, clients: Int = 3, kinds: Set<PlannedFault.Kind>
     ) {
@@ -106,7 +108,7 @@ public struct SimulationPlan: Sendable {
         if kinds.contains(.upgrade), seed % 2 == 1 || kinds.count == 1 { addUpgrades() }
     }
 
-    /// Upgrades come beside what else goes wrong.
+    /// Adds upgrades on top of the other faults.
     private mutating func addUpgrades() {
         var random = SeededRandom(seed: seed &* 6997 &+ 5)
         var time = Int64.random(in: 2_000_000_000...10_000_000_000, using: &random)
@@ -126,7 +128,7 @@ public struct SimulationPlan: Sendable {
         _ random: inout SeededRandom, _ monitors: Int, _ span: Int64, _ kinds: Set<PlannedFault.Kind>
     ) -> [PlannedFault] {
         let offered = PlannedFault.Kind.allCases.filter { kinds.contains($0) && $0 != .upgrade }
-        // A run has few kinds of faults: so each of them is met often.
+        // A run uses at most three kinds of faults, so that each of them occurs often.
         let chosen = (0..<3).compactMap { _ in offered.randomElement(using: &random) }
         guard !chosen.isEmpty else { return [] }
         var events: [PlannedFault] = []

@@ -1,7 +1,7 @@
 import CephMessages
 import Monitor
 
-/// What happened in a run, for people to read.
+/// An event in the human-readable trace of a run.
 public struct TraceEvent: Sendable {
     public enum What: Sendable {
         case sent(Int, Int, any CephMessage)
@@ -9,7 +9,7 @@ public struct TraceEvent: Sendable {
         case lost(Int, Int, any CephMessage)
         case state(Int, MonitorState)
         case line(Int, String)
-        /// A line of the cluster log, as a monitor writes it down.
+        /// A cluster log line, as a monitor writes it.
         case clusterLog(Int, String)
         case asked(Int, Int, String)
         case answered(Int, Int, String)
@@ -25,7 +25,7 @@ public struct TraceEvent: Sendable {
 }
 
 extension TraceEvent {
-    /// A line of the trace; nil for what is not shown.
+    /// Formats the event as a line of the trace; nil for events that are not shown.
     func text(_ names: [String]) -> String? {
         let clock = "\(Double(time / 1000) / 1e6)"
         let stamp = String(repeating: " ", count: max(0, 11 - clock.count)) + clock
@@ -49,10 +49,10 @@ extension TraceEvent {
     }
 }
 
-/// What a monitor says of itself.
+/// A monitor's state as the trace shows it.
 public struct MonitorState: Hashable, Sendable, CustomStringConvertible {
     let state: String
-    /// Nil outside a quorum.
+    /// The monitor's view of its quorum; nil outside a quorum.
     let membership: Membership?
 
     struct Membership: Hashable, Sendable {
@@ -77,13 +77,13 @@ public struct MonitorState: Hashable, Sendable, CustomStringConvertible {
             + " paxos \(membership.paxos) v\(membership.version)"
     }
 
-    /// `leader · updating v12`
+    /// A short label, such as `leader · updating v12`.
     var label: String {
         membership.map { "\(state) · \($0.paxos) v\($0.version)" } ?? state
     }
 }
 
-/// A number that any difference between two runs changes (FNV-1a).
+/// A hash of a run's events (FNV-1a), to detect differences between two runs.
 struct TraceHash {
     private(set) var value: UInt64 = 0xcbf2_9ce4_8422_2325
 

@@ -23,7 +23,8 @@ struct VirtualTime {
         events.insert(Event(time: max(time, now), sequence: sequence, action: action))
     }
 
-    /// Moves to the next event that is not after `end`; nil if there is none, and `end` is now.
+    /// Advances to the next event that is not after `end`. If there is none, advances to `end` and returns
+    /// nil.
     mutating func next(until end: Int64) -> (() -> Void)? {
         guard let first = events.min, first.time <= end else {
             now = max(now, end)

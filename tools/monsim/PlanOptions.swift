@@ -2,7 +2,7 @@ import ArgumentParser
 import Monitor
 import MonitorSimulation
 
-/// The options from which all commands make a seed's run.
+/// The options from which the commands build the plan for a seed.
 struct PlanOptions: ParsableArguments {
     @Option(help: "The number of monitors, 1 to 9; 0: three or five, depending on the seed.")
     var monitors = 0
@@ -56,9 +56,9 @@ struct PlanOptions: ParsableArguments {
         return [fault]
     }
 
-    /// The options of this run that are not the defaults, for another command about a seed.
+    /// The non-default options as command-line arguments, for suggesting another command on the same seed.
     var words: String {
-        // `PlanOptions()` has no values yet: those come with parsing.
+        // `PlanOptions()` has no values until it is parsed.
         guard let defaults = try? PlanOptions.parse([]) else { return "" }
         var words = ""
         if monitors != defaults.monitors { words += " --monitors \(monitors)" }

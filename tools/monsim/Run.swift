@@ -37,7 +37,7 @@ struct Run: ParsableCommand {
                 print("  to see the cause:    monsim shrink \(seed)\(options.words) --trace")
                 broken += 1
             }
-            // A long run that is ended from outside must have printed its findings.
+            // Flush, so that a long run that is killed has already printed its findings.
             fflush(nil)
             if broken > 0 && !keepGoing { break }
         }

@@ -23,7 +23,7 @@ struct Sites: ParsableCommand {
     @Flag(help: "Print a line for each message and state.")
     var trace = false
 
-    /// Of all seeds together.
+    /// The combined results of all seeds.
     private struct Tally {
         var next: UInt64
         var gaps: [Double] = []
@@ -50,7 +50,7 @@ struct Sites: ParsableCommand {
                     tally.done += 1
                     tally.broken += violation == nil ? 0 : 1
                     if let violation { print("seed \(seed): \(violation)") }
-                    // A long run that is ended from outside must have printed its findings.
+                    // Print and flush, so that a long run that is killed has already reported its findings.
                     if tally.done % 100 == 0 { print("\(tally.done) seeds, \(tally.broken) broken") }
                     fflush(nil)
                 }
