@@ -269,14 +269,17 @@ let package = Package(
     cxxLanguageStandard: .cxx17
 )
 
-// A compiler process gets 25 files unless told otherwise, and reads the whole module for them: large modules take twice the
-// time. SwiftPM allows no such flag in a package that others name by its version, which lies among their checkouts then.
+// By default a compiler process handles 25 files and reads the whole module for them, which doubles the build
+// time of large modules. SwiftPM forbids unsafe flags in a package that is a versioned dependency, so the
+// flags are omitted when this package is in a `checkouts` directory.
 //
-// Checks of exclusive access take a tenth of a commit's instructions, most of them for each look into a `ByteBuffer`. Modules that
-// move bytes have them in debug builds only. The state machine, whose objects call each other, always has them.
+// Exclusivity checks take a tenth of a commit's instructions, mostly for `ByteBuffer` accesses. The modules
+// that move bytes therefore have them only in debug builds. The state machine, whose objects call each other,
+// always has them.
 //
-// A commit calls Swift's runtime thousands of times, and calls into a shared library are slower. So the monitor, and the program
-// that measures it, have the runtime in them in every release build, as the released programs do.
+// A commit calls the Swift runtime thousands of times, and calls into a shared library are slower. The
+// monitor and its benchmark therefore link the runtime statically in every release build, as the released
+// programs do.
 if !Context.packageDirectory.contains("/checkouts/") {
     let movingBytes = ["CephEncoding", "CephTypes", "CephMessages", "CephAuth", "MonitorStore", "Messenger"]
     for target in package.targets where target.type != .system {
@@ -301,7 +304,7 @@ if Context.environment["SWIFT_CEPH_MON_DOCS"] != nil {
         .package(url: "https://github.com/swiftlang/swift-docc-plugin", from: "1.5.0"))
 }
 
-// `tools/test-module NAME` builds one test target and what it needs, and nothing else.
+// `tools/test-module NAME` builds only one test target and its dependencies.
 if let wanted = Context.environment["SWIFT_CEPH_MON_ONLY"] {
     let targets = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
     var reached: Set<String> = []
