@@ -206,7 +206,7 @@ public final class Monitor {
     public var isInQuorum: Bool { isLeader || isPeon }
     public var quorumNames: [String] { quorum.sorted().compactMap { monmap.name(ofRank: $0) } }
 
-    // MARK: Life
+    // MARK: Lifecycle
 
     /// Reads Paxos and every service from the store (`preinit`).
     /// - Throws: ``MonitorStartError`` if the store is corrupt.

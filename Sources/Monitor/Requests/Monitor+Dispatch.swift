@@ -147,7 +147,7 @@ extension Monitor {
         environment.log(1, .mon, "no service takes \(type(of: request.message.body))")
     }
 
-    // MARK: Answers
+    // MARK: Replies
 
     /// Sends the one reply to a request, through the forwarding peon if there is one.
     public func reply(to request: Request, _ body: any CephMessage) {

@@ -66,7 +66,7 @@ public protocol PaxosService: ServiceState {
     /// Adds the changes that a trim needs besides erasing versions and full maps.
     func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws
 
-    // MARK: Life
+    // MARK: Lifecycle
 
     /// Called when the monitor is leader or peon and Paxos is active (`on_active`).
     func onActive()
@@ -96,7 +96,7 @@ public protocol PaxosService: ServiceState {
     /// Handles a message on the leader, where it may change the pending state.
     func prepare(_ request: Request) throws -> RequestOutcome
 
-    // MARK: News
+    // MARK: Reports and subscriptions
 
     /// The health checks of the committed state, as the service stored them with ``encodeHealth(_:into:)``.
     func healthChecks() -> HealthCheckMap

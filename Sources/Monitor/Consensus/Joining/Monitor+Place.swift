@@ -85,7 +85,7 @@ extension Monitor {
         environment.move(to: new)
     }
 
-    // MARK: The first map
+    // MARK: The initial monmap
 
     /// Restricts a new cluster's monmap to `mon_initial_members`. The other monitors in the initial monmap
     /// may join later, and are still probed for an existing quorum (`MonMap::set_initial_members`).

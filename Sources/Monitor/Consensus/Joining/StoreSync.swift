@@ -83,7 +83,7 @@ final class StoreSync {
         monitor.paxos.write(transaction, sync: sync) { [self] in if mine == generation { done() } }
     }
 
-    // MARK: Asking
+    // MARK: Requesting a sync
 
     /// Begins a copy from a peer.
     func start(from peer: EntityAddressVector, full: Bool) {

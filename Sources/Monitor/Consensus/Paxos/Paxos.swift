@@ -201,7 +201,7 @@ public final class Paxos {
         storeQuiet.append(action)
     }
 
-    // MARK: Life
+    // MARK: Lifecycle
 
     /// Returns to the recovering state, for an election or when the monitor leaves the quorum
     /// (`Paxos::restart`). The caller must have waited for writes in progress (`whenQuiet`).
