@@ -7,7 +7,7 @@ struct AES256K: Sendable {
     static let blockSize = AESCBC.blockSize
     private static let codeSize = 24
     private static let zeros = [UInt8](repeating: 0, count: blockSize)
-    /// What an empty text becomes.
+    /// The size of an encrypted empty message.
     static let shortestMessage = blockSize + codeSize
 
     private let cipher: AESCBC
@@ -44,7 +44,7 @@ struct AES256K: Sendable {
         return message + (try code(of: message))
     }
 
-    /// - Returns: nil where the message is not whole, or was made with another key or for another usage.
+    /// - Returns: nil where the message is corrupt, or was made with another key or for another usage.
     func decrypt(_ sealed: [UInt8]) throws(OpenSSLError) -> [UInt8]? {
         guard sealed.count >= Self.shortestMessage else { return nil }
         var message = Array(sealed.dropLast(Self.codeSize))
@@ -61,7 +61,7 @@ struct AES256K: Sendable {
         return Array(plain.prefix(count).dropFirst(Self.blockSize))
     }
 
-    /// 1 to 16.
+    /// The size of the last block, from 1 to 16 bytes.
     private static func sizeOfLastBlock(of count: Int) -> Int { (count - 1) % blockSize + 1 }
 
     private static func exchangeLastBlocks(of bytes: inout [UInt8]) {

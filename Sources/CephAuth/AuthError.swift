@@ -1,8 +1,8 @@
-/// Why an exchange ended without an agreement.
+/// The reason why an authentication exchange failed.
 public struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
-    /// Linux's number, positive, as Ceph sends it (negated) in its replies.
+    /// The positive Linux errno, which Ceph sends negated in its replies.
     public let errno: Int32
-    /// What was wrong, with whom.
+    /// A description of the failure and the peer.
     public let reason: String
 
     public init(_ errno: Int32, _ reason: String) {
@@ -10,7 +10,7 @@ public struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
         self.reason = reason
     }
 
-    /// From the negative number that came over the wire.
+    /// Creates an error from a negative status received over the wire.
     init(status: Int32, _ reason: String) {
         self.init(Int32(clamping: status.magnitude), reason)
     }

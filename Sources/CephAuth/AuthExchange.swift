@@ -2,32 +2,31 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// What both sides know once a connection's peer has proven who it is.
+/// The result of a successful authentication, on either side of a connection.
 public struct AuthResult: Hashable, Sendable {
     /// The owner of the key. On the client's side of an exchange: its own name.
     public var entityName: AuthEntityName
-    /// What the peer said that it is, where the exchange says so.
+    /// The entity type that the peer claimed, if the exchange carries one.
     public var peerType: EntityType?
     /// The client's global id, which a monitor gives and a ticket carries. 0 between monitors.
     public var globalID: UInt64
     /// The key of this connection; signs messages of msgr v1, and frames' handshakes of msgr2. nil with
     /// ``AuthMethod/none``.
     public var sessionKey: CryptoKey?
-    /// What msgr2 takes the keys of its secure mode from; empty for mode crc and for msgr v1.
+    /// The secret from which msgr2 takes its secure mode keys; empty for crc mode and for msgr v1.
     public var connectionSecret: [UInt8]
-    /// What the peer may do here: the encoded text of its capability, as a ticket carries it.
+    /// The peer's capabilities for this service, as the encoded text that a ticket carries.
     public var capabilities: ByteBuffer
     /// Whether the peer may do everything, whatever ``capabilities`` say.
     public var allowAll: Bool
-    /// When the ticket that was shown, or given, ends; nil where there is none.
+    /// The expiry time of the ticket that was presented or issued; nil if there is none.
     public var ticketExpires: UTime?
-    /// On a monitor's side: the lasting key that the client has proven. The session ends when it is no longer the
-    /// client's.
+    /// On a monitor: the permanent key with which the client authenticated. The session ends when that key is no longer
+    /// the client's.
     public var provenKey: CryptoKey?
-    /// On a monitor's side: what answers the `MAuth` messages that the client sends on this connection later, to
-    /// renew its tickets. nil after an authorizer.
+    /// On a monitor: the session that handles the client's later `MAuth` ticket renewals. Nil after an authorizer.
     public var serverSession: AuthServerSession?
-    /// On a client's side, connected to a monitor: what asks for new tickets in `MAuth` messages.
+    /// On a client of a monitor: the session that renews tickets with `MAuth` messages.
     public var clientSession: CephXClientSession?
 
     public init(
@@ -50,25 +49,24 @@ public struct AuthResult: Hashable, Sendable {
     }
 }
 
-/// What a server says to one request of an exchange.
+/// A server's reply to one request of an authentication exchange.
 public enum AuthServerReply: Sendable {
     /// The exchange goes on: the payload of `AUTH_REPLY_MORE`; for a v1 authorizer, that of
     /// `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER`.
     case more(ByteBuffer)
-    /// The peer is who it says: the payload of `AUTH_DONE`; for a v1 authorizer, the reply of
-    /// `CEPH_MSGR_TAG_READY`.
+    /// The peer is authenticated: the payload of `AUTH_DONE`; for a v1 authorizer, the reply of `CEPH_MSGR_TAG_READY`.
     case done(AuthResult, reply: ByteBuffer)
     /// `AUTH_BAD_METHOD`; the result is a negative errno.
     case badMethod(result: Int32, allowedMethods: [AuthMethod], allowedModes: [ConnectionMode])
-    /// The peer is not let in: the errno is positive. With msgr2 this too goes out as `AUTH_BAD_METHOD`, with what
-    /// is allowed for the peer's type; with msgr v1 as `CEPH_MSGR_TAG_BADAUTHORIZER`. Only ``AuthError/busy`` is
-    /// not said at all: the connection just ends, and the client comes back later.
+    /// The peer is refused: the errno is positive. With msgr2 this too goes out as `AUTH_BAD_METHOD`, with what is
+    /// allowed for the peer's type; with msgr v1 as `CEPH_MSGR_TAG_BADAUTHORIZER`. Only ``AuthError/busy`` is never
+    /// sent: the connection closes, and the client retries later.
     case refused(errno: Int32, reason: String)
 }
 
 /// One request of an exchange, as the messenger received it.
 public struct AuthServerRequest: Sendable {
-    /// Tells exchanges apart: requests of one connection come one after another, with the same number.
+    /// Identifies the exchange. The requests of one connection arrive in order and share this id.
     public var connectionID: UInt64
     /// Whether this is `AUTH_REQUEST` (or the first connect message of v1) and not `AUTH_REQUEST_MORE`.
     public var isFirst: Bool
@@ -79,8 +77,8 @@ public struct AuthServerRequest: Sendable {
     /// The peer's type, where the messenger knows it: from msgr2's HELLO, from v1's connect message.
     public var peerType: EntityType?
     public var peerAddress: EntityAddress
-    /// The payload is the authorizer of a v1 connect message, without an auth mode in front. Who does not
-    /// support `CephFeatures.cephxV2` is not asked to answer a challenge.
+    /// The payload is the authorizer of a v1 connect message, without an auth mode in front. A peer without
+    /// `CephFeatures.cephxV2` is not asked to answer a challenge.
     public var isV1Authorizer: Bool
     /// For a v1 authorizer: whether the peer can answer a challenge (`CephFeatures.cephxV2`).
     public var canAnswerChallenge: Bool
@@ -102,21 +100,21 @@ public struct AuthServerRequest: Sendable {
     }
 }
 
-/// The side that lets peers in.
+/// The accepting side of authentication.
 ///
 /// With msgr v1 a client authenticates by `MAuth` messages on an open connection, so its connect message has no
-/// authorizer: a server answers the empty payload of who is no monitor with ``AuthServerReply/done(_:reply:)``
-/// and a result without a name.
+/// authorizer: a server answers the empty payload of any peer but a monitor with ``AuthServerReply/done(_:reply:)`` and
+/// a result without a name.
 public protocol AuthServer: Sendable {
     /// Answers one request, once. The answer may come later and on any thread: allocating a global id can
     /// need a commit.
     func authenticate(
         _ request: AuthServerRequest, reply: @escaping @Sendable (AuthServerReply) -> Void)
-    /// Forgets what it knows of an exchange.
+    /// Discards the state of a connection's exchange.
     func connectionClosed(_ id: UInt64)
-    /// What a peer of the type may use, best first.
+    /// The methods that a peer of this type may use, in order of preference.
     func allowedMethods(for peer: EntityType) -> [AuthMethod]
-    /// What protects connections with a peer of the type, best first.
+    /// The connection modes allowed for a peer of this type, in order of preference.
     func allowedModes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode]
 }
 
@@ -146,17 +144,17 @@ public struct AuthOpening: Hashable, Sendable {
 
 /// One msgr2 connection's client side of the exchange.
 public protocol AuthClientSession: Sendable {
-    /// What `AUTH_REQUEST` says.
-    /// - Throws: ``AuthError`` where there is nothing to show: no key, no ticket.
+    /// Returns the contents of `AUTH_REQUEST`.
+    /// - Throws: ``AuthError`` if there is no key or ticket to present.
     mutating func begin() throws -> AuthOpening
-    /// `AUTH_BAD_METHOD` came: what to try next.
+    /// Handles `AUTH_BAD_METHOD` and returns the next request to try.
     /// - Throws: ``AuthError`` where nothing is left to try.
     mutating func handleBadMethod(
         _ method: AuthMethod, result: Int32, allowedMethods: [AuthMethod], allowedModes: [ConnectionMode]
     ) throws -> AuthOpening
-    /// `AUTH_REPLY_MORE` came: the payload of `AUTH_REQUEST_MORE`.
+    /// Handles `AUTH_REPLY_MORE` and returns the payload of `AUTH_REQUEST_MORE`.
     mutating func handleMore(_ payload: ByteBuffer) throws -> ByteBuffer
-    /// `AUTH_DONE` came.
+    /// Handles `AUTH_DONE`.
     mutating func handleDone(globalID: UInt64, mode: ConnectionMode, payload: ByteBuffer) throws
         -> AuthResult
 }
@@ -166,14 +164,14 @@ public protocol AuthV1ClientSession: Sendable {
     /// The method and the authorizer of the connect message; ``AuthMethod/unknown`` and nothing where there is
     /// no authorizer, as between a client and a monitor.
     mutating func authorizer() throws -> (method: AuthMethod, payload: ByteBuffer)
-    /// `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER` came: the authorizer for the next connect message.
+    /// Handles `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER` and returns the authorizer for the next connect message.
     mutating func handleChallenge(_ payload: ByteBuffer) throws -> ByteBuffer
     /// The server's reply to the authorizer, which comes with `CEPH_MSGR_TAG_READY`.
     /// - Throws: ``AuthError`` where the server does not prove that it knows the service's key.
     mutating func handleReply(_ payload: ByteBuffer) throws -> AuthResult
 }
 
-/// The side that connects.
+/// The connecting side of authentication.
 public protocol AuthClient: Sendable {
     /// A session for one new msgr2 connection.
     func makeSession(peer: EntityType, peerAddresses: EntityAddressVector) -> any AuthClientSession

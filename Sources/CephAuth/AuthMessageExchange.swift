@@ -2,13 +2,13 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// What a monitor answers to the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the whole exchange
-/// of a v1 client, and renewals of any.
+/// A monitor's handler for the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the whole exchange of a
+/// v1 client, and renewals of any.
 public struct AuthMessageExchange: Hashable, Sendable {
-    /// nil until the client has introduced itself.
+    /// The session; nil until the client has sent its name.
     public private(set) var session: AuthServerSession?
 
-    /// - Parameter session: what is left of msgr2's exchange (``AuthResult/serverSession``); nil for a v1 client.
+    /// - Parameter session: the session from msgr2's exchange (``AuthResult/serverSession``); nil for a v1 client.
     public init(session: AuthServerSession? = nil) { self.session = session }
 
     /// The contents of an `MAuthReply`.
@@ -18,7 +18,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
         public var result: Int32
         public var globalID: UInt64
         public var payload: ByteBuffer
-        /// Set where the client has proven its key with this very message.
+        /// The result, if this message completed the client's authentication.
         public var authenticated: AuthResult?
         /// Why the client is refused: for the log.
         public var reason: String?
@@ -26,17 +26,17 @@ public struct AuthMessageExchange: Hashable, Sendable {
 
     public enum Outcome: Hashable, Sendable {
         case reply(Reply)
-        /// Nothing has changed: the same message again, with a new global id.
+        /// Nothing has changed. The caller must retry the message with a new global id.
         case needsGlobalID
-        /// Nothing has changed: the same message again once there are rotating keys.
+        /// Nothing has changed. The caller must retry the message once rotating keys exist.
         case needsKeys
     }
 
-    /// What one message is answered with, and in which circumstances.
+    /// The keys, policy and connection state needed to handle a message.
     public struct Circumstances: Sendable {
         public var keys: KeyServer
         public var policy: AuthPolicy
-        /// Those of the connection.
+        /// The features of the connection.
         public var features: CephFeatures
         public var now: UTime
 
@@ -51,7 +51,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
     /// Answers one message.
     /// - Parameters:
     ///   - method: the message's protocol.
-    ///   - newGlobalID: one for this client, where it has been said to be needed.
+    ///   - newGlobalID: a global id for this client, if an earlier call asked for one.
     public mutating func handle(
         method: AuthMethod, payload: ByteBuffer, newGlobalID: UInt64? = nil, _ circumstances: Circumstances,
         using random: inout some RandomNumberGenerator

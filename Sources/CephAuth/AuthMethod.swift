@@ -1,10 +1,10 @@
-/// How two programs prove to each other who they are: `CEPH_AUTH_*` (src/include/ceph_fs.h).
+/// An authentication method: `CEPH_AUTH_*` (src/include/ceph_fs.h).
 public struct AuthMethod: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt32
     public init(rawValue: UInt32) { self.rawValue = rawValue }
 
     public static let unknown = AuthMethod(rawValue: 0)
-    /// Every name is believed.
+    /// No authentication: any claimed name is accepted.
     public static let none = AuthMethod(rawValue: 1)
     public static let cephx = AuthMethod(rawValue: 2)
 
@@ -18,8 +18,7 @@ public struct AuthMethod: RawRepresentable, Hashable, Sendable {
     }
 }
 
-/// What protects the bytes of a msgr2 connection: `CEPH_CON_MODE_*` (src/include/ceph_fs.h). msgr v1 has only
-/// ``crc``.
+/// The protection mode of a msgr2 connection: `CEPH_CON_MODE_*` (src/include/ceph_fs.h). msgr v1 has only ``crc``.
 public struct ConnectionMode: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt32
     public init(rawValue: UInt32) { self.rawValue = rawValue }
@@ -43,7 +42,7 @@ public struct ConnectionMode: RawRepresentable, Hashable, Sendable {
     public var secretLength: Int { self == .secure ? 64 : 0 }
 }
 
-/// The first byte of an `AUTH_REQUEST`'s payload: what the sender will show (`AUTH_MODE_*`, src/auth/Auth.h).
+/// The first byte of an `AUTH_REQUEST`'s payload: the kind of credential that follows (`AUTH_MODE_*`, src/auth/Auth.h).
 enum AuthMode {
     /// A service's ticket, in an authorizer.
     static let authorizers: ClosedRange<UInt8> = 1...9

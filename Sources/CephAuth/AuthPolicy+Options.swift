@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 
 extension AuthPolicy {
-    /// What a program's options say.
+    /// Creates the policy from a daemon's or client's options.
     public init(ownType: EntityType = .mon, options: MonitorOptions) {
         self.init(ownType: ownType)
         func methods(_ name: String) -> [AuthMethod] {
@@ -31,15 +31,15 @@ extension AuthPolicy {
         exposesInsecureReclaim = options.bool("auth_expose_insecure_global_id_reclaim")
     }
 
-    /// `auth_supported`, where it says anything, stands for all three lists. 20.2 has no such option: what was left of it in a
-    /// ceph.conf must not open a cluster there.
+    /// The text of a method list. A non-empty `auth_supported` overrides all three lists. 20.2 has removed that option,
+    /// so a leftover in ceph.conf must not disable authentication there.
     private static func methodsText(_ name: String, _ options: MonitorOptions) -> String {
         let isKnown = options.table.option(named: "auth_supported") != nil
         let all = isKnown ? options.string("auth_supported") : ""
         return all.isEmpty ? options.string(name) : all
     }
 
-    /// What the log is told of words in these options that name nothing.
+    /// Log warnings for unknown methods and modes in the authentication options.
     public static func warnings(of options: MonitorOptions) -> [String] {
         let methods = ["auth_cluster_required", "auth_service_required", "auth_client_required"]
             .flatMap { Self.methods(parsing: methodsText($0, options)).unknown }
@@ -57,7 +57,7 @@ extension AuthPolicy {
 }
 
 extension CephXRequirements {
-    /// The options of one kind of peer, and those of all; the stricter count.
+    /// Combines the options for one kind of peer with the general ones; the stricter setting wins.
     fileprivate init(_ options: MonitorOptions, _ kind: String) {
         self.init(
             signatures: options.bool("cephx_require_signatures")

@@ -1,10 +1,10 @@
 import CephEncoding
 import CephTypes
 
-/// Which methods and modes a program allows to whom (src/auth/AuthRegistry.cc), and how strict it is about
-/// what came later (src/common/options.cc of 16.2).
+/// Which methods and modes a program allows for each peer type (src/auth/AuthRegistry.cc), and which newer cephx
+/// features it requires (src/common/options.cc of 16.2).
 public struct AuthPolicy: Hashable, Sendable {
-    /// What this program is: the same options mean other peers to a monitor than to a client.
+    /// This program's entity type, which determines the options that apply to each peer.
     public var ownType: EntityType
 
     /// `auth_cluster_required`, `auth_service_required`, `auth_client_required`, best first.
@@ -20,31 +20,31 @@ public struct AuthPolicy: Hashable, Sendable {
     public var serviceModes: [ConnectionMode] = [.crc, .secure]
     public var clientModes: [ConnectionMode] = [.crc, .secure]
 
-    /// `mon_auth_emergency_allowed_ciphers`: the kinds of keys that clients may prove themselves with at this monitor,
-    /// whatever the monmap says; empty to follow it.
+    /// `mon_auth_emergency_allowed_ciphers`: the key types that this monitor accepts from clients, overriding the
+    /// monmap; empty to follow the monmap.
     public var emergencyCiphers: [CryptoKey.Kind] = []
 
-    /// What peers must be able to do that speak msgr v1.
+    /// The cephx requirements for msgr v1 peers.
     public var clusterRequirements = CephXRequirements()
     public var serviceRequirements = CephXRequirements()
-    /// `cephx_sign_messages`: whether messages of msgr v1 are signed, and signatures looked at.
+    /// `cephx_sign_messages`: whether messages of msgr v1 are signed, and signatures verified.
     public var signsMessages = true
 
-    /// `auth_mon_ticket_ttl`, in seconds: how long a client may come back to the monitors.
+    /// `auth_mon_ticket_ttl`, in seconds: the lifetime of a client's ticket for the monitors.
     public var monTicketLifetime: Double = 72 * 3600
     /// `auth_service_ticket_ttl`, in seconds.
     public var serviceTicketLifetime: Double = 3600
-    /// `auth_allow_insecure_global_id_reclaim`: whether old clients may take up their global id again without
-    /// showing the ticket that says it is theirs.
+    /// `auth_allow_insecure_global_id_reclaim`: whether old clients may reclaim their global id without presenting its
+    /// ticket.
     public var allowsInsecureReclaim = true
-    /// `auth_expose_insecure_global_id_reclaim`: whether clients of which that is not known must connect again,
-    /// so that it shows. See ``GlobalIDStatus/mustReconnect(under:)``.
+    /// `auth_expose_insecure_global_id_reclaim`: whether clients that might reclaim insecurely are forced to reconnect,
+    /// which exposes them. See ``GlobalIDStatus/mustReconnect(under:)``.
     public var exposesInsecureReclaim = true
 
     /// 16.2's defaults.
     public init(ownType: EntityType = .mon) { self.ownType = ownType }
 
-    /// What a peer of the type may use, best first.
+    /// The methods that a peer of this type may use, in order of preference.
     public func methods(for peer: EntityType) -> [AuthMethod] {
         switch ownType {
         case .client: clientMethods
@@ -53,7 +53,7 @@ public struct AuthPolicy: Hashable, Sendable {
         }
     }
 
-    /// What protects connections with a peer of the type, best first. Without keys there is only crc.
+    /// The connection modes for a peer of this type, in order of preference. Method none allows only crc.
     public func modes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode] {
         let modes = modes(for: peer)
         return method == .none ? modes.filter { $0 == .crc } : modes
@@ -70,13 +70,13 @@ public struct AuthPolicy: Hashable, Sendable {
         }
     }
 
-    /// What an entity may use that wants a session with a monitor, by its name and not by its connection
+    /// The methods that an entity may use for a monitor session, chosen by its name rather than by its connection
     /// (src/mon/Monitor.cc).
     public func sessionMethods(for name: AuthEntityName) -> [AuthMethod] {
         Self.isDaemon(name.type) ? clusterMethods : serviceMethods
     }
 
-    /// What a peer that shows an authorizer may use (`AuthRegistry::get_handler`).
+    /// The methods allowed for a peer that presents an authorizer (`AuthRegistry::get_handler`).
     public func authorizerMethods(for peer: EntityType) -> [AuthMethod] {
         Self.isDaemon(peer) ? clusterMethods : serviceMethods
     }
@@ -84,12 +84,12 @@ public struct AuthPolicy: Hashable, Sendable {
     static func isDaemon(_ type: EntityType) -> Bool { [.mon, .mgr, .osd, .mds].contains(type) }
 }
 
-/// What is asked of peers that use cephx over msgr v1.
+/// The requirements for peers that use cephx over msgr v1.
 public struct CephXRequirements: Hashable, Sendable {
-    /// `cephx_require_signatures` or its form for the cluster or for services.
+    /// `cephx_require_signatures` or its cluster or service variant.
     public var signatures: Bool
-    /// `cephx_require_version` or its form for the cluster or for services: 2 means challenged authorizers and
-    /// the newer signatures.
+    /// `cephx_require_version` or its cluster or service variant: 2 means challenged authorizers and the newer
+    /// signatures.
     public var version: Int
 
     public init(signatures: Bool = false, version: Int = 2) {
@@ -97,7 +97,7 @@ public struct CephXRequirements: Hashable, Sendable {
         self.version = version
     }
 
-    /// The features that follow from it.
+    /// The feature bits that these requirements demand.
     public var features: CephFeatures {
         var features: CephFeatures = signatures ? .msgAuth : []
         if version >= 2 { features.insert(.cephxV2) }
@@ -114,12 +114,12 @@ extension AuthPolicy {
 
     /// The best of the methods that a v1 client offers in its first `MAuth`; nil where none is allowed
     /// (src/mon/AuthMonitor.cc).
-    /// - Parameter features: those of the connection.
+    /// - Parameter features: the features of the connection.
     public func pickMethod(for name: AuthEntityName, offered: [AuthMethod], features: CephFeatures)
         -> AuthMethod?
     {
         let required = Self.isDaemon(name.type) ? clusterRequirements : serviceRequirements
-        // Who cannot sign is asked for that alone.
+        // For a peer that cannot sign, only the signature requirement is checked.
         let lacksFeatures =
             features.contains(.msgAuth)
             ? required.version >= 2 && !features.contains(.cephxV2) : required.signatures
@@ -131,14 +131,14 @@ extension AuthPolicy {
 }
 
 extension AuthPolicy {
-    /// Reads an option's list, as `cephx, none`. What is unknown is left out; an empty list means cephx.
+    /// Reads an option's list, as `cephx, none`. Unknown words are skipped; an empty list means cephx.
     /// - Returns: the methods, and the words that name none, for a warning.
     public static func methods(parsing text: String) -> (methods: [AuthMethod], unknown: [String]) {
         let (methods, unknown) = parse(text, [AuthMethod.cephx, .none], \.name)
         return (methods.isEmpty ? [.cephx] : methods, unknown)
     }
 
-    /// Reads an option's list, as `secure crc`. What is unknown is left out.
+    /// Reads an option's list, as `secure crc`. Unknown words are skipped.
     public static func modes(parsing text: String) -> (modes: [ConnectionMode], unknown: [String]) {
         let (modes, unknown) = parse(text, [ConnectionMode.crc, .secure], \.name)
         return (modes, unknown)

@@ -4,20 +4,20 @@ import CephTypes
 // A peer's identity follows from its key. Its own claims can only choose among the names that the key allows.
 
 extension AuthResult {
-    /// Whether the peer may appear as a program of that type. Anybody may be a client; everything else has a key of
-    /// its own kind, and monitors the one that they share.
+    /// Whether the peer's key allows it to act as this entity type. Any key may act as a client. A daemon needs a key
+    /// of its own type, and a monitor needs the shared `mon.` key.
     public func proves(_ type: EntityType) -> Bool {
         switch type {
         case .client: true
-        // `mon.a` is a key like any other. Without keys, names are believed.
+        // `mon.a` is not the shared key. With method none, the claimed name is accepted.
         case .mon: entityName.type == .mon && (entityName.id.isEmpty || sessionKey == nil)
         case .osd, .mds, .mgr: entityName.type == type
         default: false
         }
     }
 
-    /// The peer's name on the wire, as far as its key bears out what it says.
-    /// - Returns: nil where the peer is no such program.
+    /// The peer's name on the wire, restricted to the claims that its key supports.
+    /// - Returns: nil if the key does not allow the claimed type.
     public func name(ofPeerSaying claimed: EntityName) -> EntityName? {
         guard proves(claimed.type) else { return nil }
         switch claimed.type {

@@ -4,11 +4,11 @@ import NIOCore
 
 /// A monitor's side of an exchange with one client, by whatever method (`AuthServiceHandler`).
 public enum AuthServerSession: Hashable, Sendable {
-    /// The client is believed.
+    /// No authentication: the client's claimed name is accepted.
     case none(name: AuthEntityName, globalID: UInt64)
     case cephx(CephXServerSession)
 
-    /// What a session begins with.
+    /// The first step of a session.
     public enum Beginning: Sendable {
         /// The first reply.
         case challenge(ByteBuffer)
@@ -16,7 +16,7 @@ public enum AuthServerSession: Hashable, Sendable {
         case authenticated(AuthResult)
     }
 
-    /// - Parameter isNewGlobalID: whether the monitor has just given it, and not the client said it.
+    /// - Parameter isNewGlobalID: whether the monitor has just assigned the id, rather than the client claiming it.
     /// - Throws: ``AuthError/notSupported`` for a method that is not known.
     public static func begin(
         _ method: AuthMethod, name: AuthEntityName, globalID: UInt64, isNewGlobalID: Bool,
@@ -82,10 +82,10 @@ public enum AuthServerSession: Hashable, Sendable {
 
 /// How a client introduces itself to a monitor.
 public struct AuthIntroduction: Hashable, Sendable {
-    /// What the client offers, in the first `MAuth` message; msgr2 says it elsewhere.
+    /// The methods that the client offers in its first `MAuth` message. msgr2 negotiates them in frames.
     public var methods: [AuthMethod]
     public var name: AuthEntityName
-    /// 0 where it has none yet.
+    /// The client's global id; 0 if it has none yet.
     public var globalID: UInt64
 
     public init(methods: [AuthMethod] = [], name: AuthEntityName, globalID: UInt64 = 0) {

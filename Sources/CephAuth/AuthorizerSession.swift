@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// What is shown to a service, by whatever method.
+/// The credential presented to a service, for any authentication method.
 enum Authorizer: Sendable {
     case none(name: AuthEntityName, globalID: UInt64)
     case cephx(CephXAuthorizer, name: AuthEntityName, globalID: UInt64, expires: UTime)

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// What a client shows to a service: a ticket, and the proof that it is its own (`CephXAuthorizer`,
+/// The credential that a client presents to a service: a ticket and proof of owning it (`CephXAuthorizer`,
 /// src/auth/cephx/CephxProtocol.cc).
 ///
 /// On the wire: version u8 (which msgr2 takes for an auth mode), global id u64, service u32, the ticket's blob,
@@ -10,7 +10,7 @@ import NIOCore
 public struct CephXAuthorizer: Hashable, Sendable {
     public let sessionKey: CryptoKey
     private let nonce: UInt64
-    /// All but the sealed part.
+    /// The encoded authorizer without its sealed part.
     private let base: ByteBuffer
 
     public init(
@@ -27,12 +27,12 @@ public struct CephXAuthorizer: Hashable, Sendable {
         base = encoder.buffer
     }
 
-    /// What is sent first.
+    /// The initial payload.
     public func payload(using random: inout some RandomNumberGenerator) throws(AuthError) -> ByteBuffer {
         try payload(CephXAuthorize(nonce: nonce), using: &random)
     }
 
-    /// What is sent after the service's challenge; an empty challenge asks for nothing more.
+    /// The payload that answers the service's challenge. An empty challenge yields the initial payload.
     public func payload(
         answering challenge: ByteBuffer, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
@@ -54,7 +54,7 @@ public struct CephXAuthorizer: Hashable, Sendable {
         return encoder.buffer
     }
 
-    /// Looks at the service's reply, which only who could open the ticket can have made.
+    /// Verifies the service's reply, which proves that the service could decrypt the ticket.
     /// - Returns: the connection's secret, empty where it needs none.
     public func verify(reply: ByteBuffer) throws(AuthError) -> [UInt8] {
         var decoder = CephDecoder(reply)
@@ -67,23 +67,22 @@ public struct CephXAuthorizer: Hashable, Sendable {
     }
 }
 
-/// A service's side: looks at one client's authorizers (`cephx_verify_authorizer`).
+/// A service's side: verifies one client's authorizers (`cephx_verify_authorizer`).
 public struct CephXAuthorizerCheck: Hashable, Sendable {
-    /// What has been asked; nil before.
+    /// The challenge sent to the client; nil until one is sent.
     private var challenge: UInt64?
 
     public init() {}
 
     public enum Outcome: Sendable {
-        /// To be sent to the client, which shows its authorizer again with the answer.
+        /// A challenge for the client, which must resend its authorizer with the response.
         case challenge(ByteBuffer)
         case accepted(CephXServiceTicketInfo, connectionSecret: [UInt8], reply: ByteBuffer)
     }
 
     /// - Parameters:
     ///   - secretLength: of the connection's secret, in bytes.
-    ///   - asksChallenge: whether an authorizer counts only with the answer to a challenge, so that one that was
-    ///     overheard is worth nothing.
+    ///   - asksChallenge: whether an authorizer must answer a challenge, which prevents replay attacks.
     /// - Throws: ``AuthError/accessDenied`` with the reason, which the client is not told.
     public mutating func check(
         _ authorizer: ByteBuffer, keys: some KeyStore, secretLength: Int, asksChallenge: Bool,
@@ -93,7 +92,7 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
         let (ticket, shown) = try Self.open(&decoder, keys: keys)
         if asksChallenge {
             guard shown.hasChallenge, let challenge else {
-                // Asked once: who does not answer is turned away.
+                // The challenge is sent only once; a peer that ignores it is refused.
                 guard challenge == nil else { throw .denied("the authorizer answers no challenge") }
                 let new = random.next()
                 challenge = new
@@ -138,8 +137,8 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
 }
 
 extension CephXTicketBlob {
-    /// What the ticket says to its service (`cephx_decode_ticket`).
-    /// - Parameter generalSecretOf: whose lasting key counts where no rotating one sealed it; nil for nobody's.
+    /// Decrypts the ticket for its service (`cephx_decode_ticket`).
+    /// - Parameter generalSecretOf: the entity whose permanent key to use if no rotating key sealed the ticket, or nil.
     func open(
         service: UInt32, generalSecretOf name: AuthEntityName? = nil, keys: some KeyStore
     ) throws(AuthError) -> CephXServiceTicketInfo {
@@ -155,8 +154,8 @@ extension CephXTicketBlob {
 }
 
 extension CephXServiceTicketInfo {
-    /// Whether a monitor can have made it. `aes` does not notice when somebody changes bits of a sealed ticket, so
-    /// whatever is always the same in one is looked at (`cephx_decode_ticket` of 20.2.4).
+    /// Whether a monitor could have issued this ticket. `aes` does not detect tampering, so all fields with known
+    /// values are checked (`cephx_decode_ticket` of 20.2.4).
     fileprivate var isPlausible: Bool {
         let second: UInt32 = 1_000_000_000
         let times = [ticket.created, ticket.expires, sessionKey.created]

@@ -8,7 +8,7 @@ public struct CephXClientSession: Hashable, Sendable {
     private let key: CryptoKey
     /// A mask of the services that tickets are wanted for, with the monitors' own always among them.
     private let wanted: UInt32
-    /// What the monitor gave; kept for the next connection, it proves that the id is this client's.
+    /// The global id assigned by the monitor, kept so that the next connection can reclaim it.
     public var globalID: UInt64
     public private(set) var tickets: TicketHolder
     private var serverChallenge: UInt64?
@@ -28,12 +28,12 @@ public struct CephXClientSession: Hashable, Sendable {
         self.tickets = tickets
     }
 
-    /// What a response of the monitor has brought.
+    /// The result of handling one response from the monitor.
     public struct Progress: Hashable, Sendable {
-        /// nil where this response brings none: it is in the answer to the challenge's answer.
+        /// The session key; nil except in the response that completes the challenge.
         public var sessionKey: CryptoKey?
         public var connectionSecret: [UInt8] = []
-        /// Sealed by the daemon's key: the keys of its own service.
+        /// The rotating keys of the daemon's own service, which arrive sealed with its key.
         public var rotatingSecrets: RotatingSecrets?
         /// Whether ``CephXClientSession/request(now:using:)`` has something to ask for.
         public var hasMoreToAsk: Bool

@@ -2,10 +2,10 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-// What keys do to bytes (src/auth/Crypto.cc, src/auth/cephx/CephxProtocol.h).
+// Encryption and signing with cephx keys (src/auth/Crypto.cc, src/auth/cephx/CephxProtocol.h).
 
-/// What a message says (`CEPHX_KEY_USAGE_*`). With `aes256k` each usage has keys of its own, so that no message is
-/// taken for one of another kind; with `aes` there is one key for all.
+/// The purpose of an encrypted message (`CEPHX_KEY_USAGE_*`). With `aes256k` each usage has keys of its own, so that no
+/// message is taken for one of another kind; with `aes` there is one key for all.
 public enum KeyUsage: UInt32, Sendable {
     case connectionSecret = 0x03
     case ticketSessionKey = 0x04
@@ -21,7 +21,7 @@ extension CryptoKey {
     /// `CEPH_AES_IV`: the same for every message, so the first block of what is encrypted must differ.
     private static let initialVector = Array("cephsageyudagreg".utf8)
 
-    /// What the key encrypts with.
+    /// The cipher that a key uses.
     private enum Cipher {
         /// Nothing: bytes stay as they are.
         case none
@@ -113,7 +113,7 @@ extension CryptoKey {
         return ByteBuffer(bytes: plain.dropLast(padding))
     }
 
-    /// As msgr2 signs the frames before the encryption begins, and `aes256k` makes proofs and signatures.
+    /// Computes the HMAC-SHA-256 that msgr2 uses to sign its handshake, and `aes256k` for proofs and signatures.
     public func hmacSHA256(_ bytes: ByteBuffer) throws(AuthError) -> [UInt8] {
         do {
             return try OpenSSL.hmac(.sha256, of: bytes.byteArray, key: secret)
@@ -127,7 +127,7 @@ extension CryptoKey {
     /// `AUTH_ENC_MAGIC`: shows that the right key decrypted.
     private static let magic: UInt64 = 0xff00_9cad_8826_aa55
 
-    /// What is encrypted of a value: version u8, magic u64 and the value.
+    /// The plaintext that wraps a value: version u8, magic u64 and the value.
     static func envelope(_ value: some CephEncodable) -> ByteBuffer {
         var encoder = CephEncoder()
         encoder.integer(UInt8(1))
@@ -186,7 +186,7 @@ extension CephDecoder {
         }
     }
 
-    /// Reads a field of what a peer sent.
+    /// Decodes one field of a peer's payload.
     mutating func read<T: CephDecodable>(_ name: StaticString, as type: T.Type = T.self) throws(AuthError)
         -> T
     {
@@ -199,7 +199,7 @@ extension CephDecoder {
 }
 
 extension CryptoKey {
-    /// How a client proves to have this key: both challenges, sealed or hashed, the words of the result combined
+    /// The client's proof that it has this key: both challenges, sealed or hashed, the words of the result combined
     /// (`cephx_calc_client_server_challenge`).
     public func proof(serverChallenge: UInt64, clientChallenge: UInt64) throws(AuthError) -> UInt64 {
         let challenges = CephXChallengeBlob(
@@ -209,7 +209,7 @@ extension CryptoKey {
         }
         var encoder = CephEncoder()
         encoder.encode(try encryptAES(Self.envelope(challenges)))
-        // The bufferlist's length counts as its first four bytes; what is left of a word at the end does not.
+        // The bufferlist's length counts as its first four bytes; a trailing partial word is ignored.
         return encoder.buffer.combinedWords
     }
 

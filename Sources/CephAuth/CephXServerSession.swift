@@ -11,12 +11,12 @@ public struct CephXServerSession: Hashable, Sendable {
     public let name: AuthEntityName
     public let globalID: UInt64
     public private(set) var globalIDStatus: GlobalIDStatus
-    /// Never 0.
+    /// The challenge sent to the client; never 0.
     private let serverChallenge: UInt64
-    /// The key that the client has used: its own or, since 17.2, the one that is to follow it.
+    /// The key that the client has used: its own or, since 17.2, its pending key.
     private var key: CryptoKey?
 
-    /// - Parameter isNewGlobalID: whether the monitor has just given it, and not the client said it.
+    /// - Parameter isNewGlobalID: whether the monitor has just assigned the id, rather than the client claiming it.
     public init(
         name: AuthEntityName, globalID: UInt64, isNewGlobalID: Bool,
         using random: inout some RandomNumberGenerator
@@ -27,16 +27,16 @@ public struct CephXServerSession: Hashable, Sendable {
         serverChallenge = UInt64.random(in: 1...UInt64.max, using: &random)
     }
 
-    /// The first thing that the client is sent.
+    /// The encoded challenge, which is the first payload sent to the client.
     public var challenge: ByteBuffer {
         CephEncoder.encode(CephXServerChallenge(serverChallenge: serverChallenge))
     }
 
-    /// What a request is answered with.
+    /// The reply to a request.
     public enum Answer: Sendable {
-        /// Tickets or keys, for a client that has proven its key; nothing else changes.
+        /// Tickets or keys, for an authenticated client; nothing else changes.
         case reply(ByteBuffer)
-        /// The client has proven its key just now.
+        /// This request authenticated the client.
         case authenticated(AuthResult, reply: ByteBuffer)
     }
 
@@ -44,7 +44,7 @@ public struct CephXServerSession: Hashable, Sendable {
     /// - Parameters:
     ///   - secretLength: of the connection's secret in bytes; nil where the request came in an `MAuth` message, whose
     ///     connection needs none.
-    /// - Throws: ``AuthError`` with the errno that the client is told.
+    /// - Throws: ``AuthError`` with the errno to send to the client.
     public mutating func handle(
         _ request: ByteBuffer, secretLength: Int?, keys: KeyServer, policy: AuthPolicy, now: UTime,
         using random: inout some RandomNumberGenerator
@@ -63,15 +63,15 @@ public struct CephXServerSession: Hashable, Sendable {
         }
     }
 
-    /// What every ticket is made from.
+    /// The inputs needed to issue tickets.
     private struct Issue<Generator: RandomNumberGenerator> {
         let keys: KeyServer
         let policy: AuthPolicy
         let now: UTime
         var random: Generator
 
-        /// Tickets for a mask of services. That for the monitors themselves is had by the key only.
-        /// - Parameter kind: that of the key which the client has with the monitors.
+        /// Issues tickets for a mask of services. The auth ticket is excluded: it requires the client's key.
+        /// - Parameter kind: the type of the key that the client uses with the monitors.
         mutating func grants(
             _ services: UInt32, parent: AuthTicket, kind: CryptoKey.Kind
         ) -> (grants: [TicketGrant], missing: AuthError?) {
@@ -93,8 +93,8 @@ public struct CephXServerSession: Hashable, Sendable {
 }
 
 extension CephXServerSession {
-    /// `CEPHX_GET_AUTH_SESSION_KEY`. The answer: a header, the ticket for the monitors, and for who asks for other
-    /// tickets too, the sealed secret of the connection and those tickets, each as a bufferlist.
+    /// `CEPHX_GET_AUTH_SESSION_KEY`. The answer: a header, the ticket for the monitors, and if the client requests
+    /// other tickets too, the sealed secret of the connection and those tickets, each as a bufferlist.
     private mutating func authenticate<Generator>(
         _ request: CephXAuthenticate, secretLength: Int?, _ issue: inout Issue<Generator>
     ) throws(AuthError) -> Answer {
@@ -146,8 +146,8 @@ extension CephXServerSession {
         return .authenticated(result, reply: reply.buffer)
     }
 
-    /// The client's key, which it must have used for its answer; or its pending key, which then takes the other's
-    /// place.
+    /// The key that matches the client's response: its current key, or its pending key, which then replaces the current
+    /// one.
     private func provenKey(
         _ request: CephXAuthenticate, _ keys: KeyServer, _ policy: AuthPolicy
     ) throws(AuthError) -> CryptoKey {

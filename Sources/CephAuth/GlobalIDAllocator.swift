@@ -1,11 +1,11 @@
-/// Gives global ids out of what the quorum has committed, so that no two monitors give the same
-/// (src/mon/AuthMonitor.cc): each takes those whose remainder by the number of monitors is its rank.
+/// Allocates global ids from the range that the quorum has committed (src/mon/AuthMonitor.cc). To avoid duplicates,
+/// each monitor takes the ids that equal its rank modulo the number of monitors.
 public struct GlobalIDAllocator: Hashable, Sendable {
-    /// What is committed: ids below this one may be given.
+    /// The committed limit: ids below it may be allocated.
     public var maximum: UInt64 {
         didSet { if last == 0 { last = maximum } }
     }
-    /// The last one given; after a start, as if all had been given that are committed.
+    /// The last id allocated. After a restart, all committed ids are treated as used.
     public private(set) var last: UInt64 = 0
     /// The number of monitors, and this one's rank; 0 and below while it is in no quorum.
     public var monitors: Int
@@ -18,7 +18,7 @@ public struct GlobalIDAllocator: Hashable, Sendable {
         last = maximum
     }
 
-    /// Another id; nil until more are committed.
+    /// Allocates an id; returns nil until a higher maximum is committed.
     public mutating func next() -> UInt64? {
         guard monitors >= 1, rank >= 0, rank < monitors, last > 0 else { return nil }
         let (count, rank) = (UInt64(monitors), UInt64(rank))

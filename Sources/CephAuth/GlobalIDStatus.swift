@@ -1,21 +1,21 @@
-/// How a client came to its global id (`global_id_status_t`, src/auth/AuthServiceHandler.h).
+/// How a client obtained its global id (`global_id_status_t`, src/auth/AuthServiceHandler.h).
 ///
-/// A global id tells clients apart, in blocklists say, so nobody may take another's: who comes back shows the
-/// ticket that it was given with it. Clients from before 16.2.1 may leave that out.
+/// A global id identifies a client, for example in blocklists, so no client may take another's. A reconnecting client
+/// presents the ticket issued with its id. Clients before 16.2.1 may omit that ticket.
 public enum GlobalIDStatus: String, Hashable, Sendable {
-    /// Nothing is asked: ``AuthMethod/none``, and connections between monitors.
+    /// No check applies: ``AuthMethod/none``, and connections between monitors.
     case none
-    /// Given just now; the key is not proven yet.
+    /// Newly assigned; the client has not authenticated yet.
     case newPending = "new_pending"
-    /// Given just now, to a client that will show its ticket.
+    /// Newly assigned to a client that will present its ticket on reconnect.
     case newOK = "new_ok"
-    /// Given just now, to a client that may not.
+    /// Newly assigned to a client that might not present its ticket on reconnect.
     case newNotExposed = "new_not_exposed"
-    /// The client says that it had it before.
+    /// The client claims an earlier id, which is not verified yet.
     case reclaimPending = "reclaim_pending"
-    /// The client had it before.
+    /// The client reclaimed its id with a valid ticket.
     case reclaimOK = "reclaim_ok"
-    /// The client says so and was believed.
+    /// The client reclaimed an id without proof, and the monitor allowed it.
     case reclaimInsecure = "reclaim_insecure"
 
     /// Whether the monitor ends the connection at the first message but `MMonGetMap`, so that the client connects

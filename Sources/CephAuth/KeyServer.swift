@@ -16,13 +16,13 @@ extension KeyRing: KeyStore {
     public func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey? { nil }
 }
 
-/// All that monitors know of keys, at one moment (src/auth/cephx/CephxKeyServer.cc).
+/// A snapshot of all keys known to a monitor (src/auth/cephx/CephxKeyServer.cc).
 public struct KeyServer: Hashable, Sendable, KeyStore {
-    /// What the quorum has committed.
+    /// The keys that the quorum has committed.
     public var data: KeyServerData
-    /// The monitor's own keyring, with the monitors' common key: not in ``data``, but as good.
+    /// The monitor's own keyring, including the shared `mon.` key. Its keys are valid although not in ``data``.
     public var keyring: KeyRing
-    /// What the monmap says of ciphers; nil in clusters whose monitors have no such settings.
+    /// The monmap's cipher settings; nil in clusters whose monitors have none.
     public var ciphers: CipherSettings?
     /// `--use-mon-keyring`: whether the entries of ``keyring`` override those of ``data``.
     public var prefersKeyring = false
@@ -51,7 +51,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         return [first] + known.filter { $0.secret != first.secret }
     }
 
-    /// Whether clients may prove themselves with keys of a kind.
+    /// Whether clients may authenticate with keys of this type.
     func allows(_ kind: CryptoKey.Kind, under policy: AuthPolicy) -> Bool {
         guard policy.emergencyCiphers.isEmpty else { return policy.emergencyCiphers.contains(kind) }
         return ciphers?.allowed.contains(kind) ?? true
@@ -63,7 +63,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
 
     public func secret(of name: AuthEntityName) -> CryptoKey? { auth(of: name)?.key }
 
-    /// What an entity may do with a service, empty where nothing; nil for an unknown entity.
+    /// An entity's capabilities for a service, empty if it has none; nil for an unknown entity.
     public func capabilities(of name: AuthEntityName, for service: EntityType) -> AuthCapsInfo? {
         guard let auth = auth(of: name) else { return nil }
         return AuthCapsInfo(caps: auth.caps[service.name] ?? ByteBuffer())
@@ -73,8 +73,8 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         data.rotatingSecrets[service]?.secrets[id]?.key
     }
 
-    /// The rotating key that new tickets for a service are sealed with, and how long they are good for, in
-    /// seconds. The lifetime ends with the newest key, should it just have been made longer.
+    /// The rotating key that new tickets for a service are sealed with, and how long they are good for, in seconds. The
+    /// lifetime ends with the newest key, in case the TTL was just raised.
     public func serviceSecret(
         _ service: EntityType, now: UTime, policy: AuthPolicy
     ) -> (key: CryptoKey, id: UInt64, lifetime: Double)? {
@@ -86,7 +86,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         if oldestFirst[index].value.expiration < now, index + 1 < oldestFirst.count { index += 1 }
         let wanted = policy.ticketLifetime(of: service)
         let left = newest.value.expiration.seconds(since: now)
-        // Where the newest has ended too, the next rotation is about to come.
+        // If the newest key has expired too, a rotation is imminent.
         let lifetime = left < 0 ? wanted : min(wanted, left)
         return (oldestFirst[index].value.key, oldestFirst[index].key, lifetime)
     }
@@ -105,7 +105,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
 }
 
 extension AuthPolicy {
-    /// In seconds.
+    /// The lifetime of a service's tickets, in seconds.
     func ticketLifetime(of service: EntityType) -> Double {
         service == .auth ? monTicketLifetime : serviceTicketLifetime
     }
@@ -125,7 +125,7 @@ extension KeyServer {
         for service in Self.rotatingServices {
             let lifetime = policy.ticketLifetime(of: service)
             var rotating = secrets[service.rawValue] ?? RotatingSecrets()
-            // Three new ones are enough, whatever was there.
+            // Three new keys are always enough, whatever the previous state.
             for _ in 0..<RotatingSecrets.kept where rotating.needsNewSecrets(now: now) {
                 let begin = rotating.next.map { max(now.adding(lifetime), $0.expiration) } ?? now
                 rotating.add(

@@ -6,9 +6,9 @@ import Synchronization
 /// The ``AuthClient`` of a program with a key: authenticates to monitors, and shows services the tickets that these
 /// gave (`MonClient`).
 ///
-/// What a connection brings, global id and tickets, is kept for the next ones.
+/// The global id and tickets obtained on one connection are kept for later ones.
 public final class KeyringAuthClient: AuthClient {
-    /// What lasts from one connection to the next.
+    /// The state that is kept across connections.
     struct State: Sendable {
         var globalID: UInt64 = 0
         var tickets = TicketHolder()
@@ -23,7 +23,7 @@ public final class KeyringAuthClient: AuthClient {
     private let state = Mutex(State())
 
     /// - Parameters:
-    ///   - name: whose key it is.
+    ///   - name: the entity that owns the key.
     ///   - wanted: the services that tickets are wanted for.
     public init(
         name: AuthEntityName, keyring: KeyRing, wanted: [EntityType] = [.mon, .osd, .mgr],
@@ -38,10 +38,10 @@ public final class KeyringAuthClient: AuthClient {
         self.random = random
     }
 
-    /// 0 before the first connection.
+    /// The client's global id; 0 before the first connection.
     public var globalID: UInt64 { state.withLock { $0.globalID } }
 
-    /// The tickets that it has now.
+    /// The client's current tickets.
     public var tickets: TicketHolder { state.withLock { $0.tickets } }
 
     public func makeSession(
@@ -229,7 +229,7 @@ public struct KeyringMessageSession: Sendable {
     }
 }
 
-/// What a client does next in an exchange by messages.
+/// A client's next step in an exchange by messages.
 public enum AuthClientStep: Sendable {
     case send(ByteBuffer)
     case done(AuthResult)

@@ -4,7 +4,7 @@ import NIOCore
 
 /// Signs the messages of one msgr v1 connection (src/auth/cephx/CephxSessionHandler.cc).
 public struct MessageSigner: Hashable, Sendable {
-    /// What a signature covers: numbers of a message's header and footer.
+    /// The fields of a message's header and footer that a signature covers.
     public struct Subject: Hashable, Sendable {
         public var headerCRC: UInt32
         public var frontCRC: UInt32
@@ -13,7 +13,7 @@ public struct MessageSigner: Hashable, Sendable {
         public var frontLength: UInt32
         public var middleLength: UInt32
         public var dataLength: UInt32
-        /// Counts only with its lower half.
+        /// The sequence number. Only its lower 32 bits are signed.
         public var sequence: UInt64
 
         public init(
@@ -37,7 +37,7 @@ public struct MessageSigner: Hashable, Sendable {
 
     /// - Parameters:
     ///   - key: the connection's session key.
-    ///   - features: those that both sides have.
+    ///   - features: the features that both sides support.
     /// - Returns: nil where messages of such a connection are not signed.
     public init?(key: CryptoKey?, features: CephFeatures, policy: AuthPolicy) {
         guard let key, !key.isEmpty, features.contains(.msgAuth), policy.signsMessages else { return nil }
@@ -45,7 +45,7 @@ public struct MessageSigner: Hashable, Sendable {
         isVersion2 = features.contains(.cephxV2)
     }
 
-    /// What the footer's `sig` must be; its flags have `CEPH_MSG_FOOTER_SIGNED` then.
+    /// Computes the footer's `sig`. A signed footer also has the flag `CEPH_MSG_FOOTER_SIGNED`.
     public func signature(of subject: Subject) throws(AuthError) -> UInt64 {
         isVersion2 ? try signature2(of: subject) : try signature1(of: subject)
     }

@@ -3,23 +3,23 @@ import CephTypes
 import NIOCore
 import Synchronization
 
-/// A monitor's ``AuthServer``: lets clients in by their keys, and other monitors by authorizers
+/// A monitor's ``AuthServer``: authenticates clients by their keys, and other monitors by authorizers
 /// (`Monitor::handle_auth_request`).
 ///
-/// What it needs of the monitor comes in through ``Environment``. Clients of msgr v1 send their exchange in `MAuth`
-/// messages, which the monitor answers with an ``AuthServerSession`` of its own.
+/// It accesses the monitor through ``Environment``. Clients of msgr v1 send their exchange in `MAuth` messages, which
+/// the monitor answers with an ``AuthServerSession`` of its own.
 public final class MonitorAuthServer: AuthServer {
-    /// The monitor as the exchanges see it. Each may be called on any thread.
+    /// The monitor's services for authentication. Each closure may be called on any thread.
     public struct Environment: Sendable {
         public var now: @Sendable () -> UTime
         public var random: RandomSource
-        /// Whether the quorum's keys are there. Before that, clients are told to come later; monitors are let in by
-        /// their common key.
+        /// Whether the quorum's keys are available. Until then clients must retry later, while monitors authenticate
+        /// with their shared key.
         public var hasQuorumKeys: @Sendable () -> Bool = { true }
         public var policy: @Sendable () -> AuthPolicy
-        /// The keys as they are committed; nil before the first commit, when clients are told to come later.
+        /// The committed keys; nil before the first commit, when clients must retry later.
         public var keys: @Sendable () -> KeyServer?
-        /// Gives a global id that nobody has had, or nil where none can be had now. It may answer later.
+        /// Allocates an unused global id, or passes nil if none is available now. The callback may run later.
         public var allocateGlobalID: @Sendable (_ use: @escaping @Sendable (UInt64?) -> Void) -> Void
 
         public init(
@@ -35,10 +35,10 @@ public final class MonitorAuthServer: AuthServer {
         }
     }
 
-    /// How far an exchange has come.
+    /// The state of one connection's exchange.
     private enum Exchange {
         case authorizer(CephXAuthorizerCheck)
-        /// Until a global id is there.
+        /// Waiting for a global id.
         case waiting
         case session(AuthServerSession)
     }
@@ -86,7 +86,7 @@ public final class MonitorAuthServer: AuthServer {
         return AuthResult(entityName: AuthEntityName(), peerType: peer)
     }
 
-    /// What a request belongs to. `waiting` stands for a client that introduces itself.
+    /// The exchange that a request belongs to. `waiting` stands for a client's initial request.
     private func exchange(of request: AuthServerRequest, mode: UInt8) throws(AuthError) -> Exchange {
         guard request.isFirst else {
             switch exchanges.withLock({ $0[request.connectionID] }) {
@@ -123,7 +123,7 @@ public final class MonitorAuthServer: AuthServer {
     }
 }
 
-/// What opens an authorizer for a monitor: the key that monitors share, and nothing else.
+/// A key store that holds only the shared `mon.` key, for verifying authorizers from other monitors.
 private struct MonitorsKey: KeyStore {
     let key: CryptoKey?
 
@@ -168,7 +168,7 @@ extension MonitorAuthServer {
         _ = try decoder.read("struct_v", as: UInt8.self)
         let name = try decoder.read("entity_name", as: AuthEntityName.self)
         let globalID = try decoder.read("global_id", as: UInt64.self)
-        // Clients may be believed where monitors are not.
+        // Method none may be allowed for clients but not for monitors.
         guard environment.policy().sessionMethods(for: name).contains(.none) else {
             throw .denied("\(name) has to show a key")
         }
@@ -177,7 +177,7 @@ extension MonitorAuthServer {
 }
 
 extension MonitorAuthServer {
-    /// A client says who it is.
+    /// Handles a client's initial request, which carries its name.
     private func introduce(
         _ request: AuthServerRequest, _ reply: @escaping @Sendable (AuthServerReply) -> Void
     ) throws(AuthError) {
@@ -233,7 +233,7 @@ extension MonitorAuthServer {
         }
     }
 
-    /// A client goes on.
+    /// Handles a later request of a client's exchange.
     private func proceed(
         _ request: AuthServerRequest, _ session: AuthServerSession
     ) throws(AuthError) -> AuthServerReply {
@@ -257,9 +257,9 @@ extension MonitorAuthServer {
 }
 
 extension AuthResult {
-    /// The result with what the connection itself has told of the peer.
+    /// The result, completed with the peer information from the connection.
     /// - Parameter isReconnect: whether the peer has reclaimed the global id of an earlier session.
-    /// - Throws: where the peer says that it is what its key does not make it.
+    /// - Throws: if the peer claims an entity type that its key does not allow.
     fileprivate func from(_ request: AuthServerRequest, isReconnect: Bool = false) throws(AuthError)
         -> AuthResult
     {

@@ -7,7 +7,7 @@ import NIOCore
 /// A monitor needs no ticket from anyone: it has the keys, and makes its tickets itself. Those for monitors are
 /// sealed with their common key, those for a manager with the managers' rotating one.
 public struct MonitorPeerAuthClient: AuthClient {
-    /// As it calls itself, `mon.a`; its tickets say `mon.`.
+    /// The monitor's own name, such as `mon.a`. Its tickets use `mon.`.
     private let name: AuthEntityName
     private let environment: MonitorAuthServer.Environment
     private let keyChoice = MonitorKeyChoice()

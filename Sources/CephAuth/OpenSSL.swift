@@ -1,14 +1,14 @@
 import COpenSSL
 
-/// What all users of OpenSSL's libcrypto here have in common.
+/// Shared helpers for OpenSSL's libcrypto.
 package enum OpenSSL {
-    /// A configuration file can ask OpenSSL for modules, which a static program can't load. Cleaning up at the end of
-    /// the process would take from other threads what they still use.
+    /// A configuration file can ask OpenSSL for modules, which a static program can't load. Cleanup at exit would free
+    /// state that other threads still use.
     package static let isReady =
         OPENSSL_init_crypto(
             UInt64(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT), nil) == 1
 
-    /// Takes as long for any two of the same length.
+    /// Compares in constant time for inputs of equal length.
     package static func areEqual(_ left: some Collection<UInt8>, _ right: some Collection<UInt8>) -> Bool {
         let (left, right) = (Array(left), Array(right))
         return left.count == right.count && CRYPTO_memcmp(left, right, left.count) == 0
@@ -41,11 +41,11 @@ package enum OpenSSL {
     }
 }
 
-/// Something that OpenSSL could not do. As callers see to the sizes, memory has run out, or the library lacks an algorithm.
+/// A failed OpenSSL operation. Callers validate sizes, so the cause is lack of memory or a missing algorithm.
 package struct OpenSSLError: Error, CustomStringConvertible {
     package let description: String
 
-    /// Adds the oldest reason that OpenSSL has noted for this thread, and has it forget all of them.
+    /// Includes the oldest error in this thread's OpenSSL error queue, and clears the queue.
     package init(_ operation: String) {
         let code = ERR_get_error()
         ERR_clear_error()

@@ -3,8 +3,7 @@ import CephTypes
 import Glibc
 import Synchronization
 
-/// Where challenges, nonces and keys come from: the system's generator in a daemon, a seeded one in a
-/// simulation.
+/// The source of challenges, nonces and keys: the system's generator in a daemon, a seeded one in a simulation.
 public struct RandomSource: RandomNumberGenerator, Sendable {
     private let word: @Sendable () -> UInt64
 
@@ -17,7 +16,7 @@ public struct RandomSource: RandomNumberGenerator, Sendable {
     public func next() -> UInt64 { word() }
 }
 
-/// The kernel's random numbers, fetched many at a time: a login needs more than a dozen.
+/// The kernel's random numbers, fetched many at a time: one authentication needs more than a dozen.
 private struct SystemWords {
     /// 256 bytes are the most that `getentropy` gives.
     private var words = [UInt64](repeating: 0, count: 32)
@@ -31,7 +30,7 @@ private struct SystemWords {
             left = words.count
         }
         left -= 1
-        // What has become a key does not stay here.
+        // Erase the word, because it may become key material.
         defer { words[left] = 0 }
         return words[left]
     }
@@ -52,7 +51,7 @@ extension RandomNumberGenerator {
 }
 
 extension CryptoKey {
-    /// A new key, of an ``Kind/aes`` for a kind that is not known.
+    /// Generates a key. An unknown kind yields an ``Kind/aes`` key.
     public static func generate(
         _ kind: Kind = .aes, now: UTime, using random: inout some RandomNumberGenerator
     ) -> CryptoKey {

@@ -2,17 +2,17 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A ticket before it is sealed (`CephXSessionAuthInfo`, src/auth/cephx/CephxProtocol.h): what its holder learns
-/// of it, and what the service will.
+/// A ticket before it is sealed (`CephXSessionAuthInfo`, src/auth/cephx/CephxProtocol.h): the parts for its holder and
+/// for the service.
 public struct TicketGrant: Hashable, Sendable {
     public var service: EntityType
-    /// Which of the service's keys seals it; ``generalSecret`` for the service's one lasting key.
+    /// Which of the service's keys seals it; ``generalSecret`` for the service's permanent key.
     public var secretID: UInt64
     public var serviceSecret: CryptoKey
-    /// Between holder and service.
+    /// The key shared by the holder and the service.
     public var sessionKey: CryptoKey
     public var ticket: AuthTicket
-    /// A span.
+    /// How long the ticket is valid, as a duration.
     public var validity: UTime
 
     /// The id that stands for the key of the entity `SERVICE.`, not for a rotating one.
@@ -25,10 +25,10 @@ public struct TicketGrant: Hashable, Sendable {
             secretID: secretID, blob: try serviceSecret.seal(info, for: .ticketInfo, using: &random))
     }
 
-    /// What `cephx_build_service_ticket_reply` makes: version u8, a count, and of each ticket: the service u32,
-    /// version u8, a sealed `CephXServiceTicket`, and the blob in a bufferlist, sealed or not.
+    /// Encodes tickets as `cephx_build_service_ticket_reply` does: version u8, a count, and of each ticket: the service
+    /// u32, version u8, a sealed `CephXServiceTicket`, and the blob in a bufferlist, sealed or not.
     /// - Parameters:
-    ///   - secret: what the holder has already.
+    ///   - secret: a key that the holder already has.
     ///   - oldSessionKey: seals the blob too.
     static func reply(
         _ grants: [TicketGrant], secret: CryptoKey, oldSessionKey: CryptoKey? = nil,
@@ -82,7 +82,7 @@ extension KeyServer {
         var ticket = parent
         ticket.created = now
         ticket.expires = now.adding(lifetime)
-        // A monitor looks up what its peers may do itself.
+        // A monitor looks up capabilities itself, so its tickets carry none.
         if service != .mon {
             guard let caps = capabilities(of: parent.name, for: service) else {
                 throw AuthError(AuthError.invalid, "couldn't find entity name: \(parent.name)")

@@ -8,7 +8,7 @@ public struct TicketHolder: Hashable, Sendable {
     public struct Held: Hashable, Sendable {
         public var sessionKey: CryptoKey
         public var blob: CephXTicketBlob
-        /// Zero for never.
+        /// The expiry time; zero for never.
         public var expires: UTime
         /// When a new one should be asked for: after three quarters of its time.
         public var renewAfter: UTime
@@ -34,10 +34,10 @@ public struct TicketHolder: Hashable, Sendable {
         }
     }
 
-    /// From now on the ticket only shows who its holder was.
+    /// Invalidates a ticket. It then serves only to reclaim the holder's global id.
     mutating func invalidate(_ service: EntityType) { held[service]?.isValid = false }
 
-    /// What is shown to a service.
+    /// Builds the authorizer to present to a service.
     /// - Throws: ``AuthError/noEntity`` without a ticket for it.
     public func authorizer(
         for service: EntityType, globalID: UInt64, using random: inout some RandomNumberGenerator
@@ -50,8 +50,8 @@ public struct TicketHolder: Hashable, Sendable {
             using: &random)
     }
 
-    /// Takes up tickets that a monitor gives (``TicketGrant``).
-    /// - Parameter secret: what seals them.
+    /// Stores tickets issued by a monitor (``TicketGrant``).
+    /// - Parameter secret: the key that seals the tickets.
     mutating func receive(
         _ decoder: inout CephDecoder, secret: CryptoKey, now: UTime
     ) throws(AuthError) {

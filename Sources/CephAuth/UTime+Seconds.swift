@@ -4,12 +4,12 @@ import CephEncoding
 extension UTime {
     private static let second = 1e9
 
-    /// A span; what does not fit is as long as can be.
+    /// Creates a duration, saturating on overflow.
     init(span seconds: Double) {
         self = UTime.zero.adding(seconds)
     }
 
-    /// The time `seconds` later; what does not fit is the last time that can be said.
+    /// The time `seconds` later, saturating on overflow.
     func adding(_ seconds: Double) -> UTime {
         let whole = seconds.rounded(.towardZero)
         var result = Double(self.seconds) + whole
