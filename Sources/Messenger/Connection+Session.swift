@@ -10,7 +10,7 @@ import NIOCore
 /// Messages that go out together.
 struct OutgoingBatch {
     private static let mostMessages = 32
-    /// What a socket has, it keeps in memory until the peer takes it.
+    /// Bounds a batch, because a socket holds its data in memory until the peer reads it.
     private static let mostBytes = 256 << 10
 
     private(set) var messages: [Session.Sent] = []
@@ -19,7 +19,7 @@ struct OutgoingBatch {
     /// The last message received, which this batch acknowledges.
     let inSeq: UInt64
     let owesAcknowledgement: Bool
-    /// Of both sides.
+    /// The features that both sides support.
     let features: CephFeatures
 
     /// Whether there may be more messages.
@@ -34,7 +34,7 @@ struct OutgoingBatch {
 /// The consequence of the accepting side's answer.
 enum AnswerOutcome: Hashable {
     case agreed
-    /// Ask again. With `isReset`, queued messages are lost.
+    /// Retry the session request. With `isReset`, queued messages are lost.
     case again(isReset: Bool)
     case wait
 }
@@ -55,7 +55,7 @@ extension Connection {
         }
     }
 
-    /// The socket has moved to another event loop.
+    /// Updates the connection after its socket has moved to another event loop.
     /// - Returns: whether the connection still wants it.
     func follow(_ transport: Transport) -> Bool {
         step(over: transport.id) { state in
@@ -158,7 +158,7 @@ extension Connection {
         step(over: transport) { state in
             guard state.session.receive(header.seq) else { return false }
             if !state.isLossy { state.session.unacknowledged += 1 }
-            // The kind was proven when the session began.
+            // The peer's type was authenticated when the session began.
             if !state.isV2, header.source.type == state.peerName.type {
                 state.peerName.number = header.source.number
             }
@@ -166,7 +166,7 @@ extension Connection {
         } ?? false
     }
 
-    /// Whether a peer that has proven this is who this connection is with. Monitors have one key for all of them.
+    /// Whether an authenticated identity matches this connection's peer. All monitors share one key.
     func isWith(_ type: EntityType, _ proof: AuthResult?) -> Bool {
         state.withLockedValue { state in
             guard state.peerName.type == type else { return false }
@@ -175,7 +175,7 @@ extension Connection {
         }
     }
 
-    /// The sender of a message, which may say its own number and nothing else.
+    /// The sender of a message. A peer may claim its own number, but not another entity type.
     func name(saying claimed: EntityName) -> EntityName {
         let known = peerName
         return claimed.type == known.type && claimed.number != EntityName.anyNumber ? claimed : known
@@ -215,11 +215,11 @@ extension Connection {
         } ?? nil
     }
 
-    /// The socket is full, and has these messages still.
+    /// Records that the socket is full and still buffers these messages.
     func socketHolds(_ batch: OutgoingBatch, over transport: UInt64) {
         _ = step(over: transport) { $0.inSocket = SocketLoad(batch) }
     }
 
-    /// The peer has taken what the socket had.
+    /// Records that the socket's buffer has drained.
     func socketIsFree(over transport: UInt64) { _ = step(over: transport) { $0.inSocket = nil } }
 }

@@ -9,12 +9,12 @@ import NIOCore
 /// A lossless connection is the same object for as long as the session lasts, through any number of
 /// sockets. A lossy one ends with its socket.
 public final class Connection: Sendable {
-    /// Unique in this process, for ever.
+    /// An id that is never reused within this process.
     public let id: UInt64
     let messenger: Messenger
     /// The addresses that were connected to; nil if the peer connected to this side.
     let target: EntityAddressVector?
-    /// The addresses that a peer that came was told; nil if this side connected.
+    /// The local addresses announced to an accepted peer; nil if this side connected.
     let announced: EntityAddressVector?
     let state: NIOLockedValueBox<ConnectionState>
     /// Held while a message is delivered, so that messages from an old socket come before those from a new
@@ -50,25 +50,24 @@ public final class Connection: Sendable {
     public var peerGlobalID: UInt64 { state.withLockedValue { $0.authentication?.globalID ?? 0 } }
     /// The features of both sides; empty until a session has been opened.
     public var features: CephFeatures { state.withLockedValue { $0.features } }
-    /// The peer's proven identity. Nil before authentication, and for clients of msgr v1, which authenticate
-    /// by messages.
+    /// The peer's authenticated identity. Nil before authentication, and for clients of msgr v1, which authenticate by
+    /// messages.
     public var auth: AuthResult? { state.withLockedValue { $0.authentication } }
     public var isV2: Bool { state.withLockedValue { $0.isV2 } }
     public var mode: ConnectionMode { state.withLockedValue { $0.mode } }
     public var isLossy: Bool { state.withLockedValue { $0.isLossy } }
-    /// Bytes of messages that wait until the peer takes them.
+    /// Bytes of messages that wait to be sent to the peer.
     public var waitingBytes: Int { state.withLockedValue { $0.session.queue.bytes } }
     /// Whether messages can go out now.
     public var isReady: Bool { state.withLockedValue { $0.phase == .ready } }
     public var isClosed: Bool { state.withLockedValue { $0.phase == .closed } }
-    /// When the peer last sent a keepalive, and when it last answered one (by the time in this side's
-    /// question).
+    /// When the peer last sent a keepalive, and when it last answered one (by the time in this side's keepalive).
     public var lastKeepalive: NIODeadline { state.withLockedValue { $0.lastKeepalive } }
     public var lastKeepaliveAcknowledgement: UTime {
         state.withLockedValue { $0.lastKeepaliveAcknowledgement }
     }
 
-    /// The addresses by which the peer came, where this side has others by now.
+    /// The former local addresses through which the peer connected; nil unless this side has moved since.
     public var reached: EntityAddressVector? {
         announced.flatMap { $0 == messenger.ownAddresses ? nil : $0 }
     }
@@ -100,17 +99,17 @@ public final class Connection: Sendable {
         if messenger.outgoing.isExceeded { messenger.closeSlowest() }
     }
 
-    /// Asks the peer for a sign of life.
+    /// Sends a keepalive to the peer.
     public func sendKeepalive() { act { $0.askForLife() } }
 
     /// The peer waits for this side to connect: begins an attempt now, if there is none.
     func wake() { act { $0.wake() } }
 
-    /// Ends the connection without a report. The peer may connect again.
+    /// Closes the connection without notifying the dispatcher. The peer may connect again.
     public func markDown() { messenger.close(self, telling: nil) }
 
-    /// The peer has proven who it is by messages, as clients of msgr v1 do. Until then it is a stranger, whose socket
-    /// ends soon.
+    /// Marks the peer as authenticated by `MAuth` messages, as msgr v1 clients are. Until then the limits and the
+    /// timeout for unauthenticated peers apply.
     public func proved() {
         state.withLockedValue { $0.transport }?.run {
             $0.prove()

@@ -3,24 +3,24 @@ import Glibc
 import NIOCore
 import NIOPosix
 
-/// A peer that has proven who it is leaves the strangers' event loop: its socket moves to one that serves peers.
+/// Moves the socket of a newly authenticated peer off the event loop for unauthenticated peers.
 ///
 /// NIO ties a channel to its loop. So the socket gets a second descriptor and with it a new channel, whose handler goes on
 /// with the protocol where this one has stopped.
 extension ConnectionHandler {
     func moveIfDue() {
         guard mustMove, !isMoving, !isGone, let context else { return }
-        // Others hold on to the socket until there is room for its message.
+        // A throttle or the arrival budget refers to this socket until its message is admitted.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
         isMoving = true
         let transport = Transport(self, on: context.channel)
-        // Not at once: the channel may be in the middle of reading.
+        // Move asynchronously: the channel may be in the middle of a read.
         let moveSoon: @Sendable () -> Void = {
             transport.channel.eventLoop.execute { transport.run { $0.move() } }
         }
         guard unfinishedWrites > 0 else { return moveSoon() }
         context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
-        // All that was written before has gone out when this has.
+        // This empty write completes only after all earlier writes.
         context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
     }
 
@@ -28,7 +28,7 @@ extension ConnectionHandler {
         guard !isGone, let context else { return }
         (mustMove, isMoving) = (false, false)
         guard let descriptor = duplicate() else {
-            // It can stay, at the price of waiting for strangers.
+            // The socket still works here, but shares its loop with unauthenticated peers.
             messenger.log(
                 0,
                 "\(connection) stays on the event loop for unauthenticated peers: \(String(cString: strerror(errno)))"
@@ -48,13 +48,13 @@ extension ConnectionHandler {
     }
 
     private func duplicate() -> CInt? {
-        // The number of a closed socket may be another one's by now.
+        // The descriptor of a closed socket may already have been reused.
         guard let descriptor, context?.channel.isActive == true else { return nil }
         let made = fcntl(descriptor, F_DUPFD_CLOEXEC, 3)
         return made >= 0 ? made : nil
     }
 
-    /// The socket has arrived on its new loop.
+    /// Resumes processing after the socket has moved to its new event loop.
     func settle() {
         guard let context else { return }
         // The connection may have been closed meanwhile.
@@ -73,7 +73,7 @@ struct MovingSocket: Sendable {
     let connection: Connection
     let wire: any WireProtocol
     let peerAddress: EntityAddress
-    /// The size of a message that has come in part.
+    /// The size of the partly received message, if any.
     let arriving: Int?
 }
 

@@ -1,19 +1,19 @@
 import Glibc
 import NIOCore
 
-/// How bytes get from the protocol to the socket.
+/// Writes the protocol's output to the socket.
 ///
-/// A socket nearly always takes them at once, and the way through the channel costs a third as much as the kernel's work. So the
-/// channel gets only what has to wait, and what fails: it reports the error.
+/// A socket nearly always accepts the bytes immediately, and NIO's channel adds a third to the cost of the system call.
+/// The channel is therefore used only for bytes that must wait, and after a failed write, to report the error.
 extension ConnectionHandler {
-    /// Bytes of room that stay for the next output. There are thousands of clients, and few lossless peers.
+    /// The buffer capacity kept for the next output. It is small for clients, of which there are thousands.
     private var keptRoom: Int { isLossless ? 256 << 10 : 1024 }
 
     func writeOutput() {
         guard !isMoving, let context, var bytes = wire.takeOutput() else { return }
         lastActivity = .now()
         counters.sentBytes.add(bytes.readableBytes)
-        // Nothing overtakes what waits. The number of a closed socket may be another one's by now.
+        // A direct write must not overtake pending writes. A closed socket's descriptor may have been reused.
         if unfinishedWrites == 0, let descriptor, context.channel.isActive {
             let sent = bytes.withUnsafeReadableBytes {
                 send(descriptor, $0.baseAddress, $0.count, Int32(MSG_DONTWAIT | MSG_NOSIGNAL))

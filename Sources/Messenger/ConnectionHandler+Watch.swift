@@ -1,15 +1,15 @@
 import NIOCore
 
-/// What a timer holds of a handler, which it must not keep alive. One weak reference to an object makes all
-/// counting of its references slower, for good.
+/// Lets a timer reach a handler without keeping it alive. A weak reference would permanently slow down all reference
+/// counting on the handler.
 final class HandlerLink {
     var handler: ConnectionHandler?
 }
 
-/// A socket whose peer does not get on with the handshake, or is silent for long, is closed.
+/// Closes sockets whose handshake stalls or whose peer is idle for too long.
 extension ConnectionHandler {
-    /// Checks from time to time whether the socket is still of use. Timers are never cancelled, which would
-    /// cost more the more there are: one whose socket is gone does nothing.
+    /// Schedules a timeout check. Timers are never cancelled, because cancellation gets slower with their number; the
+    /// timer of a closed socket does nothing.
     func watch(after delay: TimeAmount) {
         _ = context?.eventLoop.assumeIsolated().scheduleTask(deadline: Self.together(after: delay)) {
             [link] in link.handler?.check()
@@ -33,8 +33,8 @@ extension ConnectionHandler {
 
     private static let watchPeriod = TimeAmount.seconds(30)
 
-    /// A moment a little later, which is the same for many connections: to wake a thread for each of thousands costs more
-    /// than what is done then.
+    /// Rounds a deadline up so that many connections share it. Waking a thread for each of thousands of connections
+    /// would cost more than the checks.
     private static func together(after delay: TimeAmount) -> NIODeadline {
         let step = UInt64(max(delay.nanoseconds / 16, 1))
         return .uptimeNanoseconds(((.now() + delay) as NIODeadline).uptimeNanoseconds / step * step + step)

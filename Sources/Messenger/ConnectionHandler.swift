@@ -9,7 +9,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    /// The number of this socket, by which the authentication knows exchanges.
+    /// The id of this socket, which also identifies its authentication exchange.
     let id: UInt64
     let messenger: Messenger
     /// The socket's connection. For an accepted socket this may change to an existing connection of the same
@@ -22,7 +22,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     let peerAddress: EntityAddress
 
     private(set) var context: ChannelHandlerContext?
-    /// The socket itself. To ask the channel for it takes as long as to send a message.
+    /// The socket's file descriptor, cached because fetching it from the channel costs as much as sending a message.
     var descriptor: CInt?
     /// Whether events are being handled. Messages that are sent meanwhile go out afterwards.
     private(set) var isProcessing = false
@@ -31,34 +31,34 @@ final class ConnectionHandler: ChannelInboundHandler {
     var isGone = false
     /// Whether the socket is about to change its event loop. Nothing is read from it then, and nothing written.
     var isMoving = false
-    /// Whether the peer has proven who it is, and the socket is still on the strangers' event loop.
+    /// Whether the peer has authenticated but its socket is still on the event loop for unauthenticated peers.
     var mustMove = false
     var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false
-    /// What the open session has agreed on, for good. Each message asks, and to ask ``wire`` would copy it.
+    /// The session's negotiated settings, cached because every message needs them and reading ``wire`` copies it.
     private(set) var isLossless = false
     private var features = CephFeatures()
     private var messagesAcknowledge = false
-    /// By which timers find this handler, for as long as it has its socket.
+    /// The link through which timers reach this handler while its socket is open.
     let link = HandlerLink()
     /// The number of writes that the channel has not finished.
     var unfinishedWrites = 0
-    /// Whether the peer has proven who it is, or was connected to.
+    /// Whether the peer has authenticated, or this side opened the connection.
     var isProven: Bool
-    /// The number of bytes that the peer has sent before its proof.
+    /// The number of bytes that the peer has sent before authenticating.
     var strangerBytes = 0
     /// The message that was announced and is not complete.
     var arrival: Arrival?
     var isArrivalCounted = false
     var isArrivalWatched = false
-    /// The throttles that the last message still needs room in, and what it has.
+    /// The progress of the last message through the throttles.
     var admission: Admission?
-    /// Those in which this peer's messages count; nil until its first message with a proven name.
+    /// The throttles for this peer's messages; nil until its first message after authentication.
     var throttles: [MessageThrottle]?
-    /// The message that waits for that room.
+    /// The message that waits for throttle capacity.
     private(set) var admitted: WireMessage?
-    /// What happens on the socket's event loop.
+    /// The performance counters of the socket's event loop.
     let counters: LoopCounters
     var isCountedActive = false
 
@@ -327,7 +327,7 @@ final class ConnectionHandler: ChannelInboundHandler {
                 try write(batch)
                 writeOutput()
                 if !context.channel.isWritable { connection.socketHolds(batch, over: id) }
-                // Who queues a message from now on asks for another flush.
+                // A message queued from now on triggers another flush.
                 if !batch.isFull { break }
             }
         } catch {
@@ -354,13 +354,13 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     private func lose(_ error: WireError, mustWait: Bool) {
         guard !isGone else { return }
-        // The last words, such as a refusal, still go out.
+        // Send pending output, such as a refusal, before closing.
         writeOutput()
         leave()
         messenger.lost(connection, over: id, error, mustWait: mustWait)
     }
 
-    /// Ends the socket without a report to the connection.
+    /// Closes the socket without notifying the connection.
     func abandon() {
         guard !isGone else { return }
         leave()

@@ -2,14 +2,14 @@ import CephAuth
 import CephEncoding
 import NIOCore
 
-/// What a socket was given last, until its peer has taken nearly all of it.
+/// The last batch written to a socket, tracked until the peer has read nearly all of it.
 struct SocketLoad: Sendable {
     let bytes: Int
     let given = NIODeadline.now()
-    /// They count it among what waits.
+    /// Keeps the batch counted in the outgoing budget.
     private let charges: [OutgoingBudget.Charge]
 
-    /// - Returns: nil for what no budget counts.
+    /// - Returns: nil if no budget counts any message of the batch.
     init?(_ batch: OutgoingBatch) {
         charges = batch.messages.compactMap(\.item.charge)
         guard !charges.isEmpty else { return nil }
@@ -39,7 +39,7 @@ struct ConnectionState: Sendable {
 
     var phase: Phase
     var policy: ConnectionPolicy
-    /// From the policy, until the accepting side has decided.
+    /// Taken from the policy, until the accepting side has decided.
     var isLossy: Bool
     var peerName: EntityName
     var peerAddresses: EntityAddressVector
@@ -76,8 +76,8 @@ struct ConnectionState: Sendable {
         isV2 = addresses.preferred.kind != .legacy
     }
 
-    /// The bytes that the peer of a lossy connection does not take: its socket is full, or has had no turn for long. What
-    /// was queued a moment ago is not its fault, and a large message takes time though the peer reads.
+    /// The backlog that the peer of a lossy connection is failing to read: its socket is full or has long been stalled.
+    /// Recent messages do not count, because a large message takes time even when the peer is reading.
     func untakenBytes(patience: TimeAmount) -> Int {
         guard isLossy else { return 0 }
         let now = NIODeadline.now()
@@ -141,8 +141,7 @@ struct ConnectionState: Sendable {
             backoff =
                 backoff == .zero ? initialBackoff : min(maximumBackoff, .nanoseconds(backoff.nanoseconds * 2))
         }
-        // If both sides hold the other's attempt for the better one, they must not keep each other waiting
-        // for ever.
+        // If each side defers to the other's attempt, they must not wait for each other forever.
         isResting = backoff > .zero && !mustWait
         return .reconnect(after: backoff)
     }
@@ -162,7 +161,7 @@ struct ConnectionState: Sendable {
         return .connect
     }
 
-    /// The facts by which ``SessionRules`` decide.
+    /// The state that ``SessionRules`` needs for its decision; nil if the connection is closed.
     var existing: SessionRules.Existing? {
         let known: SessionRules.Existing.Phase
         switch phase {

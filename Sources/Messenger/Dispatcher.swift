@@ -6,8 +6,8 @@ public protocol Dispatcher: Sendable {
     /// A session is open: a new one, or again after a reset or a broken socket.
     func messengerReady(_ connection: Connection)
     /// A message has arrived.
-    /// - Parameter reservation: occupies room in the throttles as long as it is held. A receiver that queues
-    ///   the message keeps both together.
+    /// - Parameter reservation: reserves throttle capacity as long as it is held. A receiver that queues the message
+    ///   keeps both together.
     func received(
         _ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation)
     /// A connection has ended or has lost messages.

@@ -1,11 +1,11 @@
 import NIOCore
 
 extension ByteBuffer {
-    /// The time that a keepalive brought (seconds and nanoseconds), as the answer names it: a second earlier.
+    /// The timestamp for a keepalive reply: the received timestamp (seconds and nanoseconds) minus one second.
     ///
-    /// Ceph's clients read their clock, ask, and then subtract the answered time from what they had read. Where a thread is held
-    /// up in between, the answer is there already, with a later time. The difference has no sign, so it counts as 136 years of
-    /// silence, and the client leaves its monitor. Silence begins at 30 s, so a second more does no harm.
+    /// Ceph's clients read their clock, send a keepalive, and subtract the acknowledged time from that reading. If the
+    /// thread is delayed in between, the reply can carry a later time. The unsigned difference then counts as 136 years
+    /// of silence, and the client drops its monitor. The timeout is 30 s, so one extra second is harmless.
     func answeringKeepalive() -> ByteBuffer {
         guard let seconds = getInteger(at: readerIndex, endianness: .little, as: UInt32.self), seconds > 0
         else {

@@ -20,12 +20,12 @@ final class LoopCounters: Sendable {
     let queueing = AtomicLatency()
     let acknowledgements = AtomicLatency()
     private let number: Int
-    /// The clock of the thread's processor time; 0 until it is known.
+    /// The clock of the thread's CPU time; 0 until it is known.
     private let clock = Atomic<clockid_t>(0)
 
     init() { number = 0 }
 
-    /// - Parameter number: the loop's place in its group.
+    /// - Parameter number: the loop's index in its group.
     init(of loop: any EventLoop, number: Int) {
         self.number = number
         loop.execute { [self] in
@@ -35,7 +35,7 @@ final class LoopCounters: Sendable {
         }
     }
 
-    /// The processor time that the thread has used.
+    /// The CPU time that the thread has used.
     private var running: Duration {
         let clock = clock.load(ordering: .relaxed)
         var time = timespec()

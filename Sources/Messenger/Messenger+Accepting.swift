@@ -26,13 +26,13 @@ extension Messenger {
             request: request, policy: policy, type: type, own: own, fresh: fresh, transport: transport,
             isV2: isV2)
         let step = registry.withLockedValue { registry in
-            // Monitors know each other by their addresses: at an old one, this side's messages would be a stranger's. With the
-            // lock, because a move closes the monitors' connections that it finds here.
+            // Monitors identify each other by address, so a peer would not recognize this side at a former one. Checked
+            // under the lock, because a move closes the monitor connections in the registry.
             if type == .mon, fresh.reached != nil {
                 return Step(refusal: "this monitor has moved to \(ownAddresses)")
             }
             let known = registry.byAddresses[request.addresses].flatMap { $0 == fresh ? nil : $0 }
-            // Addresses are said, not proven: a session goes on only with whom it began.
+            // Addresses are not authenticated, so only the identity that began a session may resume it.
             if let known, !policy.isAnonymous, !known.isWith(type, wire.authentication) {
                 return Step(refusal: "another has the session that \(request.addresses) asks for")
             }

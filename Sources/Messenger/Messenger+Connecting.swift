@@ -35,10 +35,10 @@ extension Messenger {
         return connection
     }
 
-    /// The addresses under which a lossless peer's connection is kept, whoever opens it.
+    /// The addresses under which a lossless peer's connection is kept, whichever side opens it.
     ///
-    /// A side that listens with msgr v1 alone is reached by that, and v1 tells it only one address of the peer. If it went to
-    /// that peer by v2, it would have two sessions where the peer has one, and each would end the other.
+    /// A side that listens only on msgr v1 learns only the peer's v1 address from incoming connections. If it connected
+    /// to that peer over v2, it would have two sessions where the peer has one, and each would close the other.
     private func asKnownHere(_ peer: EntityAddressVector) -> EntityAddressVector {
         let own = ownAddresses
         guard own.msgr2 == nil, own.legacy != nil, let legacy = peer.legacy else { return peer }
@@ -137,7 +137,7 @@ extension Messenger {
         }
     }
 
-    /// Ends the lossy connection whose peer leaves the most untaken.
+    /// Closes the lossy connection with the largest unread backlog.
     func closeSlowest() {
         let patience = configuration.patience
         let untaken = connections.map { connection in
@@ -162,7 +162,7 @@ extension Messenger {
         }
     }
 
-    /// Gives up monitors that can't be reached where nobody is any more.
+    /// Closes the connections to unreachable monitors whose addresses are not in `known`.
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {
         let known = Set(known.map(asKnownHere))
         for connection in connections where connection.peerType == .mon {
@@ -172,7 +172,7 @@ extension Messenger {
     }
 
     /// Ends a connection.
-    /// - Parameter kind: the reason for the dispatcher; nil to tell it nothing.
+    /// - Parameter kind: the reason for the dispatcher; nil to skip the notification.
     func close(_ connection: Connection, telling kind: ResetKind?) {
         registry.withLockedValue { $0.remove(connection) }
         let (isNew, transport) = connection.state.withLockedValue { state in

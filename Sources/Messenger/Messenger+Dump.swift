@@ -3,11 +3,11 @@ import CephTypes
 import Glibc
 import NIOCore
 
-/// `messenger dump`: who is connected, and how (`AsyncMessenger::dump`). What this messenger doesn't keep is left out.
+/// Implements `messenger dump` (`AsyncMessenger::dump`). Fields that this messenger does not track are omitted.
 extension Messenger {
     /// - Parameters:
     ///   - parts: `listen_sockets`, `connections`, `anon_conns`, `accepting_conns`, `deleted_conns`, or `all`.
-    ///   - withTCP: what the kernel knows of each socket.
+    ///   - withTCP: whether to include the kernel's TCP statistics for each socket.
     public func dump(to formatter: inout CephFormatter, parts: Set<String>, withTCP: Bool) {
         let (listeners, lossless, lossy, accepting) = registry.withLockedValue {
             ($0.listeners.count, Array($0.byAddresses.values), Array($0.anonymous), Array($0.accepting))
@@ -88,7 +88,7 @@ extension Connection {
 }
 
 extension ConnectionState {
-    /// How the frames of msgr v2 are made.
+    /// Dumps the encryption and compression settings of msgr v2 frames.
     fileprivate func dumpFrames(to formatter: inout CephFormatter) {
         func both(_ name: String, _ method: String) {
             formatter.object(name) {
@@ -125,11 +125,11 @@ extension ConnectionState.Phase {
     }
 }
 
-/// What the kernel knows of a TCP connection (src/common/tcp_info.cc).
+/// The kernel's statistics for a TCP connection (src/common/tcp_info.cc).
 private struct TCPInformation {
     private let values: tcp_info
 
-    /// - Returns: nil for what is no TCP socket.
+    /// - Returns: nil if the descriptor is not a TCP socket.
     init?(_ descriptor: CInt) {
         var values = tcp_info()
         var size = socklen_t(MemoryLayout<tcp_info>.size)

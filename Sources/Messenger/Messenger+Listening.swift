@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 import NIOPosix
 
-/// An open socket for peers.
+/// A listening socket.
 struct Listener: Sendable {
     let address: EntityAddress
     let channel: any Channel
@@ -11,8 +11,7 @@ struct Listener: Sendable {
 extension Messenger {
     /// Listens at each of the addresses, with msgr v1 or v2 by their kind. A port 0 becomes a free one. Must
     /// be called before the first connection.
-    /// - Parameter announced: the addresses that peers are told instead (`public_bind_addr`), where something
-    ///   in between translates addresses.
+    /// - Parameter announced: the addresses to announce instead (`public_bind_addr`), for use with NAT.
     public func bind(
         _ addresses: EntityAddressVector, announcing announced: EntityAddressVector? = nil
     ) async throws {
@@ -26,8 +25,8 @@ extension Messenger {
         own.withLockedValue { $0 = announced ?? made }
     }
 
-    /// Moves this side: it listens at `addresses` and nowhere else, and peers are told the `announced` ones. Other monitors
-    /// know this side by its address, so the connections with them begin anew; all others go on.
+    /// Rebinds this side to `addresses` only, and announces `announced` to peers. Monitors identify this side by
+    /// address, so connections to them are reopened; all others stay open.
     ///
     /// After an error it can be called again. Until it succeeds, sockets at earlier addresses stay open.
     public func move(to addresses: EntityAddressVector, announcing announced: EntityAddressVector)
@@ -45,16 +44,16 @@ extension Messenger {
         await closeListeners { !addresses.addresses.contains($0) && former[$0] == nil }
     }
 
-    /// Tells peers other addresses from now on. Connections with other monitors begin anew, after what waits for them was sent: it
-    /// may say that this side moves.
+    /// Announces new addresses to peers. Connections to other monitors are reopened after their queues have been sent,
+    /// because a queued message may report the move.
     public func announce(_ addresses: EntityAddressVector) {
         guard ownAddresses != addresses else { return }
         own.withLockedValue { $0 = addresses }
         for connection in connections where connection.peerType == .mon { retire(connection) }
     }
 
-    /// Keeps the present sockets when this side moves (``move(to:announcing:)``): who comes by them is told the addresses that it
-    /// has looked for, as it would take this side for another otherwise.
+    /// Keeps the current listeners open across ``move(to:announcing:)``. Peers that connect through them are given the
+    /// former addresses, because they would reject any others.
     public func keepAddresses() {
         let own = ownAddresses
         registry.withLockedValue { registry in
@@ -64,7 +63,7 @@ extension Messenger {
         }
     }
 
-    /// Listens at addresses that this side had earlier too.
+    /// Also listens at former addresses of this side.
     /// - Parameter announced: the addresses that peers look for.
     public func listen(atFormer addresses: EntityAddressVector, announcing announced: EntityAddressVector)
         async throws

@@ -14,7 +14,7 @@ public final class Messenger: Sendable {
     public let configuration: MessengerConfiguration
     let dispatcher: any Dispatcher
     let group: any EventLoopGroup
-    /// The event loops for peers that have not proven who they are; nil where those are on the same as all others.
+    /// The event loops for unauthenticated peers; nil if they share the loops of `group`.
     let strangersGroup: (any EventLoopGroup)?
     /// The loop of `group` on which the dispatcher does its work; nil where it has none.
     let dispatchersLoop: (any EventLoop)?
@@ -27,13 +27,13 @@ public final class Messenger: Sendable {
     let sockets: SocketBudget
     let arrivals: ArrivalBudget
     let outgoing: OutgoingBudget
-    /// What happens on each event loop.
+    /// The performance counters of each event loop.
     private let loops: [(loop: any EventLoop, counters: LoopCounters)]
 
     /// All connections. Its lock is taken before a connection's, never the other way round.
     struct Registry: Sendable {
         var listeners: [Listener] = []
-        /// Sockets at addresses that this side had earlier, and what it tells who comes by them.
+        /// The former addresses that still have listeners, and the addresses announced to peers that connect to them.
         var former: [EntityAddress: EntityAddressVector] = [:]
         /// Open or being reopened, by the peer's addresses.
         var byAddresses: [EntityAddressVector: Connection] = [:]
@@ -43,7 +43,7 @@ public final class Messenger: Sendable {
         var accepting: Set<Connection> = []
         var lastID: UInt64 = 0
         var isShutDown = false
-        /// Whether nobody is let in any more.
+        /// Whether new peers are refused.
         var isClosed = false
 
         mutating func nextID() -> UInt64 {
@@ -61,8 +61,8 @@ public final class Messenger: Sendable {
 
     /// - Parameters:
     ///   - group: the event loops for the sockets.
-    ///   - strangersGroup: event loops for the sockets of strangers, so that a flood of them holds nobody else up. A peer's
-    ///     socket moves to `group` when it has proven who it is.
+    ///   - strangersGroup: event loops for unauthenticated peers, so that a flood of them delays no other peer. A
+    ///     peer's socket moves to `group` when it has authenticated.
     ///   - configuration: this side's identity, and its policies for peers.
     ///   - dispatcher: receives the messages.
     ///   - dispatchersLoop: the loop of `group` on which `dispatcher` works on them, if there is one.
@@ -85,8 +85,8 @@ public final class Messenger: Sendable {
         sockets = SocketBudget(configuration.sockets)
         arrivals = ArrivalBudget(maximumBytes: configuration.maximumArrivingBytes)
         outgoing = OutgoingBudget(maximumBytes: configuration.maximumQueuedBytesOfAll)
-        // Peers remember the last number of a program that listens at a fixed address. Started again, it
-        // goes on above it when it counts from the time.
+        // Peers remember the last global sequence number seen from an address. Starting from the current time keeps the
+        // number increasing across restarts.
         globalSeq = NIOLockedValueBox(UInt64(max(0, Date().timeIntervalSince1970)))
     }
 
@@ -107,7 +107,7 @@ public final class Messenger: Sendable {
         for connection in connections { close(connection, telling: .lossy) }
     }
 
-    /// Asks from now on for what `policy` says of peers that speak msgr v1. Open connections stay as they are.
+    /// Applies `policy` to new msgr v1 connections. Open connections are unaffected.
     public func adopt(_ policy: AuthPolicy) { authPolicy.withLockedValue { $0 = policy } }
 
     /// The configured policies, with what ``require(_:)`` asks for.
@@ -156,7 +156,7 @@ public final class Messenger: Sendable {
 
     // MARK: the end
 
-    /// Closes everything without a report to the dispatcher.
+    /// Closes all listeners and connections without notifying the dispatcher.
     public func shutdown() async {
         letNobodyIn()
         let listeners = registry.withLockedValue { registry in
@@ -166,7 +166,7 @@ public final class Messenger: Sendable {
         }
         for listener in listeners { try? await listener.channel.close().get() }
         closeAll { Array($0.byAddresses.values) + Array($0.anonymous) }
-        // Who was just let in comes to the end of that: Ceph's clients would ask this side for ever.
+        // Let running handshakes finish: otherwise Ceph's clients would retry this side forever.
         for _ in 0..<20 where !registry.withLockedValue({ $0.accepting.isEmpty }) {
             try? await Task.sleep(for: .milliseconds(5))
         }
@@ -177,7 +177,7 @@ public final class Messenger: Sendable {
         for connection in registry.withLockedValue({ choice($0) }) { close(connection, telling: nil) }
     }
 
-    /// Peers that are not let in yet won't be: this side is about to end. They look for another one at once.
+    /// Refuses new peers before a shutdown, so that they try another monitor immediately.
     public func letNobodyIn() { registry.withLockedValue { $0.isClosed = true } }
 
     var isClosed: Bool { registry.withLockedValue { $0.isClosed } }

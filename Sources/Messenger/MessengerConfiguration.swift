@@ -13,9 +13,9 @@ public struct MessengerConfiguration: Sendable {
     public var throttles: [EntityType: MessageThrottle] = [:]
     /// `ms_dispatch_throttle_bytes`: limits all messages in memory.
     public var dispatchThrottle: MessageThrottle
-    /// Peers whose messages count in no throttle: what they say must not wait for anybody.
+    /// Peer types whose messages are never throttled, because they must not be delayed.
     public var unthrottled: Set<EntityType> = []
-    /// The first requirements for peers that speak msgr v1; see ``Messenger/adopt(_:)``.
+    /// The initial requirements for peers that speak msgr v1; see ``Messenger/adopt(_:)``.
     public var authPolicy: AuthPolicy
     /// Authenticates peers that connect to this side. Without one, none can.
     public var authServer: (any AuthServer)?
@@ -29,16 +29,16 @@ public struct MessengerConfiguration: Sendable {
     public var maximumMessageSize: UInt64 = 256 << 20
     /// A lossy connection ends when more messages than this wait for a slow peer.
     public var maximumQueuedMessages = 20_000
-    /// Or with more bytes in them.
+    /// A lossy connection also ends when its queued messages exceed this many bytes.
     public var maximumQueuedBytes = 64 << 20
     /// If more bytes wait on all lossy connections together, the connection with the most is closed.
     public var maximumQueuedBytesOfAll = 256 << 20
-    /// How long a peer may take for a message before it counts as one that does not read.
+    /// How long a peer may take to read a message before it counts as slow.
     public var patience = TimeAmount.seconds(5)
     /// The number of unfinished requests at which this side stops reading from a peer.
     public var maximumRequests = 10_000
     public var maximumRequestBytes = 32 << 20
-    /// Bytes of messages that have come in part, of all peers.
+    /// The limit on the bytes of partly received messages, summed over all peers.
     public var maximumArrivingBytes = 64 << 20
     /// Limits for peers that connect to this side.
     public var sockets = SocketLimits()
@@ -62,7 +62,7 @@ public struct MessengerConfiguration: Sendable {
 
     /// Called with log lines and Ceph's level for each (0 for errors, 1 for the state of connections).
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
-    /// Lines above this level are not made.
+    /// Log lines above this level are not formatted.
     public var logLevel = Int.max
 
     public init(

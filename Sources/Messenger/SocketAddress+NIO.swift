@@ -17,9 +17,9 @@ extension EntityAddress {
 }
 
 extension NIOCore.SocketAddress {
-    /// The same address in Ceph's form; nil for a Unix socket.
+    /// The same address in Ceph's representation; nil for a Unix socket.
     var cephAddress: CephEncoding.SocketAddress? {
-        // Each accepted socket asks, so the usual kind is not turned into text and back.
+        // This runs for every accepted socket, so IPv4 avoids the conversion to text and back.
         if case .v4(let own) = self {
             let port = UInt16(bigEndian: own.address.sin_port)
             return withUnsafeBytes(of: own.address.sin_addr) { .ipv4($0[0], $0[1], $0[2], $0[3], port: port) }

@@ -1,11 +1,11 @@
 import NIOCore
 import NIOPosix
 
-/// What the kernel is told of each socket.
+/// The options set on each socket.
 public struct SocketOptions: Hashable, Sendable {
     /// `ms_tcp_nodelay`: small messages don't wait for the acknowledgement of those before.
     public var sendsAtOnce: Bool
-    /// `ms_tcp_rcvbuf`: the bytes that the kernel keeps for a slow reader; 0: as many as it likes.
+    /// `ms_tcp_rcvbuf`: the size of the kernel's receive buffer; 0 for the kernel's default.
     public var receiveBuffer: Int
     /// `ms_tcp_listen_backlog`: how many peers may wait to be accepted.
     public var backlog: Int
@@ -16,7 +16,7 @@ public struct SocketOptions: Hashable, Sendable {
         self.backlog = backlog
     }
 
-    /// Sets those of an open socket. One that the kernel doesn't take leaves its default, with which the connection works.
+    /// Applies the options to an open socket. If the kernel rejects one, the connection works with the default.
     func apply(to channel: any Channel) {
         guard let options = channel.syncOptions else { return }
         try? options.setOption(.tcpOption(.tcp_nodelay), value: sendsAtOnce ? 1 : 0)

@@ -4,7 +4,7 @@ import NIOCore
 final class Transport: Sendable {
     let id: UInt64
     let channel: any Channel
-    /// The socket itself, for questions to the kernel.
+    /// The socket's file descriptor, for `getsockopt` calls.
     let descriptor: CInt?
     private let loop: any EventLoop
     /// Used on `loop` only.
@@ -36,7 +36,7 @@ final class Transport: Sendable {
         }
     }
 
-    /// Closes the socket without a report to its connection.
+    /// Closes the socket without notifying its connection.
     func abandon() {
         run { $0.abandon() }
     }

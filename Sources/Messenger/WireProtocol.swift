@@ -16,10 +16,10 @@ protocol WireProtocol: Sendable {
     var peerType: EntityType? { get }
     /// The features of both sides; empty until they have agreed.
     var features: CephFeatures { get set }
-    /// The peer's proven identity; nil before authentication.
+    /// The peer's authenticated identity; nil before authentication.
     var authentication: AuthResult? { get }
     var mode: ConnectionMode { get }
-    /// What frames are compressed with, in both directions.
+    /// The compression method for frames in both directions.
     var frameCompression: FrameCompression? { get }
     /// The number of received bytes that are not processed yet.
     var heldBytes: Int { get }
@@ -55,7 +55,7 @@ extension WireProtocol {
         return output
     }
 
-    /// Takes back the room of bytes that were sent, unless it is more than `most`.
+    /// Reuses the buffer of sent bytes for the next output, unless its capacity exceeds `most`.
     mutating func reuse(output sent: inout ByteBuffer, upTo most: Int) {
         guard sent.capacity <= most else { return }
         sent.clear()
@@ -78,7 +78,7 @@ enum WireEvent: Sendable {
     /// Messages can be sent. `acknowledged` is the last one that the peer has received, if it reported that
     /// now.
     case ready(acknowledged: UInt64?)
-    /// A message of so many bytes comes.
+    /// A message of this size is about to arrive.
     case announced(size: Int)
     case message(WireMessage)
     case acknowledged(UInt64)
@@ -125,16 +125,16 @@ struct SessionRequest: Hashable, Sendable {
     var globalSeq: UInt64
 }
 
-/// The accepting side's answer to that.
+/// The accepting side's reply to a ``SessionRequest``.
 enum SessionAnswer: Hashable, Sendable {
     case accepted(SessionAcceptance)
     /// msgr v2: the session resumes after message `inSeq`.
     case resumed(inSeq: UInt64)
     /// There is no such session any more. With `isFull`, its queued messages are lost as well.
     case reset(isFull: Bool)
-    /// The peer has to try again with a higher number for this session.
+    /// The peer has to try again with a higher connect sequence number.
     case retry(connectSeq: UInt64)
-    /// The peer has to try again with a higher number for its connections.
+    /// The peer has to try again with a higher global sequence number.
     case retryGlobal(globalSeq: UInt64)
     /// Both sides are connecting to each other, and the other attempt wins.
     case wait

@@ -1,9 +1,9 @@
 import NIOConcurrencyHelpers
 
-/// How much may be in memory of messages that have come only in part.
+/// Limits the memory held by partly received messages.
 ///
-/// They count as far as they have come, apart from the throttles, so that nobody who sends whole messages waits for
-/// them. Beyond the limit only the one that began first is read on: so somebody always gets done.
+/// Only bytes that have arrived count, separately from the throttles, so that partial messages never delay complete
+/// ones. Above the limit only the oldest partial message is still read, which guarantees progress.
 final class ArrivalBudget: Sendable {
     private struct State {
         var held: [(id: UInt64, bytes: Int)] = []
@@ -18,9 +18,9 @@ final class ArrivalBudget: Sendable {
 
     var heldBytes: Int { state.withLockedValue { $0.total } }
 
-    /// So much has come of a socket's message.
-    /// - Parameter retry: called, once, when more may be read, if it may not now.
-    /// - Returns: whether it may.
+    /// Records how many bytes of a socket's current message have arrived.
+    /// - Parameter retry: called once when reading may resume, if it must pause now.
+    /// - Returns: whether reading may continue.
     func hold(_ id: UInt64, _ bytes: Int, orWait retry: @escaping @Sendable () -> Void) -> Bool {
         state.withLockedValue { state in
             if let index = state.held.firstIndex(where: { $0.id == id }) {

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// A message that has come waits until the throttles have room for it; meanwhile its socket is not read.
+/// Admission control: a received message waits until the throttles have capacity, and its socket is not read meanwhile.
 extension ConnectionHandler {
     struct Admission {
         var size: Int
@@ -10,7 +10,7 @@ extension ConnectionHandler {
     }
 
     func admit(_ size: Int) {
-        // Strangers have a budget of their own, and must not use up that of others.
+        // Unauthenticated peers have their own budget and must not use up the throttles.
         guard isProven else { return }
         if throttles == nil { throttles = wire.peerType.map(throttles(of:)) }
         guard let throttles, !throttles.isEmpty else { return }
@@ -18,7 +18,7 @@ extension ConnectionHandler {
         continueAdmission()
     }
 
-    /// The peer's own, that of its kind, and that of all messages.
+    /// The throttles for a peer's messages: per connection, per peer type, and the dispatch throttle.
     private func throttles(of type: EntityType) -> [MessageThrottle] {
         guard !messenger.configuration.unthrottled.contains(type) else { return [] }
         return [
@@ -27,7 +27,7 @@ extension ConnectionHandler {
         ].compactMap { $0 }
     }
 
-    /// Takes room for the next message, or stops reading until there may be some.
+    /// Reserves throttle capacity for the next message, or pauses reading until capacity is released.
     private func continueAdmission() {
         guard var admission, let context else { return }
         while admission.taken < admission.throttles.count {
@@ -45,7 +45,7 @@ extension ConnectionHandler {
         _ throttle: MessageThrottle, _ size: Int, _ context: ChannelHandlerContext
     ) -> Bool {
         let transport = Transport(self, on: context.channel)
-        // Not at once: the caller that frees the room may hold a lock or be in the middle of anything.
+        // Resume asynchronously: the caller that releases the capacity may hold a lock.
         return throttle.take(size) {
             transport.channel.eventLoop.execute { transport.run { $0.resume() } }
         }
@@ -68,11 +68,11 @@ extension ConnectionHandler {
         context?.channel.setOption(.autoRead, value: true).whenFailure { _ in }
     }
 
-    /// The room in the throttles that the message just read occupies.
+    /// Returns the throttle capacity reserved for the message that was just read.
     func takeReservation() -> MessageReservation {
         defer { admission = nil }
         guard let admission else { return MessageReservation([], dispatch: nil, 0) }
-        // The last one is that of all messages.
+        // The last throttle is the dispatch throttle.
         let isComplete = admission.taken == admission.throttles.count
         let taken = admission.throttles.prefix(isComplete ? admission.taken - 1 : admission.taken)
         return MessageReservation(

@@ -1,17 +1,17 @@
 import NIOCore
 
-/// A message that was announced, and has come only in part. Its length is a claim: nothing is set aside for it.
+/// Tracks partly received messages. The announced length is untrusted, so no memory is reserved for it.
 extension ConnectionHandler {
     struct Arrival {
         var size: Int
         var began: NIODeadline
-        /// Whether the rest is not read for now: too much has come of others.
+        /// Whether reading is paused because other partial messages have used up the budget.
         var isHeldBack = false
     }
 
-    /// Less than that counts for nobody.
+    /// Partial messages up to this size do not count against the budget.
     private static let smallPart = 64 << 10
-    /// A message has to be there after that time, or a little more for what has come of a large one.
+    /// The timeout for receiving a message. It is extended in proportion to the bytes already received.
     private static let patience = TimeAmount.seconds(60)
     private static let slowestRate = 256 << 10
 
@@ -23,7 +23,7 @@ extension ConnectionHandler {
         arrival = Arrival(size: size, began: lastActivity)
     }
 
-    /// The message is complete, or the socket gone.
+    /// Stops tracking the partial message, because it is complete or the socket has closed.
     func endArrival() {
         guard arrival != nil else { return }
         arrival = nil
@@ -31,7 +31,7 @@ extension ConnectionHandler {
         isArrivalCounted = false
     }
 
-    /// All that has come is looked at, and the message is not complete.
+    /// Waits for the rest of a message after all received bytes have been processed.
     func awaitRest() {
         guard arrival != nil, isServer, !isGone, !isPaused, let context else { return }
         watchArrival()

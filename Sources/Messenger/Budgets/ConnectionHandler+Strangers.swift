@@ -1,8 +1,8 @@
 import NIOCore
 
-/// A peer that connects is a stranger until it has proven who it is: it may send little, and soon has to go.
+/// Limits on unauthenticated peers: they may send few bytes and must authenticate quickly.
 extension ConnectionHandler {
-    /// - Returns: whether what has come may be looked at.
+    /// - Returns: whether the received bytes may be processed.
     func hear(_ count: Int) -> Bool {
         guard !isProven else { return true }
         strangerBytes += count
@@ -24,7 +24,7 @@ extension ConnectionHandler {
         }
     }
 
-    /// The peer has proven who it is.
+    /// Marks the peer as authenticated, or closes the socket if the peer limit is reached.
     func prove() {
         guard !isProven, !isGone else { return }
         guard messenger.sockets.prove(id, isMonitor: wire.peerType == .mon) else {

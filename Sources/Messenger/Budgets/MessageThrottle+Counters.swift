@@ -1,9 +1,9 @@
 import CephTypes
 
 extension MessageThrottle {
-    /// The group `throttle-…` (src/common/Throttle.cc). The counters of `take`, which exceeds the limit, and
-    /// of `get_started`, where a thread blocks, stay 0: a message that finds no room counts as a failed
-    /// attempt, and waits until some is freed.
+    /// The group `throttle-…` (src/common/Throttle.cc). The counters of `take`, which exceeds the limit, and of
+    /// `get_started`, where a thread blocks, stay 0: a message that does not fit counts as a failed attempt, and waits
+    /// until capacity is released.
     var counters: [PerfCounter] {
         func counter(_ name: String, _ description: String, _ value: PerfCounter.Value) -> PerfCounter {
             PerfCounter("throttle-" + self.name, name, description, value, priority: 0)

@@ -2,7 +2,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import Synchronization
 
-/// Limits the messages in memory: those that were read and are not done with.
+/// Limits the messages that have been read but not yet fully processed.
 ///
 /// A message that would exceed the limit waits, and its socket is not read. One that is larger than the limit
 /// is admitted when it is the only one (src/common/Throttle.cc).
@@ -29,7 +29,7 @@ public final class MessageThrottle: Sendable {
     struct Totals: Sendable {
         var taken: UInt64 = 0
         var takenBytes: UInt64 = 0
-        /// How often there was no room.
+        /// The number of reservations that failed for lack of capacity.
         var refused: UInt64 = 0
         var given: UInt64 = 0
         var givenBytes: UInt64 = 0
@@ -44,12 +44,12 @@ public final class MessageThrottle: Sendable {
         self.maximumMessages = maximumMessages
     }
 
-    /// The room that is taken now.
+    /// The capacity currently reserved.
     public var current: (bytes: Int, messages: Int) { state.withLockedValue { ($0.bytes, $0.messages) } }
 
     var totals: Totals { state.withLockedValue { $0.totals } }
 
-    /// Takes room for a message. False if there is none.
+    /// Reserves capacity for a message. Returns false if the message does not fit.
     func take(_ bytes: Int) -> Bool { state.withLockedValue { take(bytes, &$0) } }
 
     private func take(_ bytes: Int, _ state: inout State) -> Bool {
@@ -63,9 +63,9 @@ public final class MessageThrottle: Sendable {
         return true
     }
 
-    /// Takes room for a message.
-    /// - Parameter retry: called once if there was no room, as soon as there may be some.
-    /// - Returns: whether there was room.
+    /// Reserves capacity for a message, or registers a callback to retry.
+    /// - Parameter retry: if the message does not fit, called once when capacity is released.
+    /// - Returns: whether the capacity was reserved.
     func take(_ bytes: Int, orWait retry: @escaping @Sendable () -> Void) -> Bool {
         state.withLockedValue { state in
             let hasRoom = take(bytes, &state)
@@ -94,13 +94,13 @@ public final class MessageThrottle: Sendable {
     }
 }
 
-/// A message's room in the throttles, which is freed when the last reference to this goes.
+/// The throttle capacity reserved for one message, released when the reservation is deinitialized.
 public final class MessageReservation: Sendable {
     private let throttles: ArraySlice<MessageThrottle>
     /// The throttle that counts messages until they are handed over.
     private let dispatch: MessageThrottle?
     private let isHandedOver = Atomic(false)
-    /// Of the message; 0 where it counts in no throttle.
+    /// The size of the message; 0 if no throttle counts it.
     public let bytes: Int
 
     init(_ throttles: ArraySlice<MessageThrottle>, dispatch: MessageThrottle?, _ bytes: Int) {
@@ -109,8 +109,8 @@ public final class MessageReservation: Sendable {
         self.bytes = bytes
     }
 
-    /// The message has been handed over to who deals with it. From now on it counts among the messages of its sender
-    /// and of its sender's kind only, so that requests that wait keep nobody else's out.
+    /// Releases the dispatch throttle once the message has reached its handler. The message then counts only against
+    /// its sender and its sender's type, so waiting requests do not block other peers.
     public func handedOver() {
         if !isHandedOver.exchange(true, ordering: .acquiringAndReleasing) { dispatch?.give(bytes) }
     }

@@ -11,14 +11,14 @@ final class OutgoingBudget: Sendable {
     init(maximumBytes: Int) { self.maximumBytes = maximumBytes }
 
     var waitingBytes: Int { Int(clamping: bytes.value) }
-    /// Whether somebody has to go who does not take what there is.
+    /// Whether the budget is exceeded and a search for the slowest peer to disconnect is due.
     var isExceeded: Bool { waitingBytes > maximumBytes && nextSearch.withLockedValue { $0 <= .now() } }
 
-    /// All peers only wait for their sockets' turn. The next search comes later: to look through thousands of connections for
-    /// each further message would take longer than that turn.
+    /// Postpones the next search after one found no slow peer. Scanning thousands of connections for every further
+    /// message would take longer than draining their queues.
     func nobodyIsSlow() { nextSearch.withLockedValue { $0 = .now() + .milliseconds(10) } }
 
-    /// Counts a message for as long as somebody holds what this returns.
+    /// Counts a message against the budget until the returned charge is released.
     func charge(_ size: Int) -> Charge { Charge(self, size) }
 
     final class Charge: Sendable {

@@ -3,20 +3,21 @@ import NIOCore
 
 /// Limits for peers that connect to this side.
 public struct SocketLimits: Hashable, Sendable {
-    /// Peers that have not proven who they are. When there are so many, the next one takes the place of the one that
-    /// came first: an honest peer needs some milliseconds, and is gone from here by then.
+    /// The maximum number of unauthenticated peers. At the limit a new peer evicts the oldest; a legitimate peer
+    /// authenticates within milliseconds.
     public var strangers: Int
-    /// So many more of them have a place that nobody takes, for as long as they send no more than a login needs.
+    /// The number of additional unauthenticated peers that are never evicted, as long as they send no more than
+    /// authentication requires.
     ///
-    /// After a network failure thousands of honest peers come at once, and are slow. Without these places they would push each
-    /// other out before any is done, and come again.
+    /// After a network failure thousands of legitimate peers reconnect at once, slowly. Without these slots they would
+    /// evict each other before any had authenticated.
     public var newcomers = 0
-    /// The number of bytes that each of those may send.
+    /// The number of bytes that an unauthenticated peer may send.
     public var strangerBytes: Int
-    /// Peers that have proven who they are. Monitors are let in beyond that.
+    /// The maximum number of authenticated peers. Monitors are accepted above this limit.
     public var peers: Int
 
-    /// The number of bytes after which a newcomer is a stranger like any other.
+    /// The number of bytes after which an unauthenticated peer loses its protection from eviction.
     static let newcomerBytes = 8 << 10
 
     public init(strangers: Int = 512, strangerBytes: Int = 256 << 10, peers: Int = 100_000) {
@@ -26,16 +27,16 @@ public struct SocketLimits: Hashable, Sendable {
     }
 }
 
-/// The sockets that peers have opened, by whether these have proven who they are.
+/// Tracks accepted sockets by authentication state and enforces ``SocketLimits``.
 final class SocketBudget: Sendable {
     private struct State {
         var newcomers: [UInt64: Transport] = [:]
         var strangers: [UInt64: Transport] = [:]
-        /// All that came as strangers, the first first; some are none any more, or gone.
+        /// Evictable unauthenticated connections, oldest first. May contain stale ids.
         var order = CircularBuffer<UInt64>()
         var peers: Set<UInt64> = []
 
-        /// - Returns: the one that has to go for it.
+        /// - Returns: the socket to evict, if the limit is exceeded.
         mutating func add(stranger: Transport, atMost limit: Int) -> Transport? {
             strangers[stranger.id] = stranger
             order.append(stranger.id)
@@ -50,8 +51,8 @@ final class SocketBudget: Sendable {
 
     init(_ limits: SocketLimits) { self.limits = limits }
 
-    /// A stranger comes.
-    /// - Returns: the one that has to go for it.
+    /// Registers a new, unauthenticated socket.
+    /// - Returns: the socket to evict, if the limit is exceeded.
     func enter(_ transport: Transport) -> Transport? {
         state.withLockedValue { state in
             guard state.newcomers.count < limits.newcomers else {
@@ -62,8 +63,8 @@ final class SocketBudget: Sendable {
         }
     }
 
-    /// A stranger has sent more than a login needs.
-    /// - Returns: the one that has to go for it.
+    /// Makes a socket evictable because its peer has sent more than authentication requires.
+    /// - Returns: the socket to evict, if the limit is exceeded.
     func hasSentMuch(_ id: UInt64) -> Transport? {
         state.withLockedValue { state in
             guard let transport = state.newcomers.removeValue(forKey: id) else { return nil }
@@ -71,8 +72,8 @@ final class SocketBudget: Sendable {
         }
     }
 
-    /// A stranger has proven who it is.
-    /// - Returns: whether there is room for it.
+    /// Records that a socket's peer has authenticated.
+    /// - Returns: whether the peer limit allows the connection.
     func prove(_ id: UInt64, isMonitor: Bool) -> Bool {
         state.withLockedValue { state in
             (state.newcomers[id], state.strangers[id]) = (nil, nil)
@@ -87,7 +88,7 @@ final class SocketBudget: Sendable {
             state.peers.remove(id)
             return state.newcomers.removeValue(forKey: id) ?? state.strangers.removeValue(forKey: id)
         }
-        // Not under the lock: it may be the last that refers to the socket.
+        // Release outside the lock: this may be the last reference to the socket.
         withExtendedLifetime(gone) {}
     }
 }

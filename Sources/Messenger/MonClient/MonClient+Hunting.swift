@@ -31,7 +31,7 @@ extension MonClient {
         }
         switch next {
         case .connect(let addresses, let attempt):
-            // On the event loop of the connection, so that nothing is reported too early.
+            // Connect on the connection's event loop, so that no event is delivered too early.
             if loop.inEventLoop {
                 connect(to: addresses, attempt: attempt)
             } else {
@@ -87,8 +87,7 @@ extension MonClient {
         }
     }
 
-    /// The time that a monitor gets: `mon_client_hunt_interval_backoff`,
-    /// `mon_client_hunt_interval_max_multiple`.
+    /// The timeout for one attempt: `mon_client_hunt_interval_backoff`, `mon_client_hunt_interval_max_multiple`.
     private var patience: TimeAmount {
         let late = state.withLockedValue { min($0.lateAttempts, 6) }
         let factor = (0..<late).reduce(1.0) { factor, _ in min(factor * 1.5, 10) }

@@ -11,7 +11,7 @@ extension MonClient {
     /// A command on its way to a daemon.
     struct Told: Sendable {
         let message: MessageEnvelope
-        /// With a monitor of msgr v1, which authenticates its clients by messages.
+        /// The authentication exchange with a msgr v1 monitor, which authenticates clients by messages.
         var exchange: KeyringMessageSession?
         let completion: Completion
     }
@@ -34,7 +34,7 @@ extension MonClient {
         }
         return try await withTaskCancellationHandler {
             try await withCheckedThrowingContinuation { continuation in
-                // On the event loop of the connection, so that nothing is reported too early.
+                // Connect on the connection's event loop, so that no event is delivered too early.
                 loop.execute { [self] in
                     let message = MCommand(fsid: monMap?.fsid ?? .zero, command: [json], data: input)
                     let told = Told(message: MessageEnvelope(message, tid: tid)) {
@@ -56,7 +56,7 @@ extension MonClient {
         }
     }
 
-    /// - Returns: whether the connection is one with a daemon that is told something.
+    /// - Returns: whether the connection belongs to a `tell` command.
     func beginTold(_ connection: Connection) -> Bool {
         let (isMine, first) = state.withLockedValue { state -> (Bool, MessageEnvelope?) in
             guard let told = state.told[connection] else { return (false, nil) }
@@ -69,7 +69,7 @@ extension MonClient {
         return isMine
     }
 
-    /// The monitor of msgr v1 has let this client in.
+    /// Sends the pending `tell` command once a msgr v1 monitor has authenticated this client.
     func sendTold(_ connection: Connection) -> Bool {
         guard let told = state.withLockedValue({ $0.told[connection] }) else { return false }
         connection.send(told.message)
@@ -101,7 +101,7 @@ extension MonClient {
 
     // MARK: subscriptions
 
-    /// The versions of a subscription up to this one have come: another monitor shall go on after it.
+    /// Records that a subscription is current up to `version`, so that the next monitor resumes after it.
     public func received(_ subscription: String, upTo version: UInt64) {
         state.withLockedValue { $0.subscriptions[subscription]?.start = version &+ 1 }
     }

@@ -44,9 +44,9 @@ public final class MonClient: Sendable {
         var lastTID: UInt64 = 0
         var pending: [UInt64: Pending] = [:]
         var waiters: [@Sendable (Result<Void, MonClientError>) -> Void] = []
-        /// What a session with a monitor asks to be told.
+        /// The subscriptions to request from each new monitor.
         var subscriptions: CephMap<String, MMonSubscribe.Item>
-        /// Commands for single daemons, by the connection that each has of its own.
+        /// Pending `tell` commands, each by its dedicated connection.
         var told: [Connection: Told] = [:]
     }
 

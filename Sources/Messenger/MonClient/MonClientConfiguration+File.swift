@@ -11,7 +11,7 @@ extension MonClientConfiguration {
     /// - Parameters:
     ///   - path: the configuration file; nil where `overrides` say all that is needed.
     ///   - name: the entity whose key is used, usually `client.admin`.
-    ///   - cluster: what `$cluster` stands for in the names of files.
+    ///   - cluster: the value of `$cluster` in file names.
     ///   - overrides: options that take precedence over the file's, such as those of a command line.
     /// - Throws: ``ClusterFileError`` if the file, its monitors or the key are missing.
     public init(
@@ -36,7 +36,7 @@ extension MonClientConfiguration {
         policy = AuthPolicy(ownType: .client, options: options)
     }
 
-    /// What a `ceph.conf` says to one program.
+    /// Reads the options that a `ceph.conf` sets for one entity.
     /// - Throws: ``ClusterFileError``
     public static func options(
         file path: String?, of name: AuthEntityName, cluster: String, isDaemon: Bool
@@ -72,7 +72,7 @@ extension MonClientConfiguration {
             guard access(file, F_OK) == 0 else { continue }
             let data = try contents(of: file)
             guard let ring = try? KeyRing(bytes: ByteBuffer(bytes: data)) else {
-                // The reason would show the key.
+                // The parser's error is omitted because it could reveal the key.
                 throw ClusterFileError("\(file) is no keyring, or a key in it is damaged")
             }
             guard ring.keys[entity] != nil || entity.type == .mon else {

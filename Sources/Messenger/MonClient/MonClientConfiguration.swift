@@ -19,20 +19,20 @@ public struct MonClientConfiguration: Sendable {
     /// out gives the next one half as much time again, up to ten times as much, because monitors may be busy
     /// with many clients.
     public var huntInterval: TimeAmount = .seconds(3)
-    /// As ``MessengerConfiguration/readyTimeout``.
+    /// See ``MessengerConfiguration/readyTimeout``.
     public var readyTimeout: TimeAmount = .seconds(10)
     /// The pause between rounds in which no monitor could be reached.
     public var huntPause: TimeAmount = .milliseconds(100)
     /// `mon_client_ping_interval` and `mon_client_ping_timeout`.
     public var pingInterval: TimeAmount = .seconds(10)
     public var pingTimeout: TimeAmount = .seconds(30)
-    /// The services whose daemons it talks to.
+    /// The services for which the client requests tickets.
     public var services: [EntityType] = [.mon, .osd, .mgr]
     /// Subscriptions besides the monmap.
     public var subscriptions: CephMap<String, MMonSubscribe.Item> = [:]
     /// Gets every message that the client does not handle itself, such as maps and log lines.
     public var onMessage: (@Sendable (MessageEnvelope) -> Void)?
-    /// As ``MessengerConfiguration/log``.
+    /// See ``MessengerConfiguration/log``.
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
 
     public init(monitors: [EntityAddressVector], name: AuthEntityName, keyring: KeyRing) {

@@ -7,7 +7,7 @@ import CephTypes
 #endif
 
 extension MonHost {
-    /// A monitor that DNS names, where `mon_host` names none.
+    /// A monitor found through DNS, which is used when `mon_host` is empty.
     public struct Discovered: Hashable, Sendable {
         public var name: String
         public var addresses: EntityAddressVector
@@ -33,7 +33,7 @@ extension MonHost {
     }
 }
 
-/// The SRV records of a DNS answer (RFC 1035, RFC 2782), which may be anybody's bytes.
+/// The SRV records of a DNS answer (RFC 1035, RFC 2782), which is untrusted input.
 struct ServiceRecords {
     struct Record: Hashable {
         var priority: UInt16
@@ -44,7 +44,7 @@ struct ServiceRecords {
     private let bytes: [UInt8]
     private var records: [Record] = []
 
-    /// Those to be tried first come first.
+    /// The records in the order in which to try them.
     var sorted: [Record] { records.sorted { ($0.priority, $0.host) < ($1.priority, $1.host) } }
 
     init(_ answer: some Sequence<UInt8>) {
@@ -74,10 +74,10 @@ struct ServiceRecords {
         return UInt16(bytes[position]) << 8 | UInt16(bytes[position + 1])
     }
 
-    /// A name, which may go on elsewhere in the answer, and where it ends here.
+    /// Decodes a name, following compression pointers, and returns it with the offset after it.
     private func name(at start: Int) -> (text: String, end: Int)? {
         var (labels, position, end): ([String], Int, Int?) = ([], start, nil)
-        // No name has more labels, so more jumps lead nowhere.
+        // A name has at most 128 labels, so more steps mean a pointer loop.
         for _ in 0..<128 {
             guard bytes.indices.contains(position) else { return nil }
             let length = Int(bytes[position])

@@ -3,14 +3,14 @@ import CephEncoding
 import CephMessages
 import NIOCore
 
-/// Asks one monitor how it is (`ceph ping`): it answers whether it has a quorum or not.
+/// Queries one monitor's status (`ceph ping`). A monitor replies even without a quorum.
 public struct MonitorPing: Sendable {
     private let configuration: MonClientConfiguration
 
-    /// - Parameter configuration: who asks.
+    /// - Parameter configuration: the client's name, key and policy.
     public init(_ configuration: MonClientConfiguration) { self.configuration = configuration }
 
-    /// - Returns: its health and `mon_status`, as JSON; nil where it does not answer within `patience`.
+    /// - Returns: the monitor's health and `mon_status` as JSON; nil if it does not reply within `patience`.
     public func ask(
         _ monitor: EntityAddressVector, _ group: any EventLoopGroup, patience: TimeAmount = .seconds(3)
     ) async -> String? {

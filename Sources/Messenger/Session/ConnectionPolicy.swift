@@ -29,7 +29,7 @@ public struct ConnectionPolicy: Hashable, Sendable {
         self.required = required
     }
 
-    /// Whether each connection of a peer stands for itself, and none is looked for by addresses.
+    /// Whether a peer's connections are independent and never looked up by address.
     var isAnonymous: Bool { isServer && isLossy && !registersLossyClients }
 
     /// A server whose clients come and go.
@@ -46,21 +46,21 @@ public struct ConnectionPolicy: Hashable, Sendable {
             required: required)
     }
 
-    /// For equals, either of which may connect. A restart of the peer is noticed.
+    /// For symmetric peers, either of which may connect. A restart of the peer is noticed.
     public static func losslessPeerReuse(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: true, checksReset: true, registersLossyClients: true,
             required: required)
     }
 
-    /// The same, but restarts are not noticed.
+    /// Like `losslessPeerReuse`, but restarts of the peer are not detected.
     public static func losslessPeer(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: true, checksReset: false, registersLossyClients: true,
             required: required)
     }
 
-    /// For a client that starts anew when its connection breaks.
+    /// For a client that starts a new session when its connection breaks.
     public static func lossyClient(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: true, isServer: false, standsBy: false, checksReset: false, registersLossyClients: true,

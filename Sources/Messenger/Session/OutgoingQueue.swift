@@ -5,10 +5,10 @@ import NIOCore
 /// A message that waits to be sent or acknowledged.
 enum QueuedMessage: Sendable {
     case single(MessageEnvelope)
-    /// As it goes out, but for its number, and its source where it has none.
+    /// An encoded message, complete except for its sequence number and possibly its source.
     case made(WireMessage)
 
-    /// Its size in memory, as far as that is known.
+    /// The message's size in memory, as far as that is known.
     var size: Int {
         switch self {
         case .single(let envelope): envelope.heldBytes
@@ -16,8 +16,8 @@ enum QueuedMessage: Sendable {
         }
     }
 
-    /// - Parameter features: the peer's, to give the message its final form, so that its size is known while it waits. OSD maps
-    ///   stay as they are: their bytes are there already, and may be the same for many peers.
+    /// - Parameter features: the peer's features, used to encode the message now so that its queued size is known. OSD
+    ///   maps stay as they are: they are already encoded, and may be shared by many peers.
     init(_ envelope: MessageEnvelope, madeFor features: CephFeatures?) {
         guard let features, type(of: envelope.body) != MOSDMap.self else {
             self = .single(envelope)
@@ -26,8 +26,8 @@ enum QueuedMessage: Sendable {
         self = .made(envelope.encoded(features, seq: 0, source: envelope.source))
     }
 
-    /// Its bytes for a peer with these features.
-    /// - Parameter source: who sends it, where the envelope does not say so.
+    /// Encodes the message for a peer with these features.
+    /// - Parameter source: the sender, if the envelope names none.
     func encoded(_ features: CephFeatures, seq: UInt64, source: EntityName) -> WireMessage {
         switch self {
         case .single(let envelope): return envelope.encoded(features, seq: seq, source: source)
@@ -58,13 +58,14 @@ extension MessageEnvelope {
 
 /// Messages by priority, the highest first; those of one priority in their order.
 struct OutgoingQueue: Sendable {
-    /// A class, because it is handed on several times, and each copy of a value would count all its references.
+    /// A queued message. It is a class because it is passed on several times, and each copy of a struct would retain
+    /// all its references.
     final class Item: Sendable {
         let message: QueuedMessage
         /// When the message was queued.
         let queued = NIODeadline.now()
         let size: Int
-        /// Counts it among all that wait.
+        /// Counts the message in the outgoing budget.
         let charge: OutgoingBudget.Charge?
 
         init(_ message: consuming QueuedMessage, size: Int, _ charge: OutgoingBudget.Charge?) {
@@ -78,7 +79,7 @@ struct OutgoingQueue: Sendable {
     private var levels: [(priority: UInt16, messages: CircularBuffer<Item>)] = []
     private static let mostKeptRoom = 16
     private(set) var count = 0
-    /// In the messages, as far as their sizes are known.
+    /// The total size of the queued messages, as far as it is known.
     private(set) var bytes = 0
 
     var isEmpty: Bool { count == 0 }

@@ -17,12 +17,12 @@ struct Session: Sendable {
     /// Messages received since the last acknowledgement.
     var unacknowledged = 0
     var queue = OutgoingQueue()
-    /// Sent but not acknowledged. Kept only if the session is lossless.
+    /// Messages sent but not acknowledged. Kept only if the session is lossless.
     private(set) var sent = CircularBuffer<Sent>()
-    /// Sent over a socket that broke before the acknowledgement came. They go out before the queue.
+    /// Messages sent over a socket that broke before they were acknowledged. They are resent before the queue.
     private(set) var requeued = CircularBuffer<Sent>()
 
-    /// msgr v2: the two sides' names for the session; 0 before there is one.
+    /// msgr v2: the two sides' cookies for the session; 0 before there is one.
     var clientCookie: UInt64 = 0
     var serverCookie: UInt64 = 0
     /// How often this session was connected.
@@ -68,7 +68,7 @@ struct Session: Sendable {
         outSeq = acknowledged
     }
 
-    /// Begins a new session with a peer that has received nothing. Queued messages are numbered anew.
+    /// Begins a new session with a peer that has received nothing. Queued messages are renumbered.
     mutating func begin() {
         outSeq = 0
         inSeq = 0

@@ -105,7 +105,7 @@ enum SessionRules {
         }
         if existing.connectSeq > connectSeq { return .answer(.retry(connectSeq: existing.connectSeq)) }
         if existing.connectSeq == connectSeq && !peerPrecedesOwn && !existing.isServer {
-            // After a cut both sides have failed as often, and this one may rest for `ms_max_backoff` before it tries again.
+            // After a partition both sides back off equally, so this side could wait up to `ms_max_backoff` to retry.
             return .answer(.wait, isWoken: true)
         }
         return resumption

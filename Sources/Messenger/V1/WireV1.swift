@@ -45,13 +45,13 @@ struct WireV1: WireProtocol {
     /// The address that the peer reports for itself.
     var peerAddress: EntityAddress
 
-    // The connecting side's.
+    // State of the connecting side.
     var opening: SessionOpening?
     var clientSession: (any AuthV1ClientSession)?
     var authorizer: (method: AuthMethod, payload: ByteBuffer)?
     var reply = V1ConnectReply()
 
-    // The accepting side's.
+    // State of the accepting side.
     var connect = V1Connect()
     var isChallenged = false
     /// The accepted authorizer, and the reply to it.
@@ -84,7 +84,7 @@ struct WireV1: WireProtocol {
         write(configuration.peerAddress)
     }
 
-    /// Writes an address in the form before `MSG_ADDR2`.
+    /// Writes an address in the encoding that predates `MSG_ADDR2`.
     mutating func write(_ address: EntityAddress) {
         output.writeImmutableBuffer(CephEncoder.encode(address, features: []))
     }

@@ -8,9 +8,9 @@ import NIOCore
 public struct CompressionPolicy: Hashable, Sendable {
     /// Best first; empty for none.
     var methods: [FrameCompression] = []
-    /// Frames with less in them are sent as they are.
+    /// Smaller frames are sent uncompressed.
     var minimumSize = 1024
-    /// Whether encrypted connections are compressed too, which tells listeners something of what they say.
+    /// Whether encrypted connections are compressed too, which leaks information about the plaintext to eavesdroppers.
     var includesSecure = false
 
     public init() {}
@@ -75,7 +75,7 @@ struct CompressionDoneFrame: ControlPayload, Hashable {
 }
 
 extension WireV2 {
-    /// Both signatures are right. Peers since 17 agree on a compression next.
+    /// Negotiates compression after the signatures are verified. Peers before release 17 skip this step.
     mutating func negotiateCompression() throws(WireError) -> WireEvent? {
         guard peerKnowsCompression else { return expectSession() }
         state = .compressionExpected

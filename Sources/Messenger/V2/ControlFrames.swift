@@ -164,7 +164,7 @@ enum ConnectFlags {
     static let lossy: UInt64 = 1
 }
 
-/// What either side says of itself when a session is new.
+/// The parameters that each side sends for a new session.
 struct SessionOffer: CephCodable, Hashable {
     /// The sender's number: `entity_name_t::num`.
     var number: Int64

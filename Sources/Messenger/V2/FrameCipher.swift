@@ -4,8 +4,8 @@ import NIOCore
 /// One direction of secure mode: AES-128-GCM. The nonce is a fixed u32 and a u64 that counts the operations;
 /// both begin as the connection's secret says (src/msg/async/crypto_onwire.cc, msgr 2.1).
 ///
-/// Most frames are small, and there the key's schedule costs more than the encryption: so each direction has a context
-/// that keeps it.
+/// Most frames are small, so the key schedule would cost more than the encryption. Each direction therefore keeps a
+/// context with its schedule.
 struct FrameCipher: Sendable {
     static let tagSize = 16
     static let blockSize = 16
@@ -54,7 +54,7 @@ struct FrameCipher: Sendable {
         return GCMContext.Nonce(fixed: fixed, counter: counter)
     }
 
-    /// Encrypts the bytes of `output` from `start` on where they are, and appends their tag.
+    /// Encrypts the bytes of `output` from `start` on in place, and appends their tag.
     mutating func seal(from start: Int, in output: inout ByteBuffer) throws(WireError) {
         let nonce = try nextNonce()
         let size = output.writerIndex - start

@@ -17,7 +17,7 @@ enum FrameCompression: UInt32, CaseIterable, Sendable {
     /// before it.
     case lz4 = 4
 
-    /// As options name it.
+    /// Creates the method from its name in the options.
     init?(name: some StringProtocol) {
         guard let method = Self.allCases.first(where: { $0.name == name }) else { return nil }
         self = method
@@ -32,8 +32,8 @@ enum FrameCompression: UInt32, CaseIterable, Sendable {
         }
     }
 
-    /// An upper bound for how much an honest segment expands: Snappy's densest element makes 64 bytes of 3, LZ4's longest match takes
-    /// a byte for 255, deflate's two bits for 258, and a Zstandard block of 4 bytes can stand for 128 KiB.
+    /// An upper bound for how much a valid segment expands: Snappy's densest element makes 64 bytes of 3, LZ4's longest
+    /// match takes a byte for 255, deflate's two bits for 258, and a Zstandard block of 4 bytes can stand for 128 KiB.
     private var largestExpansion: Int {
         switch self {
         case .snappy: 64
@@ -45,7 +45,7 @@ enum FrameCompression: UInt32, CaseIterable, Sendable {
 }
 
 extension FrameCompression {
-    /// - Returns: nil where the library finds no room or memory; the segment is sent as it is then.
+    /// - Returns: nil if the library runs out of buffer space or memory; the segment is then sent uncompressed.
     func compress(_ segment: ByteBuffer) -> ByteBuffer? {
         guard let size = UInt32(exactly: segment.readableBytes), size < 1 << 30 else { return nil }
         var output = ByteBuffer()
@@ -53,7 +53,7 @@ extension FrameCompression {
         case .snappy: break
         case .zlib: output.writeInteger(UInt8(0))
         case .zstandard: output.writeInteger(size, endianness: .little)
-        // The size afterwards is not known yet.
+        // The compressed size is not known yet.
         case .lz4: output.writeMultipleIntegers(UInt32(1), size, UInt32(0), endianness: .little)
         }
         let start = output.writerIndex
@@ -118,8 +118,8 @@ extension FrameCompression {
 }
 
 extension FrameCompression {
-    /// Restores a segment.
-    /// - Parameter limit: for its size. Nothing is set aside for more, whatever the segment claims.
+    /// Decompresses a segment.
+    /// - Parameter limit: the maximum decompressed size. No more is allocated, whatever the segment claims.
     func expand(_ segment: ByteBuffer, limit: Int) throws(WireError) -> ByteBuffer {
         guard segment.readableBytes > 0 else { return segment }
         var input = segment
@@ -163,7 +163,7 @@ extension FrameCompression {
 
     /// - Parameters:
     ///   - size: as the segment claims; nil if it has none.
-    ///   - body: fills all of the output, or answers false.
+    ///   - body: fills all of the output, or returns false.
     private func expand(
         _ input: ByteBuffer, size: Int?, limit: Int,
         _ body: (UnsafeRawBufferPointer, UnsafeMutableRawBufferPointer) -> Bool
@@ -210,7 +210,7 @@ extension FrameCompression {
         }
     }
 
-    /// The stream does not say its size: memory grows with what comes out.
+    /// Decompresses a deflate stream. It does not declare its size, so the buffer grows with the output.
     private func inflate(_ input: inout ByteBuffer, limit: Int) throws(WireError) -> ByteBuffer {
         var stream = z_stream()
         guard input.readInteger(as: UInt8.self) != nil,

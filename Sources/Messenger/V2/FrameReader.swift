@@ -25,11 +25,11 @@ struct FrameReader: Sendable {
     }
 
     var cipher: FrameCipher?
-    /// As it was agreed on.
+    /// The negotiated compression method.
     var compression: FrameCompression?
     var limits: Limits
     private var announced: FramePreamble?
-    /// The decrypted bytes that came with that preamble. Their room serves for the next one.
+    /// The decrypted bytes that came with that preamble. The buffer is reused.
     private var inline = ByteBuffer()
 
     init(limits: Limits) { self.limits = limits }
@@ -83,7 +83,7 @@ struct FrameReader: Sendable {
         return .frame(try expand(frame))
     }
 
-    /// The limits are for what a frame says, not only for how it travels.
+    /// Decompresses a frame. The size limits apply to the decompressed contents too.
     private func expand(_ packed: Frame) throws(WireError) -> Frame {
         guard let compression else {
             throw WireError("a compressed frame, though no compression was agreed on")

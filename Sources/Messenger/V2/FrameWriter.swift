@@ -17,7 +17,7 @@ struct FrameWriter: Sendable {
     }
 
     var cipher: FrameCipher?
-    /// As it was agreed on.
+    /// The negotiated compression settings.
     var compression: Compression?
 
     /// Appends a frame to `output`.
@@ -41,7 +41,7 @@ struct FrameWriter: Sendable {
         do {
             try writeSealed(frame, preamble, to: &output)
         } catch {
-            // What is not encrypted yet must not go out.
+            // Discard the partial frame: unencrypted bytes must not be sent.
             output.moveWriterIndex(to: start)
             throw error
         }
@@ -88,7 +88,8 @@ struct FrameWriter: Sendable {
 
     static func crc(_ segment: ByteBuffer) -> UInt32 { CRC32C.checksum(segment, seed: UInt32.max) }
 
-    /// The preamble with an empty first segment, the padding of four segments, an epilogue and three tags.
+    /// The maximum overhead of a frame: the preamble with an empty first segment, the padding of four segments, an
+    /// epilogue and three tags.
     private static let mostAround =
         FramePreamble.size + FramePreamble.inlineSize + 5 * FrameCipher.blockSize + 3 * FrameCipher.tagSize
 

@@ -36,7 +36,7 @@ final class GCMContext: @unchecked Sendable {
 
     deinit { EVP_CIPHER_CTX_free(context) }
 
-    /// Encrypts `bytes` in their place.
+    /// Encrypts `bytes` in place.
     func seal(_ bytes: UnsafeMutableRawBufferPointer, _ nonce: Nonce, tag: inout Tag) -> Bool {
         guard start(nonce), update(UnsafeRawBufferPointer(bytes), into: bytes.baseAddress), finish() else {
             return false
@@ -44,8 +44,8 @@ final class GCMContext: @unchecked Sendable {
         return EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, Int32(MemoryLayout<Tag>.size), &tag) == 1
     }
 
-    /// Decrypts `sealed`, which ends with its tag, into `plain`, which has room for it. What is there counts for nothing if
-    /// the answer is false.
+    /// Decrypts `sealed`, which ends with its tag, into `plain`, which must be large enough. If the result is false,
+    /// the contents of `plain` must be discarded.
     func open(
         _ sealed: UnsafeRawBufferPointer, into plain: UnsafeMutableRawBufferPointer, _ nonce: Nonce
     ) -> Bool {
@@ -56,7 +56,7 @@ final class GCMContext: @unchecked Sendable {
             start(nonce) && update(UnsafeRawBufferPointer(rebasing: sealed[..<size]), into: plain.baseAddress)
             && EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, Int32(MemoryLayout<Tag>.size), &tag) == 1
             && finish()
-        // Each thread keeps a list of what went wrong.
+        // OpenSSL keeps an error queue per thread.
         if !isGenuine { ERR_clear_error() }
         return isGenuine
     }

@@ -135,7 +135,7 @@ extension WireV2 {
         case .badMethod(let result, let methods, let modes):
             try refuse(result: result, methods, modes)
         case .refused(AuthError.busy, let reason):
-            // Not answered: the client would take the refusal for final. Without one it tries again.
+            // Close without a reply: a client treats a refusal as final, but retries after a closed socket.
             throw WireError("busy: \(reason)")
         case .refused(let errno, _):
             guard let server = configuration.authServer, let peer = peerType else { return }

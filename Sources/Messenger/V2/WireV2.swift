@@ -20,7 +20,7 @@ struct WireV2: WireProtocol {
         /// Accepting side: the owner has to answer a request.
         case authenticationPending
         case signature
-        /// The connecting side's wish for compression is expected, or the answer to it.
+        /// The connecting side's compression request is expected, or the answer to it.
         case compressionExpected
         /// Connecting side: the owner has to open a session.
         case openingPending
@@ -42,7 +42,7 @@ struct WireV2: WireProtocol {
     let configuration: WireConfiguration
     var output = ByteBuffer()
     var input = ByteBuffer()
-    /// Room for the header of the message that is being written.
+    /// A reusable buffer for the header of the message being written.
     var header = ByteBuffer()
     var state = State.banner
     var reader: FrameReader
@@ -51,7 +51,7 @@ struct WireV2: WireProtocol {
     var transcript: Transcript? = Transcript()
     /// Events that occurred together with the last one returned.
     var waiting: [WireEvent] = []
-    /// What the last message returned has acknowledged, until that is told.
+    /// The acknowledgement carried by the last returned message, until it is reported as an event.
     var acknowledged: UInt64?
 
     var peerKnowsCompression = false
