@@ -47,7 +47,7 @@ extension AuthService {
             stride(from: 0, to: list.count, by: 2).map { (list[$0], EntityAuth.encodeCap(list[$0 + 1])) })
     }
 
-    /// Whether a change of the entity waits for its commit.
+    /// Whether the entity has an uncommitted change.
     func isPending(_ name: AuthEntityName) -> Bool {
         pendingKeys.secrets[name] != state.keys.secrets[name]
     }
@@ -104,7 +104,7 @@ extension AuthService {
     }
 
     /// Whether an entity exists with exactly this key (nil for any) and these capabilities.
-    /// - Throws: ``CommandError`` if it exists with others.
+    /// - Throws: ``CommandError`` if it exists with a different key or different capabilities.
     func hasExactly(
         _ name: AuthEntityName, key: CryptoKey?, caps: CephMap<String, ByteBuffer>
     ) throws -> Bool {
@@ -143,7 +143,7 @@ extension AuthService {
         }
     }
 
-    /// - Parameter mismatch: the complaint if the entity has another capability for a service.
+    /// - Parameter mismatch: builds the error message if the entity has a different capability for a service.
     func getOrCreate(
         _ name: AuthEntityName, _ kind: CryptoKey.Kind, _ caps: CephMap<String, ByteBuffer>,
         _ answer: (AuthEntityName, EntityAuth) -> CommandReply, mismatch: (String) -> String
@@ -189,7 +189,7 @@ extension AuthService {
 }
 
 extension CommandCall {
-    /// The reply with a key that was got or created. Plain text leaves its capabilities out.
+    /// The reply for a key that was fetched or created. Plain text omits its capabilities.
     func newKeyring(_ name: AuthEntityName, _ auth: EntityAuth) -> CommandReply {
         let alone = KeyRing([name: EntityAuth(key: auth.key, pendingKey: auth.pendingKey)])
         return reply(plain: alone.plain) { KeyRing([name: auth]).dump("auth", to: &$0) }

@@ -3,7 +3,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// `fs authorize`: what a client may do in a file system, in the words of monitors, OSDs and metadata servers.
+/// `fs authorize`: grants a client access to a file system, as mon, OSD and MDS capabilities.
 extension AuthService {
     static let authorize: @Sendable (AuthService, CommandCall) throws -> RequestOutcome = {
         service, call in
@@ -39,8 +39,8 @@ extension AuthService {
         return map.filesystems.values.contains { $0.mdsMap.fsName == name }
     }
 
-    /// Since 19.2 an entity keeps what it was allowed before. Ceph forgets part of it: of `allow rwx pool=a` it keeps
-    /// `allow rwx`, which is every pool, and of other services nothing.
+    /// Adds capabilities to an existing entity, as since 19.2. Ceph loses part of the old ones: it reduces
+    /// `allow rwx pool=a` to `allow rwx`, which covers every pool, and drops those of other services.
     private func extendCaps(
         of name: AuthEntityName, _ kind: CryptoKey.Kind, _ caps: CephMap<String, ByteBuffer>,
         _ call: CommandCall
@@ -63,14 +63,14 @@ extension AuthService {
     }
 }
 
-/// Grants of a capability, one by one.
+/// Splits and merges the individual grants of a capability.
 enum FileSystemGrants {
-    /// Puts each new grant in the place of the one for the same directory or pools, or at the end.
-    /// - Parameter isLeast: whether an old grant for the same thing allows as much at least.
+    /// Each new grant replaces the old grant for the same directory or pools, or is appended.
+    /// - Parameter isLeast: whether an old grant for the same subject allows at least as much.
     /// - Returns: nil if nothing changes.
     static func merge(_ new: String, into old: String, isLeast: Bool) -> String? {
         if old.isEmpty { return new }
-        // In quotes a comma separates nothing; such a capability stays as it is, in front.
+        // A comma inside quotes is not a separator, so such a capability is kept unsplit, at the front.
         let isPlain = !old.contains { "\"';".contains($0) }
         let before = isPlain ? split(old) : [old]
         var grants = before
@@ -85,7 +85,7 @@ enum FileSystemGrants {
         return grants == before ? nil : grants.joined(separator: ", ")
     }
 
-    /// Paths begin without a slash here, as Ceph writes them when it merges.
+    /// Splits a capability into grants. Paths lose their leading slash, as they do when Ceph merges grants.
     private static func split(_ text: String) -> [String] {
         text.split(separator: ",").map { grant in
             grant.split(separator: " ").map {
@@ -95,8 +95,8 @@ enum FileSystemGrants {
         }.filter { !$0.isEmpty }
     }
 
-    /// What a grant is about: a file system, a directory in it, its pools.
-    /// - Returns: nil for one that `fs authorize` would not make.
+    /// The subject of a grant: a file system, a directory in it, or its pools.
+    /// - Returns: nil for a grant that `fs authorize` would not make.
     private static func subject(of grant: String) -> [Substring]? {
         let words = grant.split(separator: " ")
         guard words.count > 1, words[0] == "allow" else { return nil }
@@ -154,7 +154,7 @@ private struct FileSystemCaps {
         }
     }
 
-    /// Up to 18.2 much is left to who reads the capability.
+    /// The lenient check up to 18.2, which leaves most validation to the daemon that parses the capability.
     private static func checkLoosely(_ permissions: String, at level: CephRelease) throws {
         if level >= .reef {
             guard permissions != "*" else { return }

@@ -2,7 +2,7 @@ import CephAuth
 import CephEncoding
 import CephTypes
 
-/// Keys that take another's place when they are used for the first time, since 17.2.
+/// Pending keys, which replace an entity's key when they are first used. Available since 17.2.
 extension AuthService {
     static let pendingCommands: [Command] = [
         .write("auth get-or-create-pending", getOrCreatePending),
@@ -35,8 +35,8 @@ extension AuthService {
     }
 
     /// Changes an entity's pending key.
-    /// - Parameter body: says whether there was something to change.
-    /// - Returns: nil if not.
+    /// - Parameter body: returns whether it changed anything.
+    /// - Returns: nil if nothing changed.
     private func changePending(
         _ call: CommandCall, _ body: (inout EntityAuth) -> Bool
     ) throws -> RequestOutcome? {
@@ -57,8 +57,7 @@ extension AuthService {
 // MARK: - First use
 
 extension AuthService {
-    /// Remembers that a client has begun to use its pending key. It may be gone long before that key takes the other's
-    /// place.
+    /// Records that a client has used its pending key. The session may end long before the key is committed.
     func noteKey(of session: Session) {
         guard let key = session.provenKey, isPending(key, of: session.authName) else { return }
         usedPendingKeys[session.authName] = key

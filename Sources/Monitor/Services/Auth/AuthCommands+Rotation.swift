@@ -3,14 +3,14 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Keys that take the place of others, since 20.2.
+/// Key rotation commands, since 20.2.
 extension AuthService {
     static let rotationCommands: [Command] = [
         .write("auth rotate") { (service: AuthService, call) in try service.rotate(call) },
         .write("auth wipe-rotating-service-keys") { (service: AuthService, _) in
             try service.replaceServiceKeys()
-            // In one value with the monmap. Monitors elect anew after that, and a peon of Ceph then sends again what has
-            // no answer yet.
+            // Commit in one value with the monmap. An election follows, after which a ceph-mon peon resends all
+            // unanswered requests.
             return .propose(CommandReply(status: "wiped rotating service keys!"), now: true)
         },
         .read("auth dump-keys") { (service: AuthService, call) in
@@ -39,8 +39,8 @@ extension AuthService {
         return .propose(call.keyring(KeyRing([name: auth])))
     }
 
-    /// Makes all keys anew that service tickets are sealed with, so that older tickets count no more. The monitors' own
-    /// tickets stay good, or nobody could ask for another.
+    /// Regenerates all keys that seal service tickets, which invalidates older tickets. Auth tickets stay valid,
+    /// because clients need them to request new service tickets.
     private func replaceServiceKeys() throws {
         let monMaps = monitor.service(MonMapService.self)
         try monMaps.mustBeWriteable()
@@ -53,14 +53,14 @@ extension AuthService {
             return
         }
         try add(KeyServerData.Incremental(update))
-        // Tells daemons to ask for the new ones: their numbers begin with 1 again.
+        // The new epoch makes daemons fetch the new keys, whose ids restart at 1.
         monMaps.pending.ciphers.epoch = UInt32(clamping: lastCommitted + 1)
         monMaps.proposeNow()
     }
 }
 
 extension KeyServerData {
-    /// What kind each key is and when it was made, without the secrets.
+    /// Dumps the type and creation time of each key, without the secrets.
     fileprivate func dumpKinds(to formatter: inout CephFormatter) {
         formatter.int("version", version)
         formatter.int("rotating_version", rotatingVersion)

@@ -15,7 +15,7 @@ extension AuthService {
         .read("auth ls", list),
     ]
 
-    /// The entity that a question is about; nil if it names none.
+    /// The entity that a read command names; nil if it names none.
     private static func asked(_ call: CommandCall) throws -> AuthEntityName? {
         guard let text = try call.arguments.string("entity"), !text.isEmpty else { return nil }
         guard let name = AuthEntityName(text) else {
@@ -74,7 +74,7 @@ extension CommandCall {
         return answer
     }
 
-    /// A remark that monitors since 18 leave out.
+    /// Returns the status text only before release 18; later monitors omit it.
     func beforeReef(_ status: String) -> String { level < .reef ? status : "" }
 
     /// A single key in the requested format.

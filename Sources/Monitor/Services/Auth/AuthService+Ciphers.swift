@@ -2,7 +2,7 @@ import CephAuth
 import CephEncoding
 import CephTypes
 
-/// Which ciphers keys have, since 19.2.6 and 20.2.4.
+/// Cipher selection for cephx keys, since 19.2.6 and 20.2.4.
 extension AuthService {
     /// The monmap's settings; nil in clusters whose monitors have none.
     var ciphers: CipherSettings? {
@@ -10,7 +10,7 @@ extension AuthService {
         return monitor.monmap.hasCiphers ? monitor.monmap.ciphers : nil
     }
 
-    /// Those of a new cluster, which shut nobody out whose key `mkfs` was given.
+    /// The cipher settings of a new cluster. They allow every key that was given to `mkfs`.
     var initialCiphers: CipherSettings? {
         guard monitor.level >= .tentacle else { return nil }
         var ciphers = CipherSettings.strict
@@ -19,11 +19,11 @@ extension AuthService {
         return ciphers
     }
 
-    /// Lets the threads that authenticate connections know.
+    /// Publishes the new settings to the threads that authenticate connections.
     func ciphersChanged() { if lastCommitted > 0 { onKeysChanged?(keyServer) } }
 
-    /// Whether commands may make keys of a kind that is known to be weak. Where no configuration says so, they may as
-    /// long as clients may use such keys.
+    /// Whether commands may create keys of an insecure type. Unless the option is set, they may as long as clients may
+    /// use such keys.
     private func allowsInsecureKeys(_ ciphers: CipherSettings) -> Bool {
         let option = "mon_auth_allow_insecure_key"
         guard !monitor.options.isSet(option) else { return monitor.options.bool(option) }
@@ -54,7 +54,7 @@ extension AuthService {
         return .generate(kind, now: environment.now, using: &random)
     }
 
-    /// Where ciphers are in use that are known to be weak (`AuthMonitor::check_health`).
+    /// Health checks for insecure ciphers that are in use (`AuthMonitor::check_health`).
     func weakCiphers(of keys: KeyServerData) -> HealthCheckMap {
         var checks = HealthCheckMap()
         guard let ciphers else { return checks }

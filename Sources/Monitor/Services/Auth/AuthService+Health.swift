@@ -1,7 +1,7 @@
 import CephTypes
 
 extension AuthService {
-    /// What is wrong with the keys.
+    /// The health checks for the keys.
     func health(of keys: KeyServerData) -> HealthCheckMap {
         var checks = weakCiphers(of: keys)
         checks.merge(badCaps(of: keys))
@@ -10,7 +10,7 @@ extension AuthService {
 
     /// `AUTH_BAD_CAPS`: capabilities that cannot be parsed.
     private func badCaps(of keys: KeyServerData) -> HealthCheckMap {
-        // They are looked at on every tick, and there may be thousands.
+        // Cached, because this runs on every tick and there may be thousands of keys.
         if let checkedCaps, checkedCaps.secrets == keys.secrets { return checkedCaps.checks }
         var checks = HealthCheckMap()
         let problems = CapsValidation.problems(of: keys)

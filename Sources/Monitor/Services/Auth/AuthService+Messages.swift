@@ -35,7 +35,7 @@ extension AuthService {
     private func answer(_ request: Request, _ answer: AuthMessageExchange.Reply, monMapEpoch: UInt32) {
         var reply = answer
         let wasAuthenticated = request.session.isAuthenticated
-        // From now on the session may do what its key says.
+        // From now on the session has the capabilities of its key.
         if let result = reply.authenticated, !request.session.accept(result) {
             reply.authenticated = nil
             reply.result = -AuthError.accessDenied

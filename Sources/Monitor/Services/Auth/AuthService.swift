@@ -9,19 +9,19 @@ import NIOCore
 ///
 /// A version of `auth` is a list of changes; `full_N` holds every key as of a version.
 public final class AuthService: ServiceState, PaxosService {
-    /// Every committed key, and up to which global id may be given.
+    /// All committed keys, and the limit up to which global ids may be allocated.
     public private(set) var state = AuthFull()
     /// The changes of the next version.
     public private(set) var pending: [AuthMonitorIncremental] = []
-    /// What is wrong with the capabilities of the keys that were looked at last.
+    /// The cached capability health checks, and the keys for which they were computed.
     var checkedCaps: (secrets: CephMap<AuthEntityName, EntityAuth>, checks: HealthCheckMap)?
     /// The keys with the pending changes, for commands that come before these are committed.
     public private(set) var pendingKeys = KeyServerData()
     /// The monitor's own keyring file, with the key that all monitors share.
     public var keyring = KeyRing()
-    /// Pending keys that clients of this monitor have proved, until they have taken the others' place.
+    /// Pending keys with which clients have authenticated at this monitor, kept until the keys are promoted.
     var usedPendingKeys: CephMap<AuthEntityName, CryptoKey> = [:]
-    /// `--use-mon-keyring`: whether the monitors' key in that file counts, whatever the cluster's keys say.
+    /// `--use-mon-keyring`: whether the `mon.` key in the keyring file overrides the cluster's.
     public var prefersKeyring = false
     private var globalIDs = GlobalIDSource()
     private var waitingForGlobalIDs: [(UInt64?) -> Void] = []
@@ -137,7 +137,7 @@ public final class AuthService: ServiceState, PaxosService {
     }
 
     public func trimTarget() throws -> UInt64 {
-        // Only the newest is ever asked for.
+        // Only the newest version is ever requested.
         let kept = monitor.tunables.maxJoinDrift * 2
         let latest = try number("full_latest")
         return lastCommitted > kept ? min(lastCommitted - kept, latest) : 0
@@ -149,9 +149,10 @@ public final class AuthService: ServiceState, PaxosService {
         if let message = request.message.body as? MMonUsedPendingKeys {
             return try replaceKeys(usedPending: message.keys) ? .changed() : .answered
         }
-        // A peon has no ids left.
+        // A peon has run out of global ids.
         guard let message = request.message.body as? MMonGlobalID else { return .answered }
-        // Whatever this monitor has left: the peon's own may be gone. What it has not seen yet is on its way.
+        // Extend the range even if this monitor has ids left, unless an extension that the peon has not seen is already
+        // on its way.
         guard message.oldMaxID >= pendingMaxGlobalID else { return .answered }
         extendGlobalIDs()
         return .changed()
@@ -176,7 +177,7 @@ public final class AuthService: ServiceState, PaxosService {
     }
 
     public func onActive() {
-        // A monitor alone gets here while it still commits what its last process had accepted.
+        // A single monitor gets here while it is still committing a value that it accepted before a restart.
         guard paxos.state != .writingPrevious else {
             return paxos.waitForActive { [self] reason in if reason == .ready { onActive() } }
         }
@@ -186,7 +187,7 @@ public final class AuthService: ServiceState, PaxosService {
         tick()
     }
 
-    /// Makes new service keys where the old ones are about to end (`check_rotate`).
+    /// Rotates the service keys that are about to expire (`check_rotate`).
     @discardableResult
     private func rotateIfDue() -> Bool {
         var random = random
@@ -210,7 +211,7 @@ public final class AuthService: ServiceState, PaxosService {
             let used = usedPendingKeys
             if !used.isEmpty { monitor.send(MMonUsedPendingKeys(keys: used), toRank: monitor.leader) }
         }
-        // Before they run out; and again where the leader did not get it.
+        // Request ids before they run out. This also repeats a request that the leader missed.
         guard monitor.isPeon, globalIDs.last &+ preallocated / 2 >= globalIDs.maximum else { return }
         askForGlobalIDs()
     }
@@ -219,19 +220,20 @@ public final class AuthService: ServiceState, PaxosService {
         monitor.send(MMonGlobalID(oldMaxID: globalIDs.maximum), toRank: monitor.leader)
     }
 
-    /// Without any nobody could log in, not even to set the option again. So many that ids run out are never needed.
+    /// `mon_globalid_prealloc`, clamped. With too few ids no client could authenticate, even to reset the option; with
+    /// too many the id space would run out.
     private var preallocated: UInt64 {
         min(max(monitor.options.int("mon_globalid_prealloc"), 100), 1 << 32)
     }
 
-    /// Gives an id that no client has had: each monitor gives those of its own rank. This may have to wait
-    /// until more are committed; `use` gets nil if there is no quorum.
+    /// Allocates an unused global id from this monitor's share. The call may wait until more ids are committed; `use`
+    /// gets nil if there is no quorum.
     public func allocateGlobalID(_ use: @escaping (UInt64?) -> Void) {
-        // A client that was sent elsewhere must not come back here at once.
+        // A client that was sent to another monitor must not be accepted here again immediately.
         guard !monitor.isOutForTooLong else { return use(nil) }
         if let id = takeGlobalID() {
             use(id)
-            // Before they run out.
+            // Extend the range before it runs out.
             if monitor.isLeader, isWriteable, extendGlobalIDsIfDue() { proposeNow() }
             return
         }
@@ -244,7 +246,7 @@ public final class AuthService: ServiceState, PaxosService {
         }
     }
 
-    /// Up to `count` ids that no client has had, as far as they can be given at once.
+    /// Allocates up to `count` unused global ids, without waiting for a commit.
     package func spareGlobalIDs(_ count: Int) -> [UInt64] {
         guard !monitor.isOutForTooLong else { return [] }
         return (0..<count).compactMap { _ in takeGlobalID() }

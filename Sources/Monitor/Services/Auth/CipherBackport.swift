@@ -22,7 +22,7 @@ enum CipherBackport {
 }
 
 extension CommandRegistry {
-    /// The commands of a monitor at each level, with those of ``CipherBackport``.
+    /// The commands of a monitor for each release, including those of ``CipherBackport``.
     static let withCipherCommands = PerRelease { level in
         CommandRegistry(
             level: level, handlers: Monitor.allCommands, table: CipherBackport.commandTable(at: level))

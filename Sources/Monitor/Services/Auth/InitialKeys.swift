@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 
 extension KeyRing {
-    /// Adds the keys that every new cluster has (`create_initial_keys`), unless its keyring brought them:
-    /// those of the administrator and of the programs that set up daemons.
+    /// Adds the keys that every new cluster has (`create_initial_keys`), unless its keyring already has them: those of
+    /// the administrator and of the programs that set up daemons.
     mutating func addMissingInitialKeys(
         _ kind: CryptoKey.Kind, now: UTime, using random: inout some RandomNumberGenerator
     ) {

@@ -45,7 +45,7 @@ extension ConfigService {
         return finish(service, CommandReply(status: service.warning(about: name, for: who)))
     }
 
-    /// What somebody should know who expects an effect on the monitors; empty where there is nothing to say.
+    /// A warning that an option set for the monitors has no effect on them; empty if no warning applies.
     private func warning(about name: String, for who: String) -> String {
         guard let option = option(named: name), option.isUnusedByMonitor,
             who == "mon" || who.hasPrefix("mon.") || option.services == ["mon"]
@@ -53,7 +53,7 @@ extension ConfigService {
         return "\(name) is stored, and has no effect on this monitor: swift-ceph-mon doesn't use it"
     }
 
-    /// - Returns: the value in the form in which it is stored.
+    /// - Returns: the value in the format in which it is stored.
     private func check(_ value: String, for name: String) throws -> String {
         guard let option = option(named: name) else {
             throw CommandError(.invalid, "unrecognized config option '\(name)'")
@@ -91,7 +91,7 @@ extension ConfigService {
                 "must specify a valid historical version to revert to; see 'ceph config log' for a list of "
                     + "avialable configuration historical versions")
         }
-        // Back from the newest change to the one after the target: what was before it counts.
+        // Undo the changes from the newest back to the one after the target; the oldest previous value wins.
         for version in (UInt64(target)..<service.lastCommitted).reversed() {
             for (key, change) in try service.changeSet(version + 1).changes {
                 if let previous = change.previous {
@@ -127,7 +127,7 @@ extension ConfigService {
                     let value = try option.parse(text).description
                     if service.assimilate(value, of: option, in: section) { continue }
                 } catch {
-                    // What could not be read last is the answer's number if nothing is changed.
+                    // If nothing is changed, the last parse error becomes the reply's code.
                     reply.code = -error.code
                 }
                 left += "\t\(name) = \(text)\n"
@@ -139,12 +139,12 @@ extension ConfigService {
         return finish(service, reply)
     }
 
-    /// An option whose value may be taken over from a file.
+    /// An option whose value may be imported from a file.
     private func assimilable(_ name: String) -> ConfigOption? {
         option(named: name).flatMap { $0.flags.isDisjoint(with: [.noMonUpdate, .clusterCreate]) ? $0 : nil }
     }
 
-    /// Takes over one value from a file, unless another is set already.
+    /// Imports one value from a file, unless a different value is already set.
     /// - Returns: whether the configuration has it now.
     private func assimilate(_ value: String, of option: ConfigOption, in section: String) -> Bool {
         let existing = map.section(named: section)?.options.first { $0.option.name == option.name }

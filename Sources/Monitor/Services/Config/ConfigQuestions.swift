@@ -94,14 +94,14 @@ extension ConfigMap.Section {
 }
 
 extension MonMap {
-    /// Its members, as `mon_host` names them in a `ceph.conf`.
+    /// The monitors' addresses, in the format of `mon_host` in a `ceph.conf`.
     public var hostsText: String {
         monitors.map { name, info in info.publicAddresses.minimalText }.joined(separator: " ")
     }
 }
 
 extension EntityAddressVector {
-    /// A single address of msgr v1 at the old port is written in the form that old clients read.
+    /// A single address of msgr v1 at the old port is written in the format that old clients read.
     fileprivate var minimalText: String {
         guard addresses.count == 1, let only = addresses.first, only.kind == .legacy,
             only.socket.port == MonitorPort.legacy

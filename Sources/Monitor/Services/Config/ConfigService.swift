@@ -6,10 +6,10 @@ import NIOCore
 
 /// Options of all daemons and clients (src/mon/ConfigMonitor.h).
 ///
-/// What they are is kept among the keys of the ``KeyValueService``, an option a key, with a history; under the
-/// service's own prefix lies only how many changes there were.
+/// The options and their history are stored in the ``KeyValueService``, one key per option. The service's own prefix
+/// holds only the number of changes.
 public final class ConfigService: ServiceState, PaxosService {
-    /// What is configured, as of the last commit.
+    /// The configuration as of the last commit.
     public private(set) var map = ConfigMap()
     /// The stored options by key, without `config/`.
     private var current: CephMap<String, ByteBuffer> = [:]
@@ -18,10 +18,9 @@ public final class ConfigService: ServiceState, PaxosService {
     /// Values to set, and nil for options to remove, by key without `config/`. Valid while the leader has a
     /// pending state.
     var pending: CephMap<String, ByteBuffer?> = [:]
-    /// `reset to 3`
+    /// The description of the pending change, such as `reset to 3`.
     var pendingDescription = ""
-    /// Keys in a form that this release does not use. They are corrected with the next change, or on the next
-    /// tick.
+    /// Keys in a format that this release does not use. They are corrected with the next change, or on the next tick.
     private var pendingCleanup: CephMap<String, ByteBuffer?> = [:]
 
     public static var commands: [Command] { configCommands }
@@ -127,7 +126,7 @@ public final class ConfigService: ServiceState, PaxosService {
     public func shouldStashFull() -> Bool { false }
     public func proposalDelay() -> Duration? { .zero }
 
-    /// A few old versions are kept, though nobody needs any.
+    /// A few old versions are kept, though none is needed.
     public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
 
     /// Drops pending changes that would change nothing.
@@ -185,7 +184,7 @@ public final class ConfigService: ServiceState, PaxosService {
 
     private static let subscription = "config"
 
-    /// Sends a session its options if they are others than it has.
+    /// Sends a session its options if they differ from those it has.
     public func checkSubscriptions(of session: Session) {
         guard session.isAuthenticated, let wanted = session.subscriptions[Self.subscription],
             wanted.next <= lastCommitted

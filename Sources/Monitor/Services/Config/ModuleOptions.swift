@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 
 extension ConfigOption {
-    /// An option that a manager's module declares (`MgrMonitor::find_module_option`), with its whole name,
+    /// An option that a manager's module declares (`MgrMonitor::find_module_option`), with its full name,
     /// `mgr/MODULE/OPTION`.
     /// - Parameter siblings: the names of the module's options. Any others belong to Ceph itself.
     init(_ option: ModuleOption, ofModule module: String, siblings: some Collection<String>) {
@@ -28,7 +28,7 @@ extension ConfigOption {
 }
 
 extension ConfigOption.ValueType {
-    /// By `Option::type_t`.
+    /// The value types in the order of `Option::type_t`.
     fileprivate static let moduleOrder: [ConfigOption.ValueType] = [
         .uint, .int, .str, .float, .bool, .addr, .addrvec, .uuid, .size, .secs, .millisecs,
     ]
@@ -47,7 +47,7 @@ extension [String: ConfigOption] {
 }
 
 extension ConfigService {
-    /// The options of all modules of the active manager, by whole name.
+    /// The options of all modules of the active manager, by full name.
     var moduleOptions: [String: ConfigOption] {
         var found: [String: ConfigOption] = [:]
         for module in monitor.service(MgrService.self).map.availableModules {

@@ -46,7 +46,7 @@ extension HealthService {
     }
 }
 
-/// Durations as people write them (`parse_timespan` in src/common/ceph_time.cc): `90`, `1h 30m`.
+/// Parses human-readable durations (`parse_timespan` in src/common/ceph_time.cc): `90`, `1h 30m`.
 enum Timespan {
     struct Failure: Error {
         let reason: String
@@ -59,7 +59,7 @@ enum Timespan {
         (["y", "yr", "year", "years"], 31_536_000),
     ]
 
-    /// - Throws: ``Failure`` with Ceph's words.
+    /// - Throws: ``Failure`` with Ceph's error text.
     static func seconds(_ text: String) throws(Failure) -> Int64 {
         var total: Int64 = 0
         var rest = Substring(text)

@@ -1,7 +1,7 @@
 import CephTypes
 
 extension HealthService {
-    /// Who still looks for this monitor where it was.
+    /// Warns of peers that still connect to this monitor's former addresses.
     func checkFormerAddresses(_ next: inout HealthCheckMap) {
         let former = monitor.formerAddresses
         guard !former.all.isEmpty, !former.visitors.isEmpty else { return }

@@ -76,7 +76,7 @@ extension HealthService {
         }
     }
 
-    /// Clients that have taken up their global id without showing that it is theirs.
+    /// Warns of clients that have reclaimed their global id insecurely.
     private func checkReclaims(_ next: inout HealthCheckMap) {
         var detail = monitor.sessionsInOrder.filter {
             $0.authentication.session?.globalIDStatus == .reclaimInsecure
@@ -109,8 +109,8 @@ extension HealthService {
         return true
     }
 
-    /// Members of a new cluster have time to start, and newer releases give it to every new member, and to all after the
-    /// start of the leader.
+    /// Warns of monitors that are out of the quorum. A new cluster gets a grace period; newer releases also grant one
+    /// to each new monitor, and to all monitors after the leader starts.
     private func checkQuorum(_ next: inout HealthCheckMap, without missing: [Int]) {
         let (monmap, options, level) = (monitor.monmap, monitor.options, monitor.level)
         let grace = options.duration("mon_down_mkfs_grace")

@@ -4,7 +4,7 @@ import CephTypes
 /// The facts about a monitor's LevelDB store that only its daemon knows.
 package struct LevelDBStoreNote {
     var dataDirectory: String
-    /// The release of the `ceph-mon` in whose place the daemon is installed; nil if it runs under its own name.
+    /// The release of the `ceph-mon` that this daemon is installed to replace; nil if it runs under its own name.
     var replacedRelease: CephRelease?
 
     package init(dataDirectory: String, replacedRelease: CephRelease?) {

@@ -1,7 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// Monitors, or whole places of them, that cannot reach each other (`HealthMonitor::check_netsplit`): the leader may see both.
+/// Detects monitors, or whole CRUSH locations, that cannot reach each other although the leader may reach both
+/// (`HealthMonitor::check_netsplit`).
 extension HealthService {
     /// - Parameter down: the names of monitors that are out of the quorum.
     func checkNetsplits(_ next: inout HealthCheckMap, down: Set<String>) {
@@ -30,7 +31,7 @@ extension HealthService {
             count: Int64(lasting.count), detail: lasting.map { "Netsplit detected between \($0)" })
     }
 
-    /// The largest bucket that a monitor is in: its region rather than its rack; nil where nobody has said it.
+    /// The largest bucket that a monitor is in: its region rather than its rack; nil if it has no location.
     private func place(of member: MonInfo) -> String? {
         let crush = monitor.osdMap.crush
         return member.crushLocation.max {
@@ -39,7 +40,8 @@ extension HealthService {
         .value
     }
 
-    /// A stretched cluster finds its sites by the monitors' places (`check_mon_crush_loc_stretch_mode`).
+    /// Checks the monitors' CRUSH locations, by which a stretch cluster finds its sites
+    /// (`check_mon_crush_loc_stretch_mode`).
     func checkPlaces(_ next: inout HealthCheckMap) {
         let monmap = monitor.monmap
         guard monitor.level >= .tentacle, monmap.stretchModeEnabled else { return }
@@ -63,13 +65,13 @@ struct MonitorPair: Hashable {
     init(_ one: String, _ other: String) { (first, second) = (min(one, other), max(one, other)) }
 }
 
-/// What a set of separated pairs amounts to: two places, where all monitors of one miss all of the other, or else
-/// single monitors.
+/// Summarizes disconnected monitor pairs: as two locations if no monitor of one reaches any of the other, and otherwise
+/// as single monitors.
 struct Netsplits {
     /// `dc1 and dc2`, then `mon.a and mon.b`.
     let descriptions: [String]
 
-    /// - Parameter places: by monitor; those that are down are left out.
+    /// - Parameter places: the location of each monitor that is not down.
     init(pairs: [MonitorPair], places: [(name: String, place: String?)]) {
         let placeOf = Dictionary(places.map { ($0.name, $0.place) }, uniquingKeysWith: { first, _ in first })
         var members: [String: Int] = [:]

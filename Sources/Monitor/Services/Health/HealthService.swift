@@ -20,12 +20,13 @@ public final class HealthService: ServiceState, PaxosService {
 
     var quorumChecks = QuorumHealth()
     var leaderChecks = HealthCheckMap()
-    /// The leader changes the two above before they are committed. An election reverts them to these.
+    /// The committed checks. The leader changes its working copies before the commit; an election reverts them to
+    /// these.
     private var committedChecks = (quorum: QuorumHealth(), leader: HealthCheckMap())
     public private(set) var mutes: CephMap<String, HealthMute> = [:]
     var pendingMutes: CephMap<String, HealthMute> = [:]
 
-    /// The stored values that are known. Looking them up after each commit would take longer than the commit.
+    /// A cache of the stored values. Reading them after each commit would take longer than the commit.
     private var known: [String: ByteBuffer] = [:]
     /// Services' stored checks, as far as they were read since the last commit.
     private var storedChecks: [String: HealthCheckMap] = [:]
@@ -33,12 +34,12 @@ public final class HealthService: ServiceState, PaxosService {
     private var log = HealthLog()
     /// The last summary in the cluster log.
     private var lastSummary = ""
-    /// When the summary is looked at next, and when it is logged again even if nothing has changed.
+    /// When the summary is next checked, and when it is logged again even if nothing has changed.
     private var nextLook: UTime?
     private var nextSummary: UTime?
     /// Since when daemons of different versions have been running together.
     var oldVersionsSince: Duration?
-    /// When this monitor first looked at its health.
+    /// When this monitor first checked its health.
     private(set) var runningSince: Duration?
     /// Since when this leader has known of each partition between monitors.
     var netsplitsSince: [String: Duration] = [:]
@@ -56,7 +57,7 @@ public final class HealthService: ServiceState, PaxosService {
         for service in monitor.services { _ = try stored(service.name, HealthCheckMap()) }
     }
 
-    /// - Parameter changes: nil where nobody knows what is new.
+    /// - Parameter changes: the committed changes; nil if they are unknown, which clears the cache.
     func take(_ changes: CommittedChanges?) {
         if let changes { known.merge(changes.health) { $1 } } else { known = [:] }
     }
@@ -103,7 +104,7 @@ public final class HealthService: ServiceState, PaxosService {
         encodeHealth(all, into: &transaction)
     }
 
-    /// Old states are no use to anybody.
+    /// Old versions are never read, so only a few are kept.
     public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
     public func shouldStashFull() -> Bool { false }
 
@@ -115,7 +116,7 @@ public final class HealthService: ServiceState, PaxosService {
         guard let message = request.message.body as? MMonHealthChecks,
             let rank = monitor.rank(of: request.session)
         else { return .answered }
-        // The peon has looked whether anything changed.
+        // The peon reports only when its checks have changed.
         quorumChecks.checks[Int32(clamping: rank)] = message.healthChecks
         return .changed()
     }
@@ -170,7 +171,7 @@ public final class HealthService: ServiceState, PaxosService {
         monitor.options.int("mon_health_log_update_period")
     }
 
-    /// Says what changes when a service's checks become `updated`.
+    /// Logs the transitions when a service's checks change to `updated`.
     func logTransition(to updated: HealthCheckMap, of service: any PaxosService) {
         guard logs else { return }
         let others = monitor.services.filter { $0 !== service }

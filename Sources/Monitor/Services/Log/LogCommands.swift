@@ -11,7 +11,7 @@ extension LogService {
             }
             let words = try call.arguments.strings("logtext")
             let (session, environment) = (call.session, service.environment)
-            // When it came, which is before whatever else this monitor says of it.
+            // Use the arrival time, so that the entry precedes this monitor's other log lines about the command.
             let stamp = environment.now.advanced(by: call.request.received - environment.monotonicTime)
             service.addAnyway(
                 LogEntry(

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// The lines that the store keeps.
+/// Reads and writes the cluster log lines in the store.
 extension LogService {
     /// The newest lines of a channel, or of all (`*`).
     func last(_ count: Int64, level: ClogType, of channel: String) throws -> LogLast {
@@ -21,7 +21,7 @@ extension LogService {
         if version == 0, !summary.channelBounds.isEmpty, summary.tailByChannel.isEmpty {
             return try lines(of: LogChannel.cluster, last: most)
         }
-        // The counters may be damaged.
+        // The counters may be corrupt.
         let oldest = lastCommitted > most ? lastCommitted - UInt64(most) : 1
         let first = max(firstCommitted, oldest, version == .max ? version : version + 1)
         guard first <= lastCommitted else { return [] }
@@ -40,7 +40,7 @@ extension LogService {
         while number > bounds.first, lines.count < count {
             number -= 1
             let key = Self.key(channel, number)
-            // The numbers may come from a damaged summary: where the lines end, so does the search.
+            // The bounds may come from a corrupt summary, so stop at the first missing line.
             guard let value = try value(key) else { break }
             lines.append(try CephDecoder.decode(LogEntry.self, from: value, named: "logm/\(key)"))
         }
@@ -54,9 +54,9 @@ extension LogService {
 
     /// Writes each pending line under its own key, and erases the oldest of channels that have too many
     /// (`mon_log_max`).
-    /// - Returns: the version that says so.
+    /// - Returns: the log version that records these changes.
     func numberedLines(into transaction: inout StoreTransaction) -> LogVersion {
-        // The first commit of a cluster that has come to 17 takes along the lines that were in the summary so far.
+        // The first commit of a cluster upgraded to 17 migrates the lines that were in the summary so far.
         let earlier = summary.tailByChannel.values.joined().map(\.second)
         let lines = earlier.isEmpty ? pending : (pending + earlier).sorted { $0.stamp < $1.stamp }
         var ends = summary.channelBounds.mapValues(\.second)
@@ -71,7 +71,7 @@ extension LogService {
         let kept: UInt64 = monitor.options.int("mon_log_max")
         for (channel, bounds) in summary.channelBounds
         where bounds.second > bounds.first && bounds.second - bounds.first > kept {
-            // The numbers may come from a damaged summary. What is left goes with the next versions.
+            // The bounds may come from a corrupt summary, so limit the work. Later versions erase the rest.
             let begin = min(bounds.second - kept, bounds.first &+ 10_000)
             begins[channel] = begin
             for number in bounds.first..<begin { transaction.erase(name, Self.key(channel, number)) }

@@ -6,9 +6,9 @@ import NIOCore
 
 /// The cluster's log (src/mon/LogMonitor.h).
 ///
-/// A version holds the lines of one commit. Up to 16.2 `full_N` lies beside each, the summary of the version before it,
-/// from which `log last` answers and repeated lines are known. From 17 on a line has a key of its own as well, and the
-/// summary, which says which ones there are, is written now and then.
+/// A version holds the lines of one commit. Up to 16.2, each has a `full_N` with the summary of the previous version,
+/// which serves `log last` and detects duplicate lines. Since 17, each line also has its own key, and the summary,
+/// which records the range of those keys, is written only periodically.
 public final class LogService: ServiceState, PaxosService {
     public private(set) var summary = LogSummary()
     /// The lines of the next version by time, equal times in order of arrival.
@@ -16,7 +16,7 @@ public final class LogService: ServiceState, PaxosService {
     private var pendingKeys: Set<LogEntryKey> = []
     /// This monitor's own lines that wait for a quorum.
     private var unsent: [LogEntry] = []
-    /// Some of them wait for others, until this timer.
+    /// The timer that sends unsent lines which are waiting to be batched.
     private var unsentTimer: TimerID?
     private var isSendingDue = false
     /// The last version whose lines are in the log files.
@@ -95,7 +95,7 @@ public final class LogService: ServiceState, PaxosService {
         noteWrittenLines()
     }
 
-    /// Leaves a note of which lines are in the log files, by which a ceph-mon of 17 or later begins.
+    /// Records which lines are in the log files, so that a ceph-mon of 17 or later resumes from there.
     private func noteWrittenLines() {
         guard monitor.level >= .quincy, let writtenTo else { return }
         environment.writeFile("external_log_to", "\(writtenTo)\n")
@@ -106,11 +106,11 @@ public final class LogService: ServiceState, PaxosService {
         return lastCommitted > kept ? lastCommitted - kept : 0
     }
 
-    /// Lines are written down soon enough within Ceph's second.
+    /// Log lines are not urgent; Ceph's proposal interval of one second is soon enough.
     public var isAwaited: Bool { false }
 
-    /// Every member reads a version's lines and writes them down at once, and all clients wait meanwhile. With thousands
-    /// of lines, that is the longest wait in a busy cluster.
+    /// The number of pending lines that triggers a proposal. Every monitor writes a version's lines to its log files
+    /// synchronously while clients wait; with thousands of lines that is the longest stall in a busy cluster.
     static let mostLinesAtOnce = 128
 
     public func proposalDelay() -> Duration? {
@@ -129,7 +129,7 @@ public final class LogService: ServiceState, PaxosService {
         return true
     }
 
-    /// Adds a line that somebody typed. The same text twice at one moment makes two lines.
+    /// Adds a line from the `log` command without deduplication: the same text twice at one moment makes two lines.
     func addAnyway(_ entry: LogEntry) {
         pendingKeys.insert(entry.key)
         insertByTime(entry)
@@ -142,7 +142,7 @@ public final class LogService: ServiceState, PaxosService {
     }
 
     /// Adds this monitor's own lines to the next version, or sends them to the leader.
-    /// - Parameter canWait: whether that may wait for other lines, for a tick at most.
+    /// - Parameter canWait: whether the lines may wait to be batched with others, for a tick at most.
     func append(_ entries: [LogEntry], canWait: Bool = false) {
         unsent.append(contentsOf: entries)
         // A monitor without a quorum cannot keep its lines for ever, so it drops the oldest.
@@ -201,7 +201,7 @@ public final class LogService: ServiceState, PaxosService {
 
     // MARK: Subscribers
 
-    /// `log-info` and its kin: lines of a level, as they are committed (`check_sub`).
+    /// Serves `log-info` and similar subscriptions: the lines of a level, as they are committed (`check_sub`).
     public func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("log-") { tell(session, name) }

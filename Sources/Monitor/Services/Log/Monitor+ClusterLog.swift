@@ -10,7 +10,7 @@ extension Monitor {
     public func clusterLog(
         _ priority: ClogType, channel: String = LogChannel.cluster, canWait: Bool = false, _ text: String
     ) {
-        // Who reads this monitor's own log wants to see there too what it tells the cluster. Commands are too many.
+        // Copy cluster log lines to the monitor's own log. Audit lines are too numerous.
         if channel != LogChannel.audit {
             environment.log(
                 priority == .error ? -1 : 0, .none, "log_channel(\(channel)) log \(priority) : \(text)")
@@ -24,7 +24,7 @@ extension Monitor {
         service(LogService.self).append([entry], canWait: canWait)
     }
 
-    /// A line for the audit channel: who gave which command, and what became of it.
+    /// Writes an audit line with the command, its sender and its status.
     func audit(_ request: Request, _ command: Command, _ what: String) {
         guard !command.mayHoldSecrets, let given = request.givenCommand else { return }
         let changes = !command.needs.isDisjoint(with: [.write, .execute])
@@ -33,8 +33,8 @@ extension Monitor {
             request.auditLine("cmd=\(given.beginning): \(what)"))
     }
 
-    /// A line for the audit channel: what the command changes is committed. Of a command that is kept out of the log
-    /// there is still who gave it (`C_Command`).
+    /// Writes the audit line for a command whose change is committed. For a command that may hold secrets, the line
+    /// still names the sender (`C_Command`).
     func auditFinished(_ request: Request) {
         guard let isSecret = request.command?.command.mayHoldSecrets, let given = request.givenCommand else {
             return
@@ -43,14 +43,14 @@ extension Monitor {
         clusterLog(.info, channel: LogChannel.audit, request.auditLine(what))
     }
 
-    /// A line for the audit channel: what becomes of a command for this monitor's process (`Monitor::do_admin_command`).
+    /// Writes an audit line for an admin socket or `tell` command (`Monitor::do_admin_command`).
     public func auditTold(_ arguments: CommandArguments, _ fate: ToldCommandFate) {
         let prefix = arguments.prefix
         guard let command = commands[prefix], command.isTold, !["injectargs", "version"].contains(prefix)
         else {
             return
         }
-        // Probes send these every few seconds, and shall not cost a version of the log each time.
+        // Health probes send these every few seconds, which must not cost a log version each time.
         let reads = ["mon_status", "ops", "sessions"].contains(prefix)
         let given = arguments.values.sorted { $0.key < $1.key }.map(\.value.text).joined(separator: ", ")
         let values = command.mayHoldSecrets ? "…" : given
@@ -79,12 +79,12 @@ extension Request {
         return String(cephBytes: text)
     }
 
-    /// The command as its message has it; nil for one of this process.
+    /// The command message as received; nil for a request that this process made itself.
     fileprivate var givenCommand: MMonCommand? { isLocal ? nil : message.body.as(MMonCommand.self) }
 }
 
 extension String {
-    /// In brackets. A line of the log is written again with every summary, so of a long command there is the beginning.
+    /// The text in brackets, truncated if long, because a log line is rewritten with every summary.
     fileprivate var beginning: String {
         let (length, most) = (utf8.count, 4096)
         guard length > most else { return "[\(self)]" }
@@ -104,7 +104,8 @@ extension Command {
 }
 
 extension MessageEnvelope {
-    /// A request in this monitor's own log, a command in the words that people search for in Ceph's.
+    /// The description of a request for this monitor's log. Commands use ceph-mon's wording, which operators search
+    /// for.
     public var logged: String {
         guard let message = body as? MMonCommand else { return "\(type(of: body))" }
         let prefix = (try? CommandArguments(json: message.command, longest: .max))?.prefix ?? ""

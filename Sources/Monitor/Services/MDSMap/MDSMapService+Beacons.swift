@@ -2,13 +2,13 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-// Messages from metadata servers (src/mon/MDSMonitor.cc, preprocess_beacon and prepare_beacon).
+// Messages from MDS daemons (src/mon/MDSMonitor.cc, preprocess_beacon and prepare_beacon).
 
 extension MDSMapService {
     /// Answers a beacon that changes nothing. False if it changes the map or is for the leader.
     func preprocess(_ beacon: MMDSBeacon, _ request: Request) -> Bool {
         guard beacon.fsid == monitor.monmap.fsid else { return ignore(request) }
-        // A server that has no port yet is not bound.
+        // An MDS without a port has not bound its address yet.
         guard request.session.addresses.legacyOrFront.socket.port != 0 else { return ignore(request) }
         guard monitor.isLeader else { return false }
         guard let info = map.info(ofGID: beacon.globalID), let epoch = map.effectiveEpoch(of: info.globalID)
@@ -38,7 +38,7 @@ extension MDSMapService {
         return false
     }
 
-    /// Lets a message lie.
+    /// Drops a message without a reply.
     private func ignore(_ request: Request) -> Bool {
         monitor.endWithoutReply(request)
         return true
@@ -58,8 +58,8 @@ extension MDSMapService {
                 features: CephFeatures.all.rawValue))
     }
 
-    /// Sends an empty map, which tells a server that it was removed and makes it start anew. The map names no
-    /// file system: which one it was is not known any more.
+    /// Sends an empty map, which tells an MDS that it was removed and makes it respawn. The map names no file system,
+    /// because that is no longer known.
     private func sendNullMap(to request: Request) {
         monitor.reply(to: request, message(MDSMap.null))
     }
@@ -79,7 +79,7 @@ extension MDSMapService {
         }
     }
 
-    /// Whether a beacon may make a server fail, which then has to be blocklisted.
+    /// Whether a beacon may fail an MDS, which then has to be blocklisted.
     private func mayFailSomebody(_ beacon: MMDSBeacon) -> Bool {
         if beacon.state == .boot { return pending.info(named: beacon.name) != nil }
         guard let info = pending.info(ofGID: beacon.globalID) else { return false }
@@ -95,7 +95,7 @@ extension MDSMapService {
         }
     }
 
-    /// Adds a new server, which replaces one of the same name.
+    /// Adds a new MDS, which replaces one of the same name.
     private func boot(_ beacon: MMDSBeacon, _ request: Request) -> Bool {
         if settings.enforcesUniqueNames {
             while let existing = pending.info(named: beacon.name), existing.globalID != beacon.globalID {
@@ -120,7 +120,7 @@ extension MDSMapService {
         return true
     }
 
-    /// - Returns: false if the server is told to start anew.
+    /// - Returns: false if the MDS must respawn.
     private func update(_ beacon: MMDSBeacon) -> Bool {
         let gid = beacon.globalID
         guard let info = pending.info(ofGID: gid) else {
@@ -167,8 +167,8 @@ extension MDSMapService {
         for gid in pending.stop(info.globalID) + [info.globalID] { forget(gid) }
     }
 
-    /// Marks a rank as damaged, so that no server gets it until it is repaired. The report may come from a
-    /// standby-replay server.
+    /// Marks a rank as damaged, so that no MDS gets it until it is repaired. The report may come from a standby-replay
+    /// daemon.
     private func markDamaged(_ info: MDSInfo) {
         guard let fscid = pending.roles[info.globalID], let map = pending.filesystems[fscid]?.mdsMap,
             let holder = map.info(ofRank: info.rank)
@@ -197,7 +197,7 @@ extension MDSMapService {
         let session = request.session
         monitor.clusterLog(.debug, "\(session.name) \(session.addresses) \(beacon.state)")
         if beacon.state == .stopped {
-            // The server is out of the map, so its subscription does not bring the map.
+            // The MDS is no longer in the map, so its subscription would not deliver one.
             sendNullMap(to: request)
         } else {
             answer(beacon, epoch: map.epoch, request)
@@ -213,7 +213,7 @@ extension MDSMapService {
         return false
     }
 
-    /// Notes to which ranks a server moves parts of the tree.
+    /// Records the ranks to which an MDS exports subtrees.
     func prepare(_ load: MMDSLoadTargets) -> RequestOutcome {
         guard let fscid = pending.roles[load.globalID], fscid != MDSInfo.none else { return .answered }
         pending.modifyDaemon(load.globalID) { $0.exportTargets = load.targets }
@@ -222,13 +222,13 @@ extension MDSMapService {
 }
 
 extension FSMap {
-    /// The epoch of the map that a server has to know.
+    /// The epoch of the map that an MDS has to know.
     fileprivate func effectiveEpoch(of gid: UInt64) -> UInt32? {
         guard let fscid = roles[gid] else { return nil }
         return fscid == MDSInfo.none ? standbyEpochs[gid] : filesystems[fscid]?.mdsMap.epoch
     }
 
-    /// The file system that a server prefers.
+    /// The file system that an MDS prefers.
     fileprivate func fscid(wantedBy beacon: MMDSBeacon) -> Int32 {
         guard !beacon.fsName.isEmpty else { return MDSInfo.none }
         return filesystem(named: beacon.fsName)?.fscid ?? MDSInfo.none
@@ -236,10 +236,10 @@ extension FSMap {
 }
 
 extension MDSInfo {
-    /// The server's name in the cluster log.
+    /// The daemon's name in the cluster log.
     var humanName: String { "daemon mds.\(name)" }
 
-    /// Whether a server may report this state now. No server takes or gives up a rank by itself.
+    /// Whether an MDS may report this state now. No MDS takes or gives up a rank by itself.
     fileprivate func mayBecome(_ next: MDSState) -> Bool {
         if next == .doesNotExist { return true }
         switch state {
@@ -251,7 +251,7 @@ extension MDSInfo {
 }
 
 extension MDSHealth {
-    /// Whether both have the same complaints. Numbers in the metadata may differ.
+    /// Whether both report the same health metrics. Numbers in the metadata may differ.
     fileprivate func says(sameAs other: MDSHealth) -> Bool {
         metrics.elementsEqual(other.metrics) {
             $0.type == $1.type && $0.severity == $1.severity && $0.message == $1.message

@@ -1,18 +1,18 @@
 import CephEncoding
 import CephTypes
 
-// Removing servers from the map (src/mon/MDSMonitor.cc, fail_mds_gid and drop_mds).
+// Removing MDS daemons from the map (src/mon/MDSMonitor.cc, fail_mds_gid and drop_mds).
 
 extension MDSMapService {
-    /// Blocklists a server, so that it cannot write for a while.
+    /// Blocklists an MDS, so that it cannot write for a while.
     /// - Returns: the epoch of the OSD map with the entry.
     func blocklist(_ info: MDSInfo) -> UInt32 {
         let until = environment.now.advanced(by: settings.blocklistInterval)
         return osdMaps.blocklist(info.addresses, until: until)
     }
 
-    /// Removes a server from the map. If it holds a rank it must not write any more, so it is blocklisted:
-    /// the OSD map must be writeable, and the caller proposes it.
+    /// Removes an MDS from the map. If it holds a rank it must not write any more, so it is blocklisted: the OSD map
+    /// must be writeable, and the caller proposes it.
     /// - Returns: whether the OSD map was changed.
     @discardableResult
     func failDaemon(_ gid: UInt64) -> Bool {
@@ -25,13 +25,13 @@ extension MDSMapService {
         return epoch != 0
     }
 
-    /// Forgets the leader's data about a server.
+    /// Forgets the leader's data about an MDS.
     func forget(_ gid: UInt64) {
         lastBeacons.removeValue(forKey: gid)
         pendingHealth.removeValue(forKey: gid)
     }
 
-    /// Removes a silent server from the map, if it is a standby or if another takes its rank.
+    /// Removes a laggy MDS from the map, if it is a standby or if a replacement takes its rank.
     /// - Returns: whether it was removed, and whether the OSD map was changed.
     func drop(_ info: MDSInfo, for replacement: MDSInfo?) -> (isGone: Bool, changesOSDMap: Bool) {
         guard !info.isFrozen, let fscid = pending.roles[info.globalID] else { return (false, false) }

@@ -51,8 +51,8 @@ extension MDSMapService {
             fsName: mdsMap.fsName)
     }
 
-    /// A server gets the map of its own file system. A client gets the one that it names, or the default one;
-    /// nil if there is none.
+    /// An MDS gets the map of its own file system. A client gets the one that it names, or the default one; nil if
+    /// there is none.
     private func mdsMap(for session: Session, named name: String, in map: FSMap) -> MDSMap? {
         if session.name.type == .mds { return mdsMap(forServer: session, in: map) }
         let suffix = name.dropFirst("mdsmap.".count)
@@ -85,7 +85,7 @@ extension FSMap {
 }
 
 extension FSMap {
-    /// Without the file systems that a session's key does not name, if it names any.
+    /// The map restricted to the file systems that a session's capabilities name, if they name any.
     func visible(to session: Session) -> FSMap {
         var visible = self
         visible.filter(allowed: session.caps.allowedFileSystems)

@@ -30,7 +30,7 @@ extension MDSMapService {
 
     // MARK: Beacons
 
-    /// Marks silent servers, and takes their ranks away.
+    /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
     private func checkBeacons(_ work: inout TickWork) {
         let now = environment.monotonicTime
         forgiveDelays(at: now)
@@ -49,21 +49,21 @@ extension MDSMapService {
         for info in silent { replaceSilent(info.globalID, &work) }
     }
 
-    /// After a long time without a tick (a slow election or a slow host), no server counts as silent yet.
+    /// After a long time without a tick (a slow election or a slow host), no MDS counts as laggy yet.
     private func forgiveDelays(at now: Duration) {
         guard let lastTick, now - lastTick > settings.beaconGrace - settings.beaconInterval else { return }
         environment.log(1, .mon, "mds: resetting beacon timeouts: no tick for \(now - lastTick)")
         for gid in lastBeacons.keys { lastBeacons[gid]?.time = now }
     }
 
-    /// Whether any server was heard of lately. If none was, silence means nothing.
+    /// Whether any MDS has sent a beacon recently. If none has, the fault may be the monitor's.
     private func othersAreHeard(at now: Duration) -> Bool {
         let latest = lastBeacons.values.map(\.time).max() ?? .zero
         return now - latest < max(settings.beaconInterval, settings.beaconGrace * 0.5)
     }
 
     private func silentDaemons(at now: Duration) -> [MDSInfo] {
-        // A server may be connected to a monitor that is outside the quorum now.
+        // An MDS may be connected to a monitor that is outside the quorum now.
         let isMonitorDown = monitor.quorum.count < monitor.monmap.count
         let isNewQuorum = now - monitor.quorumSince < settings.beaconMonitorDownGrace
         let grace =
@@ -74,7 +74,7 @@ extension MDSMapService {
     }
 
     private func replaceSilent(_ gid: UInt64, _ work: inout TickWork) {
-        // The server before this one may have changed its state.
+        // Handling the previous MDS may have changed this one's state.
         guard let info = pending.info(ofGID: gid), let fscid = pending.roles[gid] else { return }
         let role = MDSRole(fscid: fscid, rank: info.rank)
         let dropped = drop(info, for: info.rank >= 0 ? pending.replacement(for: role) : nil)
@@ -87,8 +87,8 @@ extension MDSMapService {
 
     // MARK: Affinity
 
-    /// Replaces servers that prefer another file system by standbys that prefer this one, one in each file
-    /// system at a time.
+    /// Replaces MDS daemons that prefer another file system by standbys that prefer this one, one in each file system
+    /// at a time.
     private func checkAffinity(_ work: inout TickWork) {
         guard osdMaps.isWriteable else { return }
         for fscid in pending.filesystems.keys {
@@ -118,7 +118,7 @@ extension MDSMapService {
             .info,
             "Dropping low affinity \(isFollower ? "standby-replay" : "active") \(info.humanName)"
                 + " in favor of higher affinity standby.")
-        // A new standby-replay server is chosen with the other standbys, at the end of the tick.
+        // A new standby-replay daemon is chosen with the other standbys, at the end of the tick.
         work.note(isFollower ? (true, failDaemon(info.globalID)) : drop(info, for: better))
     }
 
@@ -169,7 +169,7 @@ extension MDSMapService {
         return followRanks(of: fscid) || isChanged
     }
 
-    /// Assigns standby-replay servers, but not while the file system recovers: journals may be moving.
+    /// Assigns standby-replay daemons, but not while the file system recovers: journals may be moving.
     private func followRanks(of fscid: Int32) -> Bool {
         var isChanged = false
         while let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,

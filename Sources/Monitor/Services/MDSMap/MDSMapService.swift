@@ -4,7 +4,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// File systems and their metadata servers (src/mon/MDSMonitor.h).
+/// File systems and their MDS daemons (src/mon/MDSMonitor.h).
 ///
 /// | prefix | holds |
 /// | --- | --- |
@@ -12,14 +12,14 @@ import NIOCore
 /// | `mds_health` | each server's complaints, by global id |
 /// | `mds_metadata` | `last_metadata`: each server's metadata, by global id |
 ///
-/// Servers send beacons. The leader gives ranks to those that stand by, and takes them away from those that are
-/// silent.
+/// MDS daemons send beacons. The leader assigns ranks to standbys, and takes ranks away from daemons whose beacons
+/// stop.
 public final class MDSMapService: ServiceState, PaxosService {
     static let healthPrefix = "mds_health"
     static let metadataPrefix = "mds_metadata"
     static let metadataKey = "last_metadata"
 
-    /// The last beacon of a server.
+    /// The last beacon of an MDS.
     struct Beacon {
         var time: Duration
         var sequence: UInt64
@@ -27,7 +27,7 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     /// The committed map.
     public private(set) var map = FSMap()
-    /// The stored complaints of the map's servers, by global id.
+    /// The stored health metrics of the map's MDS daemons, by global id.
     private(set) var health: CephMap<UInt64, MDSHealth> = [:]
 
     /// The leader's next map.
@@ -36,7 +36,7 @@ public final class MDSMapService: ServiceState, PaxosService {
     private var pendingMetadata = MDSMetadata()
     private var isMetadataChanged = false
 
-    // Known to the leader only, and not stored.
+    // The last beacon of each MDS. Known to the leader only, and not stored.
     var lastBeacons: CephMap<UInt64, Beacon> = [:]
     var lastTick: Duration?
 
@@ -86,7 +86,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         }
     }
 
-    /// The metadata that servers sent when they booted. It is read anew each time, because another leader may
+    /// The metadata that MDS daemons sent when they booted. It is read again each time, because another leader may
     /// write it without a new map.
     func storedMetadata() throws -> MDSMetadata {
         guard let value = try encodedMetadata else { return MDSMetadata() }
@@ -96,7 +96,7 @@ public final class MDSMapService: ServiceState, PaxosService {
     private var encodedMetadata: ByteBuffer? {
         get throws { try store.value(of: StoreKey(Self.metadataPrefix, Self.metadataKey)) }
     }
-    /// Whether any server has ever booted.
+    /// Whether any MDS has ever booted.
     var hasStoredMetadata: Bool { get throws { try encodedMetadata != nil } }
 
     public func dumpReport(to formatter: inout CephFormatter) { dump(map, to: &formatter) }
@@ -125,7 +125,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         }
     }
 
-    /// Stores the metadata of a server that boots.
+    /// Stores the metadata of an MDS that boots.
     func updateMetadata(of gid: UInt64, _ metadata: CephMap<String, String>) {
         guard !metadata.isEmpty else { return }
         pendingMetadata.servers[gid] = DaemonMetadata(metadata)
@@ -181,7 +181,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         return max(floor, lastCommitted - most)
     }
 
-    /// Each version is a whole map.
+    /// Each version is a full map.
     public func shouldStashFull() -> Bool { false }
 
     // MARK: Messages

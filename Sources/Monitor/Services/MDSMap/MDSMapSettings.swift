@@ -4,15 +4,15 @@ import CephTypes
 struct MDSMapSettings {
     let options: MonitorOptions
 
-    /// How long a server may be silent before it is replaced.
+    /// How long an MDS may go without a beacon before it is replaced.
     var beaconGrace: Duration { options.duration("mds_beacon_grace") }
-    /// How often servers send beacons.
+    /// How often MDS daemons send beacons.
     var beaconInterval: Duration { options.duration("mds_beacon_interval") }
-    /// The same while the server may be connected to a monitor outside the quorum.
+    /// The grace period while an MDS may be connected to a monitor outside the quorum.
     var beaconMonitorDownGrace: Duration { options.duration("mds_beacon_mon_down_grace") }
-    /// How long a failed server is blocklisted.
+    /// How long a failed MDS is blocklisted.
     var blocklistInterval: Duration { options.duration("mon_mds_blocklist_interval") }
-    /// Whether a server that boots replaces the one of the same name.
+    /// Whether an MDS that boots replaces the one of the same name.
     var enforcesUniqueNames: Bool { options.bool("mds_enforce_unique_name") }
     /// The number of versions to keep.
     var maxEpochs: UInt64 { options.int("mon_max_mdsmap_epochs") }

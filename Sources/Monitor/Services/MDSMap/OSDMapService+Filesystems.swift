@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// Changes of file systems to the OSD map. They go into the pending increment of its service, which must be
+// Changes that file systems make to the OSD map. They go into the pending incremental of its service, which must be
 // writeable; the caller then asks for a proposal (`proposeNow`).
 
 extension OSDMapService {
@@ -15,7 +15,7 @@ extension OSDMapService {
         }
     }
 
-    /// A metadata pool is small but important, so it gets several placement groups from the beginning.
+    /// A metadata pool is small but important, so it gets several PGs from the beginning.
     func prepareMetadataPool(_ pool: Int64) {
         let options: [(String, PoolOptions.Value)] = [
             ("recovery_priority", .int(5)), ("pg_num_min", .int(16)), ("pg_autoscale_bias", .double(4)),

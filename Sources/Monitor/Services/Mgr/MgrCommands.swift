@@ -191,9 +191,9 @@ extension MgrService {
         return ""
     }
 
-    /// `mgr set down true` ends the active manager, and no other follows until it is `false` again.
+    /// `mgr set down true` fails the active manager, and no standby takes over until it is `false` again.
     private func setVariable(_ call: CommandCall) throws -> RequestOutcome {
-        // Ceph's own monitor never answers a mistake here.
+        // ceph-mon never replies to an invalid variable here.
         guard try call.arguments.string("var") == "down" else {
             throw CommandError(.invalid, "Invalid variable")
         }

@@ -6,7 +6,7 @@ import NIOCore
 /// Subscriptions of managers and their clients: the map whenever it changes, and every few seconds a digest
 /// of the cluster's state.
 extension MgrService {
-    /// Sends a session what it does not have yet (`check_sub`).
+    /// Sends a session the manager map and the digests that it lacks (`check_sub`).
     public func checkSubscriptions(of session: Session) {
         if var subscription = session.subscriptions["mgrmap"], subscription.next <= UInt64(map.epoch) {
             monitor.push(MMgrMap(map: map), to: session)
@@ -22,7 +22,7 @@ extension MgrService {
         if digestTimer == nil { sendDigests() }
     }
 
-    /// Managers are told at once when something is wrong that was not, or the other way round.
+    /// Sends digests immediately when the health checks change.
     public func postPaxosUpdate() {
         guard digestTimer != nil, isActive else { return }
         if monitor.service(HealthService.self).report.checks != toldHealth { sendDigests() }

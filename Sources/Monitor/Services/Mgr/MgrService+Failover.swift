@@ -9,14 +9,14 @@ extension MgrService {
     /// Whether the clients of the old manager can be blocklisted now.
     var canBlocklist: Bool { osdMapService.isWriteable }
 
-    /// Looks who was not heard of for too long (`mon_mgr_beacon_grace`).
+    /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
     public func tick() {
         guard isWriteable else { return }
         let now = environment.monotonicTime
         let grace = monitor.options.duration("mon_mgr_beacon_grace")
         let period = monitor.options.duration("mgr_tick_period")
         if let lastTick, now - lastTick > grace - period {
-            // This monitor, or a long election, was the slow one.
+            // The delay was caused by this monitor or by a long election, not by the managers.
             for gid in lastBeacons.keys { lastBeacons[gid] = now }
         }
         lastTick = now

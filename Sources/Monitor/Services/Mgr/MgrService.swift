@@ -70,7 +70,7 @@ public final class MgrService: ServiceState, PaxosService {
         if !stored.isEmpty { storedCommands = stored }
     }
 
-    /// Modules that are a fixed part of the manager, by the manager's release, as monitors of this level list them.
+    /// Modules that are a fixed part of the manager, by the manager's release, as monitors of this release list them.
     private var alwaysOnModules: CephMap<UInt32, CephSet<String>> {
         let common = ["balancer", "crash", "devicehealth", "progress", "rbd_support", "status", "volumes"]
         let later = CephSet(common + ["orchestrator", "pg_autoscaler", "telemetry"])

@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 
 extension MgrMap {
-    /// `ceph mgr module ls` for people, since 17: which modules are on.
-    /// - Parameter release: of the monitors: which modules are always on depends on it.
+    /// The plain-text table of `ceph mgr module ls`, since 17.
+    /// - Parameter release: the monitors' release, which determines the always-on modules.
     func moduleTable(for release: CephRelease) -> String {
         let alwaysOn = alwaysOnModules(for: release)
         var table = TextTable()

@@ -1,8 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// How available each pool was (`MgrStatMonitor::calc_pool_availability`). The leader counts when the manager reports, so
-/// the result is committed with the report that it comes from, and every member can answer.
+/// Tracks the availability of each pool (`MgrStatMonitor::calc_pool_availability`). The leader counts when the manager
+/// reports, so the result is committed with the report that it comes from, and every member can answer.
 extension MgrStatService {
     static let availabilityCommands: [Command] = [
         .read("osd pool availability-status") { (service: MgrStatService, call) in

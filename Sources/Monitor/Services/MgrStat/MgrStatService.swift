@@ -4,9 +4,9 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// What the manager reports: the digest of the PG map, the service map, progress (src/mon/MgrStatMonitor.h).
+/// Stores the manager's reports: the digest of the PG map, the service map, progress (src/mon/MgrStatMonitor.h).
 public final class MgrStatService: ServiceState, PaxosService {
-    /// As they are committed.
+    /// The committed state.
     public private(set) var digest = PGMapDigest()
     public private(set) var serviceMap = ServiceMap()
     public private(set) var progressEvents: CephMap<String, ProgressEvent> = [:]
@@ -17,9 +17,9 @@ public final class MgrStatService: ServiceState, PaxosService {
 
     var pending = MgrStat()
     private var pendingChecks = HealthCheckMap()
-    /// False from the time when nobody wanted the pools' time counted until it is counted again.
+    /// False from when availability tracking is disabled until it next runs.
     var hasTrackedPools = true
-    /// When the pools' time was last counted, by this monitor's own clock.
+    /// When pool availability was last updated, by this monitor's own clock.
     var lastTracking: Duration?
 
     public static var commands: [Command] { availabilityCommands }
@@ -65,7 +65,7 @@ public final class MgrStatService: ServiceState, PaxosService {
         encodeHealth(pendingChecks, into: &transaction)
     }
 
-    /// Old states are no use to anybody.
+    /// Old versions are never read, so only a few are kept.
     public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
     public func shouldStashFull() -> Bool { false }
 

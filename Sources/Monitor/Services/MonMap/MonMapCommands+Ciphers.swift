@@ -24,7 +24,7 @@ extension MonMapService {
         return .propose(CommandReply())
     }
 
-    /// At least one. Ceph takes none too; but then nobody could log in to undo it.
+    /// Parses at least one cipher. Ceph also accepts none, but then no client could authenticate to undo the change.
     private static func kinds(_ arguments: CommandArguments) throws -> [CryptoKey.Kind] {
         guard let kinds = [CryptoKey.Kind](names: try arguments.string("value") ?? ""), !kinds.isEmpty else {
             throw CommandError(.invalid, "(22) Invalid argument")

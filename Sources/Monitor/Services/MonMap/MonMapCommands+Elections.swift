@@ -9,7 +9,7 @@ extension MonMapService {
                 "classic": .classic, "disallow": .disallow, "connectivity": .connectivity,
             ]
             try service.requirePinging("changing election strategies")
-            // Without scores of connections a lost site could take the other one along.
+            // Without connectivity scores, losing one site could bring down the other.
             guard !service.pending.stretchModeEnabled else {
                 throw CommandError(
                     .invalid,

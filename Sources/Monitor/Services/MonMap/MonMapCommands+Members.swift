@@ -40,7 +40,7 @@ extension MonMapService {
         },
     ]
 
-    /// An answer that changes nothing, which is no reason to propose anything.
+    /// A reply for a command that changes nothing and needs no proposal.
     static func unchanged(_ status: String = "") -> RequestOutcome {
         .reply(CommandReply(status: status, text: ""))
     }
@@ -49,7 +49,7 @@ extension MonMapService {
         guard pending.contains(name) else { throw CommandError(.noEntry, "mon.\(name) does not exist") }
     }
 
-    /// `datacenter=dc1` and the like; words without `=` are skipped.
+    /// Parses words such as `datacenter=dc1`; words without `=` are skipped.
     static func location(_ words: [String]) throws -> CephMap<String, String> {
         var location: CephMap<String, String> = [:]
         for word in words {
@@ -105,7 +105,8 @@ extension MonMapService {
         return .propose(CommandReply(status: "adding mon.\(name)(\(facts))", text: ""))
     }
 
-    /// A port serves one protocol of one monitor. Whoever is given it second can never start, and still counts for the majority.
+    /// Checks that no address is used twice. A monitor with a duplicate address could never start, but would still
+    /// count toward the majority.
     private func requireFreePorts(_ addresses: [EntityAddress], for name: String) throws {
         var seen: Set<CephEncoding.SocketAddress> = []
         for address in addresses {
@@ -119,7 +120,7 @@ extension MonMapService {
         }
     }
 
-    /// 0.0.0.0 and :: are places to listen at. Whoever looked for the monitor there would find himself.
+    /// Rejects the wildcard addresses 0.0.0.0 and ::. A peer that connected to them would reach its own host.
     private static func requireHost(_ address: EntityAddress) throws {
         guard address.socket.isBlank else { return }
         throw CommandError(.invalid, "nobody can reach a monitor at \(address): give the address of its host")
@@ -188,8 +189,8 @@ extension MonMapService {
         return .propose(CommandReply(status: status, text: ""))
     }
 
-    /// Moves a cluster up whose monitors are all of this program, which work at any release. (With one of Ceph's own
-    /// among them the cluster follows that one by itself.)
+    /// Raises the release of a cluster whose monitors all run swift-ceph-mon, which supports every release. A cluster
+    /// that includes a ceph-mon follows that monitor's release automatically.
     private func raiseLevel(to release: CephRelease, _ status: String) throws -> RequestOutcome {
         let absent = monitor.monmap.ranks.filter { !monitor.quorumNames.contains($0) }
         guard absent.isEmpty else {
@@ -211,7 +212,7 @@ extension MonMapService {
             throw CommandError(.invalid, "failed to parse addrs '\(text)'")
         }
         let addresses = given.addresses.map { address in
-            // Peers compare addresses: with one that names no protocol they would never find the monitor.
+            // Peers compare addresses, and would never match one that names no protocol.
             var address = address.kind == .any ? address.with(kind: .msgr2) : address
             address.nonce = 0
             return address

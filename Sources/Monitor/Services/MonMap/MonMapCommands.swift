@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Questions about the monmap.
+/// Read-only commands for the monmap.
 extension MonMapService {
     static let readCommands: [Command] = [
         .read("mon dump") { (service: MonMapService, call) in
@@ -76,7 +76,7 @@ extension MonMapService {
 
     private func features(_ call: CommandCall, withValues: Bool) -> String {
         let map = monitor.monmap
-        // All that a release supports is persistent.
+        // All features that a release supports are persistent.
         let supported = MonFeatures.supported(by: call.level).union(map.persistentFeatures)
         guard call.style != nil else {
             func line(_ name: String, _ features: MonFeatures) -> String {
@@ -112,7 +112,7 @@ extension MonMapService {
         }
     }
 
-    /// Makes features permanent that the whole quorum has and every monitor knows (`apply_mon_features`).
+    /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
     func adoptQuorumFeatures() {
         guard isWriteable, monitor.quorum.count >= monitor.monmap.count else { return }
         let features = pending.persistentFeatures.union(monitor.quorumMonFeatures)

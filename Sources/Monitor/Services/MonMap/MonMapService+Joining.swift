@@ -2,21 +2,21 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// Where a monitor was started, which the monmap takes over once: then `mon set_location` counts.
+/// The CRUSH location given at startup. The monmap adopts it once; after that `mon set_location` applies.
 struct OwnPlace {
     var location: CephMap<String, String> = [:]
-    /// Whether the monmap has not had it yet.
+    /// Whether the monmap has yet to adopt the location.
     var isDue = false
 }
 
 extension Monitor {
-    /// Takes `datacenter=east` and the like as this monitor's place, which the monmap is to have.
+    /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
     public func takePlace(_ words: [String]) throws {
         ownPlace.location = words.isEmpty ? [:] : try MonMapService.location(words)
         ownPlace.isDue = !words.isEmpty && monmap.monitors[name]?.crushLocation != ownPlace.location
     }
 
-    /// Follows the monmap, by which it lives now.
+    /// Updates the monitor's state after its monmap has changed.
     func mapChanged(from old: MonMap) {
         if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { levelChanged() }
         // The map may come from a peer's probe reply, without a commit.
@@ -29,7 +29,7 @@ extension Monitor {
 extension MonMapService {
     public func handles(_ message: any CephMessage) -> Bool { message is MMonJoin }
 
-    /// True where the map says so already, or the sender may not ask.
+    /// Returns true if the map already matches the request, or the sender is not allowed to make it.
     public func preprocess(_ request: Request) throws -> Bool {
         guard let join = request.message.body as? MMonJoin else { return true }
         guard join.fsid == monitor.monmap.fsid, !join.addresses.addresses.isEmpty else { return true }
@@ -53,7 +53,7 @@ extension MonMapService {
         return names.lazy.compactMap { map.monitors[$0]?.crushLocation }.first { !$0.isEmpty } ?? [:]
     }
 
-    /// Puts it into the map: under its name, and at its addresses, which no other keeps.
+    /// Adds the monitor to the map under its name and addresses. No other monitor keeps those addresses.
     public func prepare(_ request: Request) throws -> RequestOutcome {
         guard let join = request.message.body as? MMonJoin else { return .answered }
         environment.log(0, .mon, "adding/updating mon.\(join.name) at \(join.addresses)")

@@ -4,9 +4,9 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Which monitors there are (src/mon/MonmapMonitor.h).
+/// The monmap service (src/mon/MonmapMonitor.h).
 public final class MonMapService: ServiceState, PaxosService {
-    /// The map to be; valid while the leader has a pending state.
+    /// The next map; valid while the leader has a pending state.
     public var pending = MonMap()
 
     public static var commands: [Command] {
@@ -41,7 +41,7 @@ public final class MonMapService: ServiceState, PaxosService {
         pending.ciphers = monitor.service(AuthService.self).initialCiphers ?? pending.ciphers
         pending.lastChanged = pending.created
         pending.minMonRelease = monitor.level
-        // Without them, the map gets them once all its monitors are in the quorum, as after an upgrade.
+        // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
         if !monitor.options.bool("mon_debug_no_initial_persistent_features") {
             pending.persistentFeatures = .supported(by: monitor.level)
         }
@@ -97,9 +97,9 @@ public final class MonMapService: ServiceState, PaxosService {
         formatter.ints("quorum", each: "mon", monitor.quorum.sorted())
     }
 
-    /// Each change is committed, and the remaining monitors have elected anew, before the next one is
-    /// considered. Majorities of two successive maps have a member in common only if they differ by one
-    /// monitor (`MonmapMonitor::should_propose`).
+    /// Each change is committed, and the remaining monitors have held a new election, before the next one is
+    /// considered. Majorities of two successive maps have a member in common only if they differ by one monitor
+    /// (`MonmapMonitor::should_propose`).
     public func proposalDelay() -> Duration? { .zero }
     public var gathersChanges: Bool { false }
 }

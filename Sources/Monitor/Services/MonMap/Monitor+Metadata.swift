@@ -6,7 +6,7 @@ import MonitorStore
 extension Monitor {
     /// `MONITOR_STORE_PREFIX`
     private static let metadataKey = StoreKey("monitor_store", "last_metadata")
-    /// Where a monitor's metadata says that it is one of this program.
+    /// The metadata key that identifies a monitor as swift-ceph-mon.
     static let programKey = "monitor_program"
 
     /// Metadata of this process, its host and its addresses (`collect_metadata`).
@@ -26,7 +26,7 @@ extension Monitor {
         return try CephDecoder.decode(MonitorMetadata.self, from: value, named: "\(Self.metadataKey)")
     }
 
-    /// The host of this monitor, as it said when it last joined a quorum.
+    /// The host of this monitor, as reported when it last joined a quorum.
     package var committedHostname: String? {
         guard let rank = monmap.ranks.firstIndex(of: name) else { return nil }
         return (try? storedMonitorMetadata())?.monitors[Int32(clamping: rank)]?["hostname"]

@@ -1,14 +1,14 @@
 import CephEncoding
 import CephTypes
 
-/// `nvme-gw …`
+/// The `nvme-gw` commands.
 extension NVMeofService {
     static let gatewayCommands: [Command] =
         [
             .read("nvme-gw show") { (service: NVMeofService, call) in
                 let key = try key(call)
                 let gateways = service.map.groups[key]?.gateways.values ?? []
-                // Gateways move namespaces to one ANA group after the other.
+                // Gateways rebalance namespaces into one ANA group at a time, in rotation.
                 let turn = Int(service.environment.now.seconds / 60) % max(1, gateways.count)
                 let next = gateways.isEmpty ? nil : gateways[turn].groupID &+ 1
                 return call.object { service.map.dump(key, rebalanced: next, to: &$0) }
@@ -90,7 +90,7 @@ extension NVMeofService {
         GroupKey(try call.arguments.string("pool") ?? "", try call.arguments.string("group") ?? "")
     }
 
-    /// An empty one is a location too.
+    /// The command's location. An empty string is a valid location.
     private static func location(_ call: CommandCall) throws -> String {
         try call.arguments.string("location") ?? ""
     }
@@ -100,7 +100,7 @@ extension NVMeofService {
             return
         }
         let place = Place(group: key, name: name)
-        // Its clients are not shut out while they still write.
+        // Delay the failover, so that its clients are not blocklisted while they still write.
         if gateway.availability == .available { keepQuiet(key, for: .seconds(5)) }
         let wasServing = watched[place]?.lastBeacon != nil
         change(key) { change in

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// What operators do with the gateways of a group.
+/// Operator commands on the gateways of a group.
 extension NVMeofGroupChange {
     /// `MAX_SUPPORTED_ANA_GROUPS`
     private static let mostGateways = 16
@@ -16,7 +16,7 @@ extension NVMeofGroupChange {
             gateways[name]?.hasStarted = true
             return true
         }
-        // A gateway that is going leaves its ANA group, and the namespaces in it, to the next one.
+        // A gateway that is being deleted passes its ANA group and namespaces to the new gateway.
         if let (old, heir) = gateways.first(where: { $0.value.availability == .deleting }) {
             gateways.removeValue(forKey: old)
             timers.removeValue(forKey: old)
@@ -47,16 +47,15 @@ extension NVMeofGroupChange {
         timers[name, default: NVMeofTimers.Gateway()].timers[group] = NVMeofTimers.Timer()
     }
 
-    /// Takes a gateway out of service. It stays in the map until its ANA group has no namespaces any more, which the
-    /// other gateways see to.
+    /// Takes a gateway out of service. It stays in the map until its ANA group has been emptied by the other gateways.
     mutating func beginDeletion(of name: String) {
         gateways[name]?.availability = .deleting
-        // Nobody is left to tell of namespaces.
+        // No gateway is left to report namespaces.
         guard gateways.allSatisfy({ $0.value.availability == .deleting }) else { return }
         for name in gateways.keys { remove(name) }
     }
 
-    /// Removes a gateway that is going once nothing is in its ANA group.
+    /// Removes a gateway that is being deleted once its ANA group has no namespaces.
     /// - Returns: whether one was removed; one at a time.
     mutating func finishDeletion() -> Bool {
         let offered = gateways.first { $0.value.availability == .available && !$0.value.subsystems.isEmpty }
@@ -96,7 +95,7 @@ extension NVMeofGroupChange {
         forgetUnusedLocation(old)
     }
 
-    /// Declares that a location is lost: its gateways get nothing until an operator says so.
+    /// Declares that a location is lost: its gateways get no ANA groups until an operator clears that state.
     mutating func declareLost(_ location: String) throws {
         guard !disasters.contains(location) else { throw Self.isUnderWay }
         let members = gateways.filter { $0.value.administration.location == location }
@@ -106,7 +105,7 @@ extension NVMeofGroupChange {
         disasters[location] = false
     }
 
-    /// Lets the ANA groups of a lost location come back.
+    /// Lets the ANA groups of a lost location fail back.
     mutating func declareFound(_ location: String) throws {
         guard let isReturning = disasters[location] else { throw Self.isImpossible }
         guard !isReturning else { throw Self.isUnderWay }

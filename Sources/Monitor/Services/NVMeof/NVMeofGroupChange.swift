@@ -3,9 +3,9 @@ import CephTypes
 
 /// The gateways of one group while the leader decides which of them serves which ANA group (src/mon/NVMeofGwMap.cc).
 ///
-/// Namespaces are spread over as many ANA groups as there are gateways; each gateway owns one. When a gateway is gone,
-/// another takes its group over, as soon as OSDs refuse the old one's clients; and gives it back when its owner is there
-/// again and both know that.
+/// Namespaces are spread over as many ANA groups as there are gateways; each gateway owns one. When a gateway fails,
+/// another takes over its group as soon as the failed gateway's clients are blocklisted. The group fails back when its
+/// owner returns and both gateways have been notified.
 struct NVMeofGroupChange {
     var gateways: CephMap<String, NVMeofGateway>
     var timers: CephMap<String, NVMeofTimers.Gateway>
@@ -14,15 +14,15 @@ struct NVMeofGroupChange {
 
     /// Milliseconds since 1970.
     let now: UInt64
-    /// Whether groups may move: not while gateways are restarted one after the other.
+    /// Whether failover is allowed. It is suspended during rolling restarts.
     var allowsFailover: Bool
     /// Blocklists clients.
-    /// - Returns: the epoch of the OSD map that says so.
+    /// - Returns: the epoch of the OSD map with the blocklist entries.
     let blocklist: ([EntityAddress]) -> UInt32
 
-    /// Whether gateways have to know.
+    /// Whether the gateways must be notified of this change.
     private(set) var isNews = false
-    /// The maps that shut out clients of gateways that went down in this change.
+    /// The OSD map epochs that blocklist the clients of the gateways that went down in this change.
     private var blocklisted: [String: UInt32] = [:]
 
     init(
@@ -73,13 +73,13 @@ struct NVMeofGroupChange {
         timers[name]?.timers[group]?.started = 0
     }
 
-    /// Goes on where something was waited for.
+    /// Handles the timers that have expired.
     mutating func expireTimers() {
         for (name, gateway) in timers {
             for (group, timer) in gateway.timers where timer.started != 0 && timer.end <= now {
                 switch state(of: name, group) {
                 case .returns: finishReturn(from: name, group)
-                // It does not get the OSD map, so it cannot serve.
+                // The gateway has not received the OSD map in time, so it cannot serve.
                 case .awaitsBlocklist: gatewayWentDown(name)
                 default: stopTimer(of: name, group)
                 }
@@ -91,7 +91,7 @@ struct NVMeofGroupChange {
 // MARK: - A gateway goes
 
 extension NVMeofGroupChange {
-    /// A gateway is silent, or says that it cannot serve: others take its ANA groups over.
+    /// Fails over the ANA groups of a gateway that is silent or reports itself unavailable.
     mutating func gatewayWentDown(_ name: String) {
         guard let gateway = gateways[name] else { return }
         if gateway.availability != .deleting {
@@ -103,7 +103,7 @@ extension NVMeofGroupChange {
             case .active: moveGroup(group, from: name)
             case .returns: cancelReturn(from: name, group)
             case .awaitsBlocklist: stopTimer(of: name, group)
-            // It has not served yet, so who was about to give the group back just keeps it.
+            // The gateway has not served yet, so the current holder keeps the group.
             case .awaitsReturn:
                 guard let holder = self.gateway(.returns, group) else { break }
                 stopTimer(of: holder, group)
@@ -115,7 +115,7 @@ extension NVMeofGroupChange {
         tell()
     }
 
-    /// A gateway runs, and has nothing to serve: without a listener nobody reaches it.
+    /// Handles a gateway that is running but has no listener, and so cannot serve.
     mutating func gatewayHasNothing(_ name: String) {
         guard let gateway = gateways[name] else { return }
         gateways[name]?.availability = .created
@@ -132,7 +132,7 @@ extension NVMeofGroupChange {
         if let owner = gateway(.awaitsReturn, group) { set(.standby, of: owner, group) }
     }
 
-    /// Finds who serves a gateway's ANA group instead of it (`find_failover_candidate`).
+    /// Chooses a gateway to take over an ANA group (`find_failover_candidate`).
     private mutating func moveGroup(_ group: UInt32, from name: String) {
         guard allowsFailover, let old = gateways[name] else { return }
         guard gateway(.awaitsBlocklist, group) == nil else { return set(.standby, of: name, group) }
@@ -150,8 +150,8 @@ extension NVMeofGroupChange {
         startTimer(of: next, group, seconds: Self.blocklistPatience)
     }
 
-    /// The available gateway with the fewest ANA groups, the first by name among several. One whose groups are on the
-    /// move is left alone.
+    /// The available gateway with the fewest ANA groups, the first by name among several. Gateways whose groups are
+    /// moving are skipped.
     private func leastBusy(except name: String, _ isWanted: (NVMeofGateway) -> Bool) -> String? {
         let candidates = gateways.filter { other, gateway in
             other != name && gateway.availability == .available && isWanted(gateway)
@@ -161,8 +161,8 @@ extension NVMeofGroupChange {
         return candidates.min { $0.value.activeCount < $1.value.activeCount }?.key
     }
 
-    /// Shuts out all clients of a gateway: it may still run, and must not write any more.
-    /// - Returns: nil if it has told of none.
+    /// Blocklists all clients of a gateway: it may still run, and must not write any more.
+    /// - Returns: the epoch of the OSD map with the entries; nil if the gateway has reported no clients.
     private mutating func blocklistClients(of name: String) -> UInt32? {
         // Its other groups have to wait for the same map.
         if let epoch = blocklisted[name] { return epoch }
@@ -180,8 +180,8 @@ extension NVMeofGroupChange {
 // MARK: - A gateway comes
 
 extension NVMeofGroupChange {
-    /// A gateway says that it serves.
-    /// - Parameter osdEpoch: of the OSD map that it has.
+    /// Handles a gateway that reports itself available.
+    /// - Parameter osdEpoch: the epoch of the gateway's OSD map.
     mutating func gatewayIsAlive(_ name: String, osdEpoch: UInt32) {
         guard let gateway = gateways[name] else { return }
         guard gateway.availability == .available else {
@@ -206,7 +206,7 @@ extension NVMeofGroupChange {
             set(.active, of: name, group)
             return tell()
         }
-        // Where the group is on the move, its new place comes first.
+        // If the group is failing over, that must finish first.
         guard let holder = gateway(.active, group), holder != name else { return }
         guard !isLost(location) || gateways[holder]?.administration.location == location else { return }
         beginReturn(of: group, from: holder, to: name)
@@ -219,7 +219,8 @@ extension NVMeofGroupChange {
         tell()
     }
 
-    /// Both had the time to hear of it; who has not yet is waited for (`fsm_handle_to_expired`).
+    /// Completes a failback once both gateways have had time to learn of it, and waits longer for one that has not
+    /// (`fsm_handle_to_expired`).
     private mutating func finishReturn(from holder: String, _ group: UInt32) {
         let owner = gateway(.awaitsReturn, group)
         let isThere = owner.flatMap { gateways[$0] }?.availability == .available
@@ -232,7 +233,7 @@ extension NVMeofGroupChange {
         tell()
     }
 
-    /// Looks for ANA groups that nobody serves, and for gateways whose own group is with another
+    /// Looks for ANA groups that no gateway serves, and for gateways whose own group is served by another
     /// (`handle_abandoned_ana_groups`).
     mutating func tidyUp() {
         for (name, gateway) in gateways {
@@ -248,7 +249,7 @@ extension NVMeofGroupChange {
         relocate()
     }
 
-    /// Brings the ANA groups of a location back that was lost, also those whose own gateways are still gone
+    /// Moves ANA groups back to a recovered location, including groups whose own gateways are still down
     /// (`check_relocate_ana_groups`).
     private mutating func relocate() {
         guard let location = disasters.first(where: { $0.value })?.key else { return }
@@ -279,8 +280,8 @@ extension NVMeofGroupChange {
 }
 
 extension NVMeofGateway {
-    /// How many ANA groups it serves.
+    /// The number of ANA groups that the gateway serves.
     fileprivate var activeCount: Int { states.count { $0.value == .active } }
-    /// Whether none of its ANA groups is on the move.
+    /// Whether none of the gateway's ANA groups is moving.
     fileprivate var isSettled: Bool { states.values.allSatisfy { $0 == .active || $0 == .standby } }
 }

@@ -12,14 +12,14 @@ extension NVMeofService {
         else { return .answered }
         let (key, name) = (beacon.group, beacon.gateway)
         guard map.groups[key]?.gateways[name] != nil else {
-            // It waits to be created.
+            // The gateway is waiting for `nvme-gw create`.
             if beacon.availability == .created { monitor.reply(to: request, MNVMeofGwMap()) }
             return .answered
         }
         guard let gateway = pending.groups[key]?.gateways[name], gateway.availability != .deleting else {
             return .answered
         }
-        // Somebody's clients may have to be blocklisted.
+        // A gateway's clients may have to be blocklisted.
         try monitor.service(OSDMapService.self).mustBeWriteable()
         let before = pending
         let answer =
@@ -30,8 +30,8 @@ extension NVMeofService {
         return hasChanged(since: before) ? .changed() : .answered
     }
 
-    /// The addresses in a beacon are shut out when its gateway is silent. So its key must allow that anyway, as `profile
-    /// rbd` does, which gateways have.
+    /// Whether a session may blocklist clients, as `profile rbd` allows gateways to. A beacon requires this, because
+    /// its addresses are blocklisted when the gateway fails.
     private func mayShutClientsOut(_ session: Session) -> Bool {
         session.caps.isCapable(
             session.authName, service: "osd", command: "osd blocklist",
@@ -39,7 +39,7 @@ extension NVMeofService {
             peer: session.socketAddress)
     }
 
-    /// Whether there is something to commit: more than what only the leader has to remember.
+    /// Whether the map needs a commit, ignoring the beacon state that only the leader keeps.
     func hasChanged(since old: NVMeofMap) -> Bool {
         guard pending != old else { return false }
         var (new, old) = (pending, old)
@@ -52,20 +52,20 @@ extension NVMeofService {
         change(&watched[Place(group: beacon.group, name: beacon.gateway), default: Watch()])
     }
 
-    /// A gateway has just started, and serves nothing yet.
+    /// Handles the beacon of a gateway that has just started and serves nothing yet.
     private func handleStart(_ beacon: MNVMeofGwBeacon, _ request: Request) -> MNVMeofGwMap {
         let (key, name) = (beacon.group, beacon.gateway)
         let place = Place(group: key, name: name)
         let wasServing = pending.groups[key]?.gateways[name]?.availability == .available
         if wasServing {
-            // It was faster than its silence was noticed. Its groups wait for it.
+            // The gateway restarted before its failure was noticed. Its groups wait for it.
             change(key) { $0.gatewayHasNothing(name) }
             keepQuiet(key)
         } else if pending.groups[key]?.gateways[name]?.hasStarted == false {
             change(key) { $0.tell() }
             let interval = monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
             let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")
-            // All gateways may be restarted one after the other: only the first one's groups move.
+            // In a rolling restart, only the first gateway's groups fail over.
             if let wentDown = watched[place]?.wentDown,
                 environment.monotonicTime - wentDown + grace < interval
             {
@@ -93,7 +93,7 @@ extension NVMeofService {
         let place = Place(group: key, name: name)
         let epoch = map.groupEpochs[key] ?? map.epoch
         guard gateway.availability != .unavailable || gateway.hasStarted else {
-            // Others have its groups, and its clients are shut out: it has to start anew.
+            // Its groups have failed over and its clients are blocklisted, so the gateway must restart.
             return MNVMeofGwMap(epoch: epoch)
         }
         let verdict = checkSequence(of: beacon, at: place)
@@ -140,7 +140,8 @@ extension NVMeofService {
         }
     }
 
-    /// Some beacon was lost, or this leader is new. The gateway goes on meanwhile, for as long as it may be silent.
+    /// Requests the complete subsystem list, because a beacon was lost or this leader is new. The gateway keeps serving
+    /// during its grace period.
     private func askForEverything(_ beacon: MNVMeofGwBeacon) -> MNVMeofGwMap {
         // The committed map may still call a gateway unavailable that has just started.
         var answer = message(for: beacon.gateway, beacon.group, of: pending)
@@ -162,7 +163,7 @@ extension NVMeofService {
         guard pending.groups[place.group]?.gateways[place.name]?.addresses != address else { return }
         for (name, gateway) in pending.groups[place.group]?.gateways ?? [:] where gateway.addresses == address
         {
-            // Several that restart at once may get each other's old ports.
+            // Gateways that restart at once may get each other's old ports.
             pending.groups[place.group]?.gateways[name]?.addresses = EntityAddressVector([EntityAddress()])
         }
         pending.groups[place.group]?.gateways[place.name]?.addresses = address
@@ -171,14 +172,14 @@ extension NVMeofService {
 
     private func adoptSubsystems(of beacon: MNVMeofGwBeacon, all: Bool) {
         guard var gateway = pending.groups[beacon.group]?.gateways[beacon.gateway] else { return }
-        // Each of them is looked for among all.
+        // Bound the count first: merging takes quadratic time.
         let isPlausible = beacon.subsystems.count <= 2 * NVMeofGateway.mostSubsystems
         if isPlausible { gateway.adoptSubsystems(of: beacon, replacing: all) }
         guard isPlausible, gateway.isPlausible else {
             return environment.log(
                 0, .mon, "nvmeofgw: \(beacon.gateway) says that it has more than any gateway")
         }
-        // Since gateways tell differences, the addresses are taken from the subsystems.
+        // With differential beacons, the client addresses are taken from the subsystems instead.
         gateway.nonces = beacon.isDifferential ? [:] : gateway.noncesByGroup
         pending.groups[beacon.group]?.gateways[beacon.gateway] = gateway
     }
@@ -194,7 +195,7 @@ extension NVMeofService {
 }
 
 extension NVMeofMap {
-    /// Leaves out what changes with every beacon.
+    /// Clears the fields that change with every beacon.
     fileprivate mutating func forgetBeacons() {
         for (key, group) in groups {
             for name in group.gateways.keys {
@@ -208,13 +209,14 @@ extension NVMeofMap {
 extension NVMeofGateway {
     fileprivate static let mostSubsystems = 1024
 
-    /// Whether it has no more subsystems and namespaces than a gateway could serve. The whole map grows with them.
+    /// Whether the gateway reports no more subsystems and namespaces than a gateway could serve. The whole map grows
+    /// with them.
     fileprivate var isPlausible: Bool {
         subsystems.count <= Self.mostSubsystems
             && subsystems.reduce(0) { $0 + $1.namespaces.count + $1.listeners.count } <= 16384
     }
 
-    /// - Parameter all: whether the beacon tells everything, not what changed.
+    /// - Parameter all: whether the beacon lists all subsystems rather than changes.
     fileprivate mutating func adoptSubsystems(of beacon: MNVMeofGwBeacon, replacing all: Bool) {
         var kinds = administration.subsystemChanges.kinds
         if all { (subsystems, kinds) = ([], []) }
@@ -230,7 +232,7 @@ extension NVMeofGateway {
             } else if let place {
                 (subsystems[place], kinds[place]) = (subsystem, kind)
             } else {
-                // One too many is enough to refuse them.
+                // One subsystem above the limit is enough for the caller to reject the list.
                 guard subsystems.count <= Self.mostSubsystems else { return }
                 subsystems.append(subsystem)
                 kinds.append(kind)
@@ -239,7 +241,7 @@ extension NVMeofGateway {
         administration.subsystemChanges = NVMeofSubsystemChanges(Array(kinds.prefix(subsystems.count)))
     }
 
-    /// The addresses of its clients of OSDs, by ANA group from 0.
+    /// The addresses of the gateway's RADOS clients, by zero-based ANA group.
     fileprivate var noncesByGroup: CephMap<UInt32, [String]> {
         var nonces: CephMap<UInt32, [String]> = [:]
         var seen: Set<Pair<UInt32, String>> = []

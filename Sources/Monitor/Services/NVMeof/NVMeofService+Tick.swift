@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// What the leader does without being asked.
+/// The leader's periodic work.
 extension NVMeofService {
     public func onRestart() {
         (watched, quietUntil, lastTick) = ([:], [:], nil)
@@ -20,7 +20,7 @@ extension NVMeofService {
                 if gateway.availability == .deleting { watched[place] = Watch(beganDeletion: now) }
             }
         }
-        // Once all monitors know it, gateways tell what changed, unless an operator says otherwise.
+        // Enable differential beacons once all monitors support them, unless an operator has decided.
         let knowsDifferences = monitor.monmap.requiredFeatures.contains(.nvmeofBeaconDiff)
         guard isWriteable, lastCommitted > 0, knowsDifferences, pending.decidedOnDifferences == 0 else {
             return
@@ -33,7 +33,7 @@ extension NVMeofService {
         guard isWriteable, hasInitialState, monitor.service(OSDMapService.self).isWriteable else { return }
         let now = environment.monotonicTime
         if let lastTick, now - lastTick > monitor.options.duration("mon_tick_interval") * 2 {
-            // This monitor, or a long election, was the slow one.
+            // The delay was caused by this monitor or by a long election, not by the gateways.
             for place in watched.keys where watched[place]?.lastBeacon != nil {
                 watched[place]?.lastBeacon = now
             }
@@ -50,7 +50,7 @@ extension NVMeofService {
         if hasChanged(since: before) || health(of: pending) != storedHealth { proposeWhenDue() }
     }
 
-    /// Others take over from gateways that were not heard of for `mon_nvmeofgw_beacon_grace`.
+    /// Fails over the gateways that have sent no beacon for `mon_nvmeofgw_beacon_grace`.
     func dropSilentGateways() {
         let now = environment.monotonicTime
         let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")

@@ -10,15 +10,15 @@ import NIOCore
 public final class NVMeofService: ServiceState, PaxosService {
     typealias GroupKey = NVMeofMap.GroupKey
 
-    /// A gateway's place in the map.
+    /// Identifies a gateway by group and name.
     struct Place: Hashable {
         var group: GroupKey
         var name: String
     }
 
-    /// What the leader alone knows of a gateway.
+    /// The state of a gateway that only the leader keeps.
     struct Watch {
-        /// nil while it serves nothing.
+        /// The time of the last beacon; nil while the gateway serves nothing.
         var lastBeacon: Duration?
         var wentDown: Duration?
         var beganDeletion: Duration?
@@ -29,7 +29,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     public private(set) var map = NVMeofMap()
     var pending = NVMeofMap()
     var watched: [Place: Watch] = [:]
-    /// Until when the ANA groups of a group of gateways stay where they are.
+    /// For each gateway group, the time until which failovers are suspended.
     var quietUntil: [GroupKey: Duration] = [:]
     var lastTick: Duration?
 
@@ -53,7 +53,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         let old = pending
         pending = map
         pending.epoch &+= 1
-        // What beacons have told without a change of the map.
+        // Keep the beacon state that was updated without a commit.
         for (key, group) in old.groups {
             for (name, gateway) in group.gateways {
                 pending.groups[key]?.gateways[name]?.isUpToDate = gateway.isUpToDate
@@ -81,7 +81,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 
     // MARK: Changes
 
-    /// Changes a group of gateways, and lets them know where it concerns them.
+    /// Changes a group of gateways, and notifies them if the change affects them.
     @discardableResult
     func change<R>(_ key: GroupKey, _ body: (inout NVMeofGroupChange) throws -> R) rethrows -> R {
         let osdMaps = monitor.service(OSDMapService.self)
@@ -110,7 +110,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         return result
     }
 
-    /// Leaves the ANA groups where they are for a while: gateways come and go, and each move costs their clients time.
+    /// Suspends failovers for a while, because gateways may be restarting and each move stalls their clients.
     func keepQuiet(_ key: GroupKey, for time: Duration? = nil) {
         let time = time ?? monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
         quietUntil[key] = environment.monotonicTime + time
@@ -120,7 +120,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 
     static let subscription = "NVMeofGw"
 
-    /// A gateway is told of itself alone, and only what concerns it.
+    /// Sends a gateway only its own state, and only when a change affects it.
     public func checkSubscriptions(of session: Session) {
         guard let subscription = session.subscriptions[Self.subscription] else { return }
         let address = Self.address(of: session)
@@ -163,7 +163,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 }
 
 extension NVMeofGateway {
-    /// What it does for each ANA group from 0 on; for those in between that there are not, nothing.
+    /// The gateway's state for each ANA group from 0, with filler entries for ids that do not exist.
     fileprivate var exportedStates: [MNVMeofGwMap.GroupState] {
         guard let last = states.last?.key, last < 1024 else { return [] }
         return (0...last).map { group in

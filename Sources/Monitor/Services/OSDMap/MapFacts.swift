@@ -1,7 +1,7 @@
 import CephTypes
 
-/// Counts and places for which all of the OSD map must be read. They are found once for each map, because every report of a
-/// failed OSD needs them.
+/// Counts and CRUSH locations that require a full scan of the OSD map. They are cached per map, because every failure
+/// report needs them.
 final class MapFacts {
     let osds: Int
     let up: Int

@@ -56,7 +56,7 @@ extension OSDMapService {
     func pool(
         _ call: CommandCall, _ argument: String = "pool", words: String = "unrecognized pool"
     ) throws -> (number: Int64, pool: PGPool, name: String) {
-        // Since 18 no name counts as an empty one.
+        // Since 18, a missing name is treated as an empty one.
         let name =
             try call.level >= .reef
             ? call.arguments.string(argument) ?? "" : call.arguments.required(argument)
@@ -88,7 +88,7 @@ extension CommandReply {
     /// The output as Ceph appends a stream to a buffer: each line with a line break, empty lines left out
     /// (`bufferlist::append(istream&)`).
     consuming func byLines() -> CommandReply {
-        // Megabytes, which are not copied for a line break.
+        // Move the buffer, so that megabytes of output are not copied to add a line break.
         let text = output
         output = ByteBuffer()
         output = CephFormatter.streamed(consume text)
@@ -105,8 +105,8 @@ extension CommandCall {
 }
 
 extension RequestOutcome {
-    /// Nothing to do, or nothing that could be done: only words.
+    /// Replies with a status text and changes nothing.
     static func say(_ status: String) -> RequestOutcome { .reply(CommandReply(status: status)) }
-    /// The change is pending; the words are for when it is committed.
+    /// Proposes the pending change, and replies with the status text after the commit.
     static func propose(_ status: String) -> RequestOutcome { .propose(CommandReply(status: status)) }
 }

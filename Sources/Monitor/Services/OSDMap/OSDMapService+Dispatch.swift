@@ -15,8 +15,8 @@ extension OSDMapService {
         }
     }
 
-    /// What can be answered, or must be ignored, without a change.
-    /// - Returns: whether it is done with.
+    /// Handles the requests that can be answered or ignored without a change.
+    /// - Returns: whether the request was handled.
     public func preprocess(_ request: Request) throws -> Bool {
         switch request.message.body {
         case let message as MMonGetOSDMap: try answerGetMap(message, request)
@@ -79,7 +79,7 @@ extension OSDMapService {
 
     // MARK: Answers
 
-    /// Proposes, and sends what is new since an epoch when that is committed.
+    /// Proposes, and sends the maps since `epoch` after the commit.
     func changed(answering request: Request, withMapsFrom epoch: UInt32) -> RequestOutcome {
         .changed { [self] in try sendLatest(request, from: epoch) }
     }

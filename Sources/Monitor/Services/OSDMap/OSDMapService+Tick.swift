@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 
 extension OSDMapService {
-    /// What time brings, on the leader: silent OSDs go down, those that are down go out, entries of the
-    /// blocklist expire, purged snapshots are taken note of, pools reach their quotas.
+    /// The leader's periodic work: marks silent OSDs down and down OSDs out, expires blocklist entries, records purged
+    /// snapshots, and checks pool quotas.
     public func tick() {
         guard isActive, isWriteable else { return }
         followNewerOSDs()
@@ -24,7 +24,7 @@ extension OSDMapService {
         }
     }
 
-    /// OSDs send beacons, so silent ones are in trouble (`handle_osd_timeouts`).
+    /// Marks down the OSDs whose beacons have timed out (`handle_osd_timeouts`).
     private func markSilentOSDsDown() -> Bool {
         let timeout = Double(settings.reportTimeout)
         guard environment.now.since(monitor.leaderSince).inSeconds >= timeout else { return false }
@@ -54,7 +54,7 @@ extension OSDMapService {
     }
 
     private func markDownOSDsOut() -> Bool {
-        // Thousands may be down for long. The map and the options are read once, not once for each of them.
+        // Thousands of OSDs may be down. The map and the options are read once, not once for each of them.
         let map = map
         var outside = pending.netMarkedOut(in: map)
         var mayGo = !map.flags.contains(.noOut) && mayMarkOneOut(after: outside)
@@ -76,7 +76,7 @@ extension OSDMapService {
             }
             let span = environment.now.since(since)
             guard isOutDue(osd, downFor: span, patience, in: map) else { continue }
-            // Somebody may have marked it out a moment ago.
+            // A pending command may already have marked the OSD out.
             if pending.newWeight[osd] != OSDWeight.out { outside += 1 }
             markOutByItself(osd)
             monitor.clusterLog(
@@ -89,7 +89,7 @@ extension OSDMapService {
         return changed
     }
 
-    /// For how many seconds OSDs may be down before they go out; 0 is for ever.
+    /// The intervals in seconds after which down OSDs are marked out; 0 means never.
     private struct Patience {
         let usual: Int64
         let destroyed: Int64

@@ -6,9 +6,9 @@ import NIOCore
 
 /// The OSD map: OSDs, pools, placement (src/mon/OSDMonitor.h).
 ///
-/// `osdmap` holds an incremental and a full map for each epoch, both written by the leader, so that all
-/// monitors have the same bytes. Beside them lie what OSDs told of themselves (`osd_metadata`), groups that
-/// are to be created (`osd_pg_creating`), and snapshots that are gone (`osd_snap`).
+/// `osdmap` holds an incremental and a full map for each epoch, both written by the leader, so that all monitors have
+/// the same bytes. Other prefixes hold OSD metadata (`osd_metadata`), PGs to create (`osd_pg_creating`), and purged
+/// snapshots (`osd_snap`).
 public final class OSDMapService: ServiceState, PaxosService {
     /// The map as it is committed.
     public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
@@ -18,7 +18,7 @@ public final class OSDMapService: ServiceState, PaxosService {
         knownFacts = facts
         return facts
     }
-    /// The leader's next increment. Commands of other services (CRUSH, file systems) change it too.
+    /// The leader's next incremental. Commands of other services (CRUSH, file systems) change it too.
     public var pending = OSDMap.Incremental()
     var pendingClaims = PendingClaims()
 
@@ -28,9 +28,9 @@ public final class OSDMapService: ServiceState, PaxosService {
     /// Snapshot numbers that were never used, to be recorded as purged.
     var pendingPseudoPurgedSnaps: CephMap<Int64, CephSet<UInt64>> = [:]
 
-    /// Placement groups that OSDs are to create.
+    /// PGs that OSDs are to create.
     public internal(set) var creating = CreatingPGs()
-    /// Groups that OSDs have created since the last commit.
+    /// PGs that OSDs have created since the last commit.
     var pendingCreatedPGs: [PGID] = []
     /// PGs that `osd force-create-pg` adds with the next epoch.
     var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
@@ -38,26 +38,26 @@ public final class OSDMapService: ServiceState, PaxosService {
     var manifest: OSDMapManifest?
     /// The first epoch after the last trim that this leader has handed to Paxos.
     var queuedTrim: UInt64 = 0
-    /// Whether pools have recovery priorities that OSDs know, as far as this process has led.
+    /// Whether this process has already converted the pools' legacy recovery priorities as leader.
     var hasConvertedPriorities = false
 
     var failures = FailureReports()
     var sessionFailures = SessionFailureReports()
-    /// When each OSD was last heard of, and the interval of its beacons in seconds.
+    /// When each OSD last reported, and the interval of its beacons in seconds.
     var lastReports: [Int32: (time: UTime, interval: Int32)] = [:]
     /// The epoch of each OSD's map.
     var osdEpochs: [Int32: UInt32] = [:]
     var lastEpochClean = LastEpochClean()
     /// When OSDs went down that are not marked out yet.
     var downPendingOut: [Int32: UTime] = [:]
-    /// Since when this monitor has known that a stretched cluster recovers.
+    /// When this monitor first saw the stretch cluster in recovery.
     var recoveringSince: Duration?
-    /// The manager's last report when the leader last looked at it for that.
+    /// The version of the manager's report at the leader's last check of that recovery.
     var seenDigest: UInt64?
     /// The map that this leader proposed last.
     var committedNext: CommittedNext?
     var writer = OSDMapWriter()
-    /// The last epoch whose exceptions from CRUSH this leader has checked, and the last one whose full map it has read.
+    /// The last epoch whose upmaps this leader has checked, and the last one whose full map it has read.
     var soundUpmaps: UInt32?
     var readableMap: UInt32?
     /// The OSDs with FileStore among those that had booted when the map had this epoch.
@@ -79,18 +79,18 @@ public final class OSDMapService: ServiceState, PaxosService {
         ].flatMap(\.self)
     }
 
-    /// Groups to create, by OSD and by the epoch in which it got the task.
+    /// PGs to create, by OSD and by the epoch in which they were assigned.
     var creates: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
     var createsEpoch: UInt32 = 0
     var createsScan: UInt32 = 0
 
-    /// What peers must understand to use the map, by their type, and who is told when that changes.
+    /// The features that each peer type needs in order to use the map.
     var requirements: [EntityType: CephFeatures] = [:] {
         didSet { if requirements != oldValue { onRequirementsChanged?(requirements) } }
     }
     public var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
 
-    /// The bytes of the newest increment.
+    /// The size of the newest incremental in bytes.
     var incrementSize = 0
     var news = OSDMapNews()
     /// The last epoch that was sent to an OSD unasked.
@@ -134,14 +134,14 @@ public final class OSDMapService: ServiceState, PaxosService {
         pending.withPool(number, of: map, body)
     }
 
-    /// What is wrong with the map.
+    /// The health checks for the OSD map.
     public func healthChecks() -> HealthCheckMap {
         var options = settings.health
         options.fileStoreOSDs = reportedFileStoreOSDs()
         return map.healthChecks(options)
     }
 
-    /// A whole map in place of increments would lose what came later.
+    /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     public func proposalDelay() -> Duration? {
         pending.fullMap.readableBytes > 0 ? .zero : gatheringDelay
     }

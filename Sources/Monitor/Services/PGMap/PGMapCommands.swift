@@ -2,8 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Questions that the manager answers since luminous. Here they serve clusters whose OSDs report to the
-/// monitors.
+/// Queries that the manager has handled since luminous. Here they serve clusters whose OSDs report to the monitors.
 extension PGMapService {
     static let pgCommands: [Command] = [
         answered("pg stat") { service, call in
@@ -39,7 +38,7 @@ extension PGMapService {
         answered("pg dump_stuck") { service, call in try service.dumpStuck(call) },
     ]
 
-    /// A question that can be answered only while the service is awake.
+    /// A read command that works only while the service is active.
     private static func answered(
         _ words: String,
         _ body: @escaping @Sendable (PGMapService, CommandCall) throws -> CommandReply
@@ -54,8 +53,8 @@ extension PGMapService {
         }
     }
 
-    /// The answer in the manager's form: plain text, or an object that begins with `pg_ready`.
-    /// - Parameter body: returns whether the answer goes through a stream, which ends lines.
+    /// The reply in the manager's format: plain text, or an object that begins with `pg_ready`.
+    /// - Parameter body: returns whether the reply goes through a stream, which ends lines.
     private func reply(
         _ call: CommandCall, status: String = "", plain: @autoclosure () -> String,
         _ body: (inout CephFormatter) -> Bool

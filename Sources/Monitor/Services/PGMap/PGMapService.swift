@@ -4,27 +4,27 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The state of placement groups as a service of its own, as it was before luminous (jewel's
-/// src/mon/PGMonitor.h): in such clusters OSDs report to the monitors, not to a manager.
+/// The state of PGs as a service of its own, as it was before luminous (jewel's src/mon/PGMonitor.h): in such clusters
+/// OSDs report to the monitors, not to a manager.
 ///
-/// It sleeps, and writes nothing, until its keys are in the store or an OSD reports to a monitor.
-/// ``PGMapStorage`` tells what it keeps where.
+/// The service stays dormant and writes nothing until its keys are in the store or an OSD reports to a monitor.
+/// ``PGMapStorage`` describes the layout.
 public final class PGMapService: ServiceState, PaxosService {
-    /// As it is committed.
+    /// The committed map.
     public private(set) var map = PGMap()
     private var pending = PGMap.Incremental()
     /// The sums of ``map`` together with the OSD map, cached until either changes.
     private var knownDigest: (digest: PGMapDigest, version: UInt64, osdEpoch: UInt32)?
 
     public static var commands: [Command] { pgCommands }
-    /// A report may be the first that ever came.
+    /// The service has no initial state; the first report creates it.
     public var hasInitialState: Bool { false }
     public func shouldStashFull() -> Bool { false }
 
     /// Whether this cluster's OSDs report to the monitors.
     var isAwake: Bool { lastCommitted > 0 }
 
-    /// The sums over all groups; nil while the service sleeps.
+    /// The sums over all PGs; nil while the service is dormant.
     var digest: PGMapDigest? {
         guard isAwake else { return nil }
         let epoch = monitor.osdMap.epoch
@@ -112,7 +112,7 @@ public final class PGMapService: ServiceState, PaxosService {
         monitor.atEndOfTurn(.encode) { [weak self] in self?.tick() }
     }
 
-    /// Takes over what changed in the OSD map.
+    /// Applies the changes of the OSD map to the PG map.
     public func tick() {
         let osdMap = monitor.osdMap
         guard isAwake, isWriteable, map.lastOSDMapEpoch < osdMap.epoch,

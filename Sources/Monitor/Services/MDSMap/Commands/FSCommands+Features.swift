@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// Features that a file system requires of its servers and clients (src/mon/FSCommands.cc).
+// Features that a file system requires of its MDS daemons and clients (src/mon/FSCommands.cc).
 
 extension MDSMapService {
     static let filesystemFeatureCommands: [Command] = [

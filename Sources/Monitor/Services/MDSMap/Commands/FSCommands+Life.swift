@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// File systems are made, failed and removed (src/mon/FSCommands.cc).
+// Commands that create, fail and remove file systems (src/mon/FSCommands.cc).
 
 extension MDSMapService {
     static let filesystemCommands: [Command] = [
@@ -22,7 +22,7 @@ extension MDSMapService {
     private func setFlag(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.string("flag_name") ?? ""
         let value = try call.arguments.string("val") ?? ""
-        // Needed no more, but it must still be of its type.
+        // This argument is no longer required, but its type is still validated.
         _ = try call.arguments.bool("yes_i_really_mean_it")
         guard name == "enable_multiple" else { throw CommandError(.invalid, "Unknown flag '\(name)'") }
         do {
@@ -76,7 +76,7 @@ extension MDSMapService {
                     + " inaccessible.  Add --yes-i-really-mean-it if you are sure you wish to continue.")
         }
         if pending.legacyClientFSCID == filesystem.fscid { pending.legacyClientFSCID = MDSInfo.none }
-        // By now only standby-replay servers can be left.
+        // By now only standby-replay daemons can be left.
         let gids = filesystem.mdsMap.info.keys
         for gid in gids { failDaemon(gid) }
         if !gids.isEmpty { osdMaps.proposeNow() }

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// File systems change their names (src/mon/FSCommands.cc). Pools are tagged with the name of the one that they serve.
+// Commands that rename file systems (src/mon/FSCommands.cc). Pools are tagged with the name of their file system.
 
 extension MDSMapService {
     static let filesystemNameCommands: [Command] = [
@@ -37,7 +37,7 @@ extension MDSMapService {
                     + " access the file system and its pools with the new name. Add --yes-i-really-mean-it if"
                     + " you are sure you wish to continue.")
         }
-        // Ceph would take it.
+        // Ceph would accept an empty name.
         guard !newName.isEmpty else { throw CommandError(.invalid, "missing required parameter new_fs_name") }
         try osdMaps.mustHaveSettledPools()
         if call.level >= .squid { try checkAtRest(filesystem, name) }
@@ -48,7 +48,7 @@ extension MDSMapService {
                 + " reauthorized to new file system name.")
     }
 
-    /// Since 19.2 nobody may be using a file system while it gets another name.
+    /// Since 19.2, a file system must be offline to be renamed.
     private func checkAtRest(_ filesystem: Filesystem, _ name: String) throws {
         guard filesystem.mdsMap.up.isEmpty else {
             throw CommandError(
@@ -118,7 +118,7 @@ extension MDSMapService {
                 + " an upgrade.")
     }
 
-    /// Whether the numbers given are each other's: then the command was repeated.
+    /// Whether the given ids are already swapped, which means that the command is a retry.
     private func areSwapped(
         _ first: Filesystem, _ second: Filesystem, _ call: CommandCall
     ) throws -> Bool {
@@ -143,7 +143,7 @@ extension MDSMapService {
                 + " \(article) file \(noun) after ensuring it's OK to do so, and then re-try swapping.")
     }
 
-    /// No server may hold a rank, and no client may come.
+    /// Checks that no MDS holds a rank and that both file systems refuse client sessions.
     private func checkAtRest(_ first: Filesystem, _ second: Filesystem) throws {
         func check(
             _ isAtRest: (Filesystem) -> Bool, one: String, both: String, _ advice: String

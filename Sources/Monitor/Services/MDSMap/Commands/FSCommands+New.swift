@@ -56,7 +56,7 @@ extension MDSMapService {
         return .propose(CommandReply(status: remarks), now: true)
     }
 
-    /// What follows the word `set` at the command's end: variables of `fs set`, each with its value.
+    /// The settings after the word `set` at the end of the command: variables of `fs set`, each with its value.
     private func newSettings(_ call: CommandCall) throws -> [(variable: String, value: String)] {
         let words = try call.level >= .tentacle ? call.arguments.strings("set") : []
         guard let first = words.first else { return [] }
@@ -120,7 +120,7 @@ extension MDSMapService {
         return fscid
     }
 
-    /// Assigns the ranks at once, so that there is no warning of a file system without servers.
+    /// Assigns the ranks at once, so that there is no warning of a file system without an MDS.
     private func assignRanks(of fscid: Int32, _ name: String) {
         for rank in 0..<max(1, pending.filesystems[fscid]?.mdsMap.maxMDS ?? 1) {
             guard let standby = pending.replacement(for: MDSRole(fscid: fscid, rank: rank)) else { return }

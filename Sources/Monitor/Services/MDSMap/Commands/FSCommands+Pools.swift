@@ -23,9 +23,9 @@ extension MDSMapService {
         return Int64(number)
     }
 
-    /// Since 18, a pool that has served a file system is not given to another one by mistake: their objects would mix, and who
-    /// removes one would destroy the other.
-    /// - Parameter remarks: come before the reason of a refusal.
+    /// Checks, as since 18, that a pool has not been used by another file system. Their objects would mix, and removing
+    /// one file system would destroy the other.
+    /// - Parameter remarks: text to put before the error message.
     func checkPoolIsFree(_ number: Int64, in map: OSDMap, _ remarks: String = "") throws {
         guard let pool = map.pools[number], pool.snaps.isEmpty else { return }
         let name = map.poolNames[number] ?? ""
@@ -43,7 +43,8 @@ extension MDSMapService {
                 + " for application 'cephfs'")
     }
 
-    /// The file system for which a pool is tagged. Tags can be removed by hand: then the one that has the pool.
+    /// The file system for which a pool is tagged. If the tags were removed by hand, the file system that lists the
+    /// pool.
     private func user(
         ofPool pool: Int64, taggedWith tags: CephMap<String, String>
     ) -> (filesystem: String, role: String)? {

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-// Questions about file systems (src/mon/MDSMonitor.cc, preprocess_command).
+// Read-only commands for file systems (src/mon/MDSMonitor.cc, preprocess_command).
 
 extension MDSMapService {
     static let filesystemReadCommands: [Command] = [
@@ -57,7 +57,7 @@ extension MDSMapService {
         return filesystem
     }
 
-    /// The newest map as the caller may see it. Older versions are shown whole to every caller.
+    /// The newest map as the caller may see it. Older versions are shown unfiltered to every caller.
     private func mapToDump(_ call: CommandCall) throws -> FSMap {
         guard let epoch = try call.arguments.int("epoch") else { return visibleMap(call) }
         guard let version = UInt64(exactly: epoch), let value = try value(version) else {

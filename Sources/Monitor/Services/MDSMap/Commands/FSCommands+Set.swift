@@ -17,8 +17,8 @@ extension MDSMapService {
     ]
 
     /// Changes settings of a file system that is being made.
-    /// - Parameter remarks: come before the reason of a refusal.
-    /// - Returns: what `fs set` would answer to each.
+    /// - Parameter remarks: text to put before the error message.
+    /// - Returns: the status text of `fs set` for each setting.
     func set(
         _ settings: [(variable: String, value: String)], of fscid: Int32, _ call: CommandCall,
         _ remarks: String
@@ -55,7 +55,7 @@ extension MDSMapService {
         func flag() throws -> Bool { try MDSMapService.parseBool(value) }
 
         /// The value as an integer.
-        /// - Parameter complaint: the refusal of other texts; Ceph's usual one if nil.
+        /// - Parameter complaint: the error message for any other text; Ceph's usual message if nil.
         func number(_ complaint: String? = nil) throws -> Int64 {
             do {
                 return try StrictInteger.parse(value)
@@ -111,7 +111,7 @@ extension MDSMapService {
         }
     }
 
-    /// Variables since 18.
+    /// Sets one of the variables added in release 18 or later.
     private func setNewer(_ setting: FilesystemSetting, _ variable: String) throws -> RequestOutcome {
         let flags = setting.filesystem.mdsMap.flags
         switch variable {
@@ -192,7 +192,7 @@ extension MDSMapService {
         return .done("inline data \(isEnabled ? "enabled" : "disabled")")
     }
 
-    /// Ceph answers this one with 1.
+    /// Sets the balancer. Ceph's reply to this variable has the code 1.
     private func setBalancer(_ setting: FilesystemSetting) -> RequestOutcome {
         let name = setting.value
         setting.change { $0.balancer = name }

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-// Questions about metadata servers (src/mon/MDSMonitor.cc, preprocess_command).
+// Read-only commands for MDS daemons (src/mon/MDSMonitor.cc, preprocess_command).
 
 extension MDSMapService {
     static let serverReadCommands: [Command] = [
@@ -49,7 +49,7 @@ extension MDSMapService {
                 for info in visible.allInfo.values {
                     list.object("mds") {
                         $0.string("name", info.name)
-                        // Like Ceph, looks the server up by its name, not by its number.
+                        // Like Ceph, looks the MDS up by its name, not by its number.
                         if let gid = try? visible.gid(meantBy: info.name) {
                             servers[gid]?.dump(to: &$0)
                         }
@@ -81,7 +81,7 @@ extension MDSMapService {
         return reply(metadata)
     }
 
-    /// The newest map that has a server, among those that are still stored. It was last seen when the next map was made.
+    /// Finds the newest stored map that contains an MDS. The MDS was last seen when the following map was made.
     private func lastSeen(_ call: CommandCall) throws -> CommandReply {
         let name = try call.arguments.string("id") ?? ""
         var epoch = lastCommitted
@@ -107,14 +107,14 @@ extension MDSMapService {
 
     // MARK: Stopping
 
-    /// Checks that these servers can be stopped without harm: for each rank that they hold there is a
-    /// standby-replay server or a standby.
+    /// Checks that these MDS daemons can be stopped safely: each rank that they hold has a standby-replay daemon or a
+    /// standby.
     private func checkStopping(_ ids: [String], in map: FSMap) throws {
         guard !ids.isEmpty else { throw CommandError(.invalid, "must specify mds id") }
         guard !map.isAnyDegraded else {
             throw CommandError(.busy, "one or more filesystems is currently degraded")
         }
-        // A server that does not exist is not missed.
+        // An MDS that does not exist is ignored.
         let stopping = CephSet(ids.compactMap { (try? map.gid(meantBy: $0)).flatMap(\.self) })
         var (active, standby) = (CephSet<UInt64>(), CephSet<UInt64>())
         for gid in stopping {

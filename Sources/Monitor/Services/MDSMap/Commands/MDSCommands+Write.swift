@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// Changes of metadata servers and their ranks (src/mon/MDSMonitor.cc, filesystem_command).
+// Commands that change MDS daemons and their ranks (src/mon/MDSMonitor.cc, filesystem_command).
 
 extension MDSMapService {
     static let serverWriteCommands: [Command] = [
@@ -19,7 +19,7 @@ extension MDSMapService {
         },
     ]
 
-    /// Whether the caller may see a server.
+    /// Whether the caller may see an MDS.
     private func sees(_ call: CommandCall, _ gid: UInt64) -> Bool {
         guard let name = pending.filesystemName(ofGID: gid) else { return false }
         let allowed = call.session.caps.allowedFileSystems

@@ -64,8 +64,8 @@ extension MDSMapService {
         }
     }
 
-    /// The pending map for a change. Since reef, who may not see a file system is refused to change it; before that he was
-    /// told that there is none.
+    /// The pending map for a change. Since reef, a caller who may not see a file system is denied; earlier releases
+    /// report that it does not exist.
     func changeablePending(_ call: CommandCall) -> FSMap {
         call.level >= .reef ? pending : visiblePending(call)
     }
@@ -80,8 +80,9 @@ extension MDSMapService {
         }
     }
 
-    /// Since 18, only who is sure may fail a server that has much to write down or to forget: its successor would take long.
-    /// - Parameter gids: the servers that are to fail; nil for any server.
+    /// Since 18, failing an MDS with a long journal or an oversized cache needs confirmation, because its replacement
+    /// would recover slowly.
+    /// - Parameter gids: the daemons to fail; nil for any MDS.
     func checkFailover(_ call: CommandCall, of gids: [UInt64]? = nil) throws {
         guard call.level >= .reef, !(try call.isSure()) else { return }
         let slow = ["MDS_TRIM", "MDS_CACHE_OVERSIZED"]
@@ -98,7 +99,7 @@ extension MDSMapService {
         }
     }
 
-    /// Since 20, only who is sure may change the number of ranks while servers complain.
+    /// Since 20, changing the number of ranks needs confirmation while an MDS reports health warnings.
     func checkRankChange(_ call: CommandCall) throws {
         guard call.level >= .tentacle, !(try call.isSure()) else { return }
         guard pendingHealth.values.allSatisfy(\.metrics.isEmpty) else {
@@ -111,7 +112,7 @@ extension MDSMapService {
         }
     }
 
-    /// A truth value, as commands have it.
+    /// Parses a boolean command argument.
     static func parseBool(_ text: String) throws -> Bool {
         switch (text, try? StrictInteger.parse(text)) {
         case ("false", _), ("no", _), (_, 0): return false
@@ -122,6 +123,6 @@ extension MDSMapService {
 }
 
 extension RequestOutcome {
-    /// Answers when what is pending is committed.
+    /// Replies once the pending changes are committed.
     static func done(_ status: String = "") -> RequestOutcome { .propose(CommandReply(status: status)) }
 }

@@ -65,7 +65,7 @@ extension OSDMapService {
             })
     }
 
-    /// Runs `body` for the OSDs that the words name; `any`, `all` or `*` as the first word means all of them.
+    /// Runs `body` for the OSDs that the arguments name; `any`, `all` or `*` as the first argument means all of them.
     private func forEachNamedOSD(
         _ call: CommandCall, unreadable: (String) throws -> Void,
         _ body: (Int32, _ isAll: Bool) throws -> Void
@@ -135,7 +135,7 @@ extension OSDMapService {
         }
     }
 
-    /// Puts earlier words in front of an error's text.
+    /// Runs `body`, and prefixes an error's message with `words`.
     private static func withWords<R>(after words: String, _ body: () throws -> R) throws -> R {
         do {
             return try body()

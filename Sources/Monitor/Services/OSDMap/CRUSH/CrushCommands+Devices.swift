@@ -1,11 +1,11 @@
 import CephEncoding
 import CephTypes
 
-// OSDs in the hierarchy: their places and weights.
+// OSDs in the hierarchy: their CRUSH locations and weights.
 
 extension OSDMapService {
     static let crushDeviceCommands: [Command] = [
-        // Without an OSD the same words set the whole map.
+        // Without an OSD the same command sets the whole map.
         .write("osd crush set") { (service: OSDMapService, call) in
             guard let osd = try osd(call) else { return try service.setCrushMap(call) }
             return try service.placeOSD(call, osd, isSet: true)

@@ -20,7 +20,7 @@ extension OSDMapService {
         guard !hasPendingCrush else { return .retry(.whenCommitted) }
         let crush = try Self.parse(call.input)
         if let prior = try call.arguments.int("prior_version") {
-            // This may be a repetition of the last change.
+            // This may be a retry of the last change.
             if prior == Int64(map.crushVersion) - 1, encoded(crush) == encoded(map.crush) {
                 return .say(String(map.crushVersion))
             }

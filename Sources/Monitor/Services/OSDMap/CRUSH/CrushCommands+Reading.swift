@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-// Questions about the CRUSH map.
+// Read-only commands for the CRUSH map.
 
 extension OSDMapService {
     static let crushReadCommands: [Command] = [

@@ -57,7 +57,7 @@ extension OSDMapService {
 }
 
 extension CrushTree {
-    /// As `ceph osd crush tree` prints it. A weight set gets one column, however many positions it has.
+    /// The table that `ceph osd crush tree` prints. A weight set gets one column, however many positions it has.
     func table(poolNames: CephMap<Int64, String>) -> String {
         var table = TextTable()
         table.column("ID", .left, .right)

@@ -6,12 +6,12 @@ import CephTypes
 struct CrushTree: Sendable {
     struct Node: Sendable {
         let id: Int32
-        /// 0 for a root.
+        /// The id of the parent bucket; 0 for a root.
         let parent: Int32
         let depth: Int
         /// The weight that the parent has for this item.
         let weight: UInt32
-        /// From the last to the first.
+        /// The ids of the children, in reverse order.
         var children: [Int32] = []
     }
 
@@ -20,7 +20,7 @@ struct CrushTree: Sendable {
     /// All items that were visited.
     private(set) var touched: Set<Int32> = []
 
-    /// A bucket's contents are shown in that many places.
+    /// The maximum number of times that one bucket's contents are shown.
     private static let mostPlaces = 100
 
     /// - Parameters:
@@ -73,7 +73,7 @@ struct CrushTree: Sendable {
         }
         var sorted: [(Int32, UInt32)] = []
         var last: String?
-        // Of items with the same key, which only a map from outside has, the first one counts.
+        // Only an imported map can have items with the same key; the first one wins.
         for (key, position) in places where last.map({ String.precedes($0, key) }) ?? true {
             sorted.append((bucket.items[position], bucket.itemWeight(at: position)))
             last = key
@@ -81,8 +81,8 @@ struct CrushTree: Sendable {
         return sorted
     }
 
-    /// The same for devices of one class, which most hosts have: their numbers decide, so that no key is needed. Nil for
-    /// other buckets.
+    /// A fast path for buckets whose devices share one class, as most hosts do: it sorts by id, without building keys.
+    /// Returns nil for other buckets.
     private static func sortedDevices(
         _ bucket: CrushBucket, in crush: CrushMap, _ isShown: (Int32) -> Bool
     ) -> [(Int32, UInt32)]? {
@@ -111,7 +111,7 @@ struct CrushTree: Sendable {
 
     func isBucket(_ item: Int32) -> Bool { item < 0 }
 
-    /// `    host a`
+    /// The indented name of a node, such as `host a`.
     func title(of node: Node) -> String {
         let indent = String(repeating: "    ", count: node.depth)
         guard isBucket(node.id) else { return "\(indent)osd.\(node.id)" }

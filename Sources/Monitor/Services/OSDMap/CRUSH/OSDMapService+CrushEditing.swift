@@ -3,8 +3,7 @@ import CephTypes
 
 // Changes of the CRUSH map by commands.
 
-/// Ends a change of the CRUSH map with an answer, and without a change. If the answer refers to pending
-/// changes, it waits until they are committed.
+/// Ends a CRUSH edit with a reply and no change. A reply that refers to pending changes waits for their commit.
 struct CrushUnchanged: Error {
     let words: String
     var isPending = false
@@ -15,7 +14,7 @@ extension OSDMapService {
     var hasPendingCrush: Bool { pending.crush.readableBytes > 0 }
 
     /// Changes the CRUSH map on top of what is pending.
-    /// - Parameter body: gives the words for when it is committed. If it throws, nothing changes.
+    /// - Parameter body: returns the status text to send after the commit. If it throws, nothing changes.
     func changeCrush(_ body: (inout CrushMap) throws -> String) throws -> RequestOutcome {
         do {
             var crush = try pendingCrush()
@@ -53,7 +52,7 @@ extension OSDMapService {
     /// `osd_crush_update_weight_set`: whether changes of weights also apply to weight sets.
     var updatesWeightSets: Bool { monitor.options.bool("osd_crush_update_weight_set") }
 
-    /// `host=a root=default`. Reading ends at the first word of another form (`parse_loc_map`).
+    /// Parses a location such as `host=a root=default`, stopping at the first word in another format (`parse_loc_map`).
     static func location(_ call: CommandCall) throws -> CrushMap.Location {
         var location = CrushMap.Location()
         for word in try call.arguments.strings("args") {
@@ -93,13 +92,13 @@ extension CommandError {
         }
     }
 
-    /// What went wrong in the CRUSH map, with no words but its number's.
+    /// Converts a CRUSH error to a command error that has only the text of its errno.
     static func number(_ error: CrushEditError) -> CommandError {
         .plain(ErrorNumber(rawValue: -CommandError(error).code) ?? .invalid)
     }
 }
 
-/// Runs `body`, and turns errors of `CrushMap` into answers without text: Ceph prints the number alone.
+/// Runs `body`, and turns errors of `CrushMap` into replies without text: Ceph prints the number alone.
 func withPlainCrushErrors<R>(_ body: () throws -> R) throws -> R {
     do {
         return try body()
@@ -108,7 +107,7 @@ func withPlainCrushErrors<R>(_ body: () throws -> R) throws -> R {
     }
 }
 
-/// The same, with words in front.
+/// Runs `body`, and turns errors of `CrushMap` into replies with the text that `words` builds.
 func withCrushErrors<R>(_ words: (CommandError) -> String, _ body: () throws -> R) throws -> R {
     do {
         return try body()

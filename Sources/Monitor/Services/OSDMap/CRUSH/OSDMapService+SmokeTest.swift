@@ -1,9 +1,9 @@
 import CephTypes
 
-// Refusing rules that would crash or hang every OSD and client. An OSD would meet them again at each start.
+// Rejects CRUSH rules that would crash or hang every OSD and client, again after each restart.
 
 extension OSDMapService {
-    /// What Ceph's monitor asks of each rule, also of one that no pool uses.
+    /// The number of devices with which ceph-mon tests each rule, even an unused one.
     private static let usualDevices = 3
 
     /// Tries all rules of a new map, each with the size of its largest pool.

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// The blocklist: clients that OSDs refuse.
+// The blocklist: the clients that OSDs refuse.
 
 extension OSDMapService {
     static let blocklistCommands: [Command] = [
@@ -98,7 +98,7 @@ extension OSDMapService {
         return blocklistForm(of: address)
     }
 
-    /// `10.0.0.0/8`: the number of bits stands, and is stored, where other addresses have the nonce.
+    /// Parses a range such as `10.0.0.0/8`. The prefix length is stored in the address's nonce.
     private func range(_ text: String) throws -> EntityAddress {
         guard let given = EntityAddress(text, defaultKind: .msgr2) else {
             throw CommandError(.invalid, "unable to parse address \(text)")

@@ -123,7 +123,8 @@ extension OSDMapService {
         }
     }
 
-    /// `0-3,8` as numbers; nil for any other text. They ascend, or a short text would name the same ones for ever.
+    /// Parses a CPU list such as `0-3,8`; nil for any other text. Ranges must ascend, so that a short text cannot
+    /// expand without bound.
     private static func cpuList(_ text: String) -> [Int]? {
         var cpus: [Int] = []
         for part in text.split(separator: ",") {

@@ -127,7 +127,7 @@ extension OSDMapService {
         let parameters = try FieldText.fields(in: input, of: "the file")
         let isRecreated = wanted.map(map.isDestroyed) ?? false
         if let existing = try existingOSD(wanted, uuid, mustNotExist: !isRecreated) {
-            // A repetition, if the secrets are the same.
+            // This is a retry if the secrets match.
             try checkSecrets(OSDSecrets(parameters, osd: existing, uuid: uuid), areKnown: true)
             return .reply(created(existing, call))
         }
@@ -159,7 +159,7 @@ extension OSDMapService {
             })
     }
 
-    /// The OSD that already is as requested (`validate_osd_create`).
+    /// The existing OSD that matches the request (`validate_osd_create`).
     private func existingOSD(_ id: Int32?, _ uuid: CephUUID, mustNotExist: Bool) throws -> Int32? {
         guard !uuid.isZero else { return nil }
         if pending.osd(withUUID: uuid) != nil { throw Retry.whenCommitted }
@@ -197,7 +197,7 @@ extension OSDMapService {
         return osd
     }
 
-    /// The map has an entry for each number below the highest: one far away would make it huge.
+    /// Rejects very high OSD ids: the map has an entry for every id below the highest.
     private func checkNumber(_ osd: Int32) throws {
         guard Int64(osd) >= settings.maxOSD, osd >= map.maxOSD else { return }
         throw CommandError(
@@ -209,7 +209,7 @@ extension OSDMapService {
         var crush = try pendingCrush()
         crush.maxDevices = max(crush.maxDevices, osd &+ 1)
         if !crush.itemExists(osd) { crush.itemNames[osd] = "osd.\(osd)" }
-        // An OSD that has a class already keeps it: this may be a repetition.
+        // An OSD that has a class already keeps it: this may be a retry.
         guard (try? crush.setDeviceClass(of: osd, to: name)) ?? false else { return }
         setPendingCrush(crush)
     }

@@ -193,7 +193,7 @@ extension OSDMapService {
         }
     }
 
-    /// `{'0': '65536', …}`
+    /// Sets several weights from a text such as `{'0': '65536', …}`.
     private func reweightMany(_ call: CommandCall) throws -> RequestOutcome {
         let text = try call.arguments.required("weights")
         func failure(_ number: ErrorNumber) -> CommandError {

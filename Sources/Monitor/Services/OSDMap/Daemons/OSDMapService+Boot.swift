@@ -98,7 +98,8 @@ extension OSDMapService {
         return nil
     }
 
-    /// OSDs read what those of two releases before them have left. Monitors know this of the releases up to their own.
+    /// An OSD can read data from at most two releases before its own. A monitor can check this only for releases up to
+    /// its own.
     private func tooNew(_ features: CephFeatures) -> (CephRelease, CephRelease)? {
         ReleaseRequirements.all.lazy
             .filter { [monitor] in
@@ -139,8 +140,8 @@ extension OSDMapService {
             pending.newUUID[osd] = block.osdFSID
         }
         let info = map.osdInfos[Int(osd)]
-        // The OSD has no maps at all: its old data is lost. Of one that may have some, nothing is given up; if it is lost after
-        // all, its groups wait until somebody says so (`osd lost`).
+        // An OSD without any maps has lost its old data. An OSD that may have maps is not marked lost; if its data is
+        // gone, its PGs wait for `osd lost`.
         if block.hasMaps == false, map.exists(osd), info.upFrom > info.lostAt {
             pending.newLost[osd] = map.epoch
         }
@@ -157,8 +158,8 @@ extension OSDMapService {
         markInIfWanted(osd)
     }
 
-    /// Updates the record of an OSD's slowness. One that comes back without having stopped by itself was only
-    /// slow, and gets more patience.
+    /// Updates an OSD's laggy statistics. An OSD that boots again without having restarted was only slow, and gets a
+    /// longer grace period.
     private func updateLagginess(of osd: Int32, isFirstBoot: Bool) {
         let weight = settings.laggyWeight
         let (now, most) = (environment.now, settings.laggyMaxInterval)

@@ -2,7 +2,7 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-// The life of a failure report: on the monitor that has the reporter's session, and on the leader.
+// The handling of failure reports, on the monitor that has the reporter's session, and on the leader.
 
 extension OSDMapService {
     /// An OSD that has sent no keepalive for this long may have moved to another monitor, and cancelled its reports there.
@@ -74,7 +74,7 @@ extension OSDMapService {
             || map.osdInfos[Int(target)].upFrom > message.epoch
     }
 
-    /// Nothing listens at the OSD's address, so it is certainly dead.
+    /// Marks an OSD down immediately: nothing listens at its address, so it is certainly dead.
     private func forceFailure(of osd: Int32, by reporter: Int32) {
         guard !(pending.newState[osd]?.contains(.up) ?? false) else { return }
         pending.setPendingState(osd, .up)

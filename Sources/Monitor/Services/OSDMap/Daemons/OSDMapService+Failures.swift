@@ -32,7 +32,7 @@ extension OSDMapService {
     func mayMarkIn(_ osd: Int32) -> Bool { !isForbidden(osd, .noIn, .noIn, in: map) }
 
     /// Whether enough OSDs are in for one more to be marked out (`can_mark_out`).
-    /// - Parameter outside: how many fewer are in after the next epoch.
+    /// - Parameter outside: the net number of OSDs that the next epoch marks out.
     func mayMarkOneOut(after outside: Int) -> Bool {
         facts.osds > 0 && Float(facts.inside - outside) / Float(facts.osds) >= Float(settings.minInRatio)
     }
@@ -56,7 +56,7 @@ extension OSDMapService {
         return grace + own + peers / Double(max(1, reporters.count))
     }
 
-    /// Marks an OSD down if enough others, in different places, have missed it for long enough
+    /// Marks an OSD down if enough others, in different failure domains, have reported it for long enough
     /// (`check_failure`).
     func checkFailure(of osd: Int32) -> Bool {
         if pending.newState[osd]?.contains(.up) ?? false { return true }

@@ -4,7 +4,7 @@ import CephTypes
 // Protocols through which the OSD map's service asks other services. A service that does not exist has
 // nothing to add.
 
-/// Keeps the keys that belong to OSDs: authentication and `config-key`.
+/// A service that keeps the keys that belong to OSDs: authentication and `config-key`.
 protocol OSDSecretKeeper: PaxosService {
     /// - Returns: whether the OSD has exactly these secrets already.
     /// - Throws: ``CommandError`` if they conflict with the stored ones.
@@ -14,14 +14,14 @@ protocol OSDSecretKeeper: PaxosService {
     func removeOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> Bool
 }
 
-/// Has statistics of pools.
+/// A service that has pool statistics.
 protocol PoolStatisticsSource: PaxosService {
     func statistics(ofPool pool: Int64) -> ObjectStatSum?
     /// Snapshots that all OSDs have purged, by pool.
     var purgedSnaps: CephMap<Int64, SnapIntervalSet> { get }
 }
 
-/// Uses pools, which must then not be removed.
+/// A service that uses pools, which must then not be removed.
 protocol PoolUser: PaxosService {
     /// Whether a pool is in use, or will be with the pending changes.
     func usesPool(_ pool: Int64) -> Bool

@@ -3,17 +3,17 @@ import CephTypes
 
 /// OSDs that have seen later epochs than the monitors have.
 ///
-/// A healthy cluster has none: an epoch is committed before any OSD hears of it. So the monitors' store is an old one, a
-/// restored backup perhaps. Once its count of epochs had passed theirs, these OSDs would take its maps, and delete the
-/// groups of all pools that it does not know. So the OSD map stands still until somebody has decided.
+/// A healthy cluster has none, because an epoch is committed before any OSD sees it. Such OSDs mean that the monitors'
+/// store is outdated, perhaps a restored backup. Once its epoch passed theirs, they would accept its maps and delete
+/// the PGs of every pool that it lacks. OSD map updates are therefore frozen until an operator decides.
 struct NewerOSDs {
-    /// The newest epoch that each of them has seen.
+    /// The newest epoch that each such OSD has seen.
     var epochs: [Int32: UInt64] = [:]
-    /// Those whose map of that epoch is another than the monitors' (``UnseenEpochs``).
+    /// The OSDs whose map of that epoch has diverged from the monitors' (``UnseenEpochs``).
     var parted: Set<Int32> = []
-    /// Paxos's version when the first of them was noticed.
+    /// The Paxos version at which the first such OSD was noticed.
     var noticedAt: UInt64 = 0
-    /// Whether they were reported, and hold up the map.
+    /// Whether these OSDs are confirmed and reported, which freezes the map.
     var isProven = false
     /// Messages that would change the map.
     var waiting = Waiters()
@@ -22,10 +22,11 @@ struct NewerOSDs {
 extension OSDMapService {
     private var isOldMapWanted: Bool { monitor.options.bool("mon_osd_map_may_be_old") }
 
-    /// Whether the map must not change now.
+    /// Whether OSD map updates are frozen.
     var isHeld: Bool { newerOSDs.isProven && !isOldMapWanted }
 
-    /// Takes note of what an OSD has seen. Only the leader can know that nothing newer exists.
+    /// Records an OSD's newest epoch if it is ahead of the monitors. Only the leader can know that no newer epoch
+    /// exists.
     func notice(epoch: UInt64, of session: Session) {
         guard monitor.isLeader, isActive, lastCommitted > 0, epoch > lastCommitted, session.name.type == .osd,
             let osd = Int32(exactly: session.name.number), epoch < UInt64(Int32.max)
@@ -43,7 +44,8 @@ extension OSDMapService {
         if newerOSDs.epochs.isEmpty { newerOSDs.isProven = false }
     }
 
-    /// A leader that was replaced and does not know it yet can be behind. It commits nothing more.
+    /// Confirms the newer OSDs after further commits. A deposed leader could merely be lagging, but it could not
+    /// commit.
     private func proveNewerOSDs() {
         guard !newerOSDs.isProven, !newerOSDs.epochs.isEmpty,
             monitor.quorum.count == 1 || paxos.lastCommitted > newerOSDs.noticedAt &+ 1
@@ -53,7 +55,7 @@ extension OSDMapService {
         report("OSDs have seen OSD map \(newest), the monitors' newest is \(lastCommitted)")
     }
 
-    /// An OSD's map is another than the monitors' of the same epoch.
+    /// Records that an OSD's map has diverged from the monitors' map of the same epoch.
     func prove(parted osd: Int32, with epoch: UInt64) {
         guard newerOSDs.parted.insert(osd).inserted else { return }
         newerOSDs.epochs[osd] = epoch
@@ -68,7 +70,7 @@ extension OSDMapService {
                 + (isOldMapWanted ? "mon_osd_map_may_be_old lets it go on" : "osdmap updates are frozen"))
     }
 
-    /// On the leader, at every tick.
+    /// Updates the freeze; the leader calls this on every tick.
     func followNewerOSDs() {
         if isOldMapWanted {
             unseen.trustAll()
@@ -86,7 +88,7 @@ extension OSDMapService {
         for action in waiting { action(.again) }
     }
 
-    /// Why nothing may change; nil if it may.
+    /// The error for changes while the map is frozen; nil otherwise.
     var refusal: CommandError? {
         guard isHeld else { return nil }
         return CommandError(
@@ -95,7 +97,8 @@ extension OSDMapService {
                 + "see `ceph health detail`")
     }
 
-    /// A peon may lag a moment, so it asks the leader.
+    /// Handles a request from an OSD with a newer epoch. A peon may lag briefly, so it leaves the decision to the
+    /// leader.
     public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
         guard version > lastCommitted, paxos.isReadable(), request.session.name.type == .osd else {
             return nil

@@ -135,7 +135,7 @@ extension OSDMapService {
         let mapper = PGMapper(map)
         for (pg, osds) in message.pgTemp {
             mapper.locate(pg)
-            // A report from another OSD than the primary is older than the present interval.
+            // A report from an OSD other than the primary is older than the present interval.
             guard map.pools.contains(pg.pool), mapper.placement.actingPrimary == osd else {
                 ignored += 1
                 continue
@@ -152,8 +152,8 @@ extension OSDMapService {
         return true
     }
 
-    /// Whether an OSD asks for other OSDs than those that serve a group now. Up to 18.2 it is compared with what was set, so
-    /// that OSDs which have gone down since are taken out.
+    /// Whether a pg_temp request differs from the PG's acting set. Up to 18.2 it is compared with the stored pg_temp
+    /// instead, so that OSDs that have since gone down are removed.
     private func differs(_ osds: [Int32], from placement: PGPlacement, of pg: PGID) -> Bool {
         (monitor.level >= .tentacle ? placement.acting : map.pgTemp[pg]) != osds
     }

@@ -13,7 +13,7 @@ struct OSDSecrets {
 
     /// - Throws: ``CommandError`` if some are missing.
     init(_ parameters: [String: String], osd: Int32, uuid: CephUUID) throws {
-        // Left out without a word, they would leave the OSD without keys.
+        // Silently ignoring names in the wrong case would leave the OSD without keys.
         let names = ["cephx_secret", "cephx_lockbox_secret", "dmcrypt_key"]
         for name in parameters.keys where !names.contains(name) && names.contains(name.lowercased()) {
             throw CommandError(.invalid, "'\(name)' is to be written \(name.lowercased())")

@@ -3,17 +3,16 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// OSD maps that a lone monitor made before any OSD was there to see them.
+/// The OSD map epochs that a single monitor committed before any OSD had connected.
 ///
-/// An OSD that comes with such an epoch has it from elsewhere: from monitors that went on after this store was copied. Its
-/// map of that number is another one. The OSD notices when the next change does not lead to the checksum that it should,
-/// and asks for a whole map (`request_full_map` in src/osd/OSD.cc). Given that, it would delete every pool that this store
-/// does not know.
+/// An OSD that arrives with such an epoch got it from monitors that kept running after this store was copied, so its
+/// map has diverged. The OSD notices when the next incremental yields the wrong checksum, and requests a full map
+/// (`request_full_map` in src/osd/OSD.cc). With that map it would delete every pool that this store lacks.
 struct UnseenEpochs {
     static let key = StoreKey(MonitorKeys.prefix, "osdmap_unseen")
 
     private(set) var ranges: [ClosedRange<UInt32>] = []
-    /// The OSDs that this monitor has heard of since it started, and the epoch with which each came if that is in doubt.
+    /// The OSDs seen since this monitor started, each with its initial epoch if that epoch is suspect.
     private var met: [Int32: UInt32?] = [:]
 
     var hasMetOSDs: Bool { !met.isEmpty }
@@ -26,22 +25,22 @@ struct UnseenEpochs {
         }
     }
 
-    /// Takes note of an OSD's newest epoch when it first comes. Later it has its maps from here.
+    /// Records an OSD's newest epoch on first contact. Its later maps come from this monitor.
     mutating func meet(_ osd: Int32, with epoch: UInt32) {
         guard met[osd] == nil else { return }
         met[osd] = .some(ranges.contains { $0.contains(epoch) } ? epoch : nil)
     }
 
-    /// Whether an OSD that asks for whole maps from an epoch on has another map of the one before.
+    /// Whether an OSD's request for full maps from `epoch` shows that its previous map has diverged.
     func isParted(_ osd: Int32, askingFor epoch: UInt32) -> Bool {
         guard let doubt = met[osd], let came = doubt else { return false }
         return epoch == came &+ 1
     }
 
-    /// OSDs may follow this store after all.
+    /// Clears all suspicion, so that OSDs may follow this store.
     mutating func trustAll() { for osd in met.keys { met[osd] = .some(nil) } }
 
-    /// As `21-30,35-35`: a restarted monitor must know them too.
+    /// The ranges in their stored format, such as `21-30,35-35`, so that they survive a restart.
     var stored: ByteBuffer {
         ByteBuffer(string: ranges.map { "\($0.lowerBound)-\($0.upperBound)" }.joined(separator: ","))
     }
@@ -61,7 +60,7 @@ extension OSDMapService {
         if let value = try store.value(of: UnseenEpochs.key) { unseen = UnseenEpochs(stored: value) }
     }
 
-    /// With the next epoch, which no OSD can see yet.
+    /// Records the pending epoch as unseen if no OSD has connected yet.
     func encodeUnseen(into transaction: inout StoreTransaction) {
         guard monitor.quorum.count == 1, !unseen.hasMetOSDs, map.osdInfos.contains(where: { $0.upFrom > 0 })
         else { return }
@@ -69,13 +68,13 @@ extension OSDMapService {
         transaction.put(UnseenEpochs.key.prefix, UnseenEpochs.key.key, unseen.stored)
     }
 
-    /// - Parameter epoch: the newest that the OSD has.
+    /// - Parameter epoch: the newest epoch that the OSD has.
     func meet(_ session: Session, with epoch: UInt64) {
         guard session.name.type == .osd, let osd = Int32(exactly: session.name.number) else { return }
         unseen.meet(osd, with: UInt32(clamping: epoch))
     }
 
-    /// Whether whole maps must wait, because the OSD would delete pools with them.
+    /// Whether full maps must be withheld, because the OSD would delete pools with them.
     func holdsBack(_ message: MMonGetOSDMap, _ request: Request) -> Bool {
         guard request.session.name.type == .osd, let osd = Int32(exactly: request.session.name.number),
             unseen.isParted(osd, askingFor: message.fullFirst)

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// The places of objects and placement groups.
+// Commands that map objects and PGs to OSDs.
 
 extension OSDMapService {
     static let mapCommands: [Command] = [
@@ -73,7 +73,7 @@ extension OSDMapService {
         return call.byLinesIfPlain(reply)
     }
 
-    /// Sends a group somewhere else for a moment: it comes back by itself.
+    /// Forces a PG to peer again by setting a pg_temp that the OSDs then revert.
     private func repeer(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try Self.pg(call)
         guard map.pgExists(pg) else {
@@ -98,6 +98,6 @@ extension OSDMapService {
 }
 
 extension [Int32] {
-    /// `[1,2]`
+    /// The list in the format `[1,2]`.
     var inBrackets: String { "[\(map(String.init).joined(separator: ","))]" }
 }

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-// Questions about the map as a whole.
+// Read-only commands for the map as a whole.
 
 extension OSDMapService {
     static let readCommands: [Command] = [

@@ -103,7 +103,7 @@ extension OSDMapService {
         return .propose("set require_min_compat_client to \(release)")
     }
 
-    /// Clients of the cluster's monitors that the requirement would shut out.
+    /// Describes the connected clients that the required release would lock out; nil if there are none.
     private func lackingClients(_ release: CephRelease) -> String? {
         let needed = release.clientFeatures(at: monitor.level)
         let counts = monitor.combinedFeatureMap
@@ -134,7 +134,7 @@ extension OSDMapService {
                     + " release. Pass --yes-i-really-mean-it if you really wish to continue.")
         }
         guard map.upOSDCount > 0 || isSure else { throw Self.noOSDsUp }
-        // It knows three, its own the newest of them.
+        // A monitor accepts its own release and the two before it.
         if call.level >= .reef, Int(release.rawValue) + 2 < Int(call.level.rawValue) {
             throw CommandError(.operationNotPermitted, "not supported for this release")
         }

@@ -2,9 +2,9 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// The newest epoch, as thousands of subscribers get it. Each message is made once.
+/// Caches the messages for the newest epoch, so that each is built once for thousands of subscribers.
 struct OSDMapNews {
-    /// All that the messages are made of. As long as it is the same, so are they.
+    /// The inputs of the messages. The cache is valid while they are unchanged.
     struct Source: Equatable {
         var fsid = CephUUID.zero
         var firstEpoch: UInt64 = 0
@@ -13,12 +13,12 @@ struct OSDMapNews {
     }
 
     var source = Source()
-    /// For who lacks only this epoch.
+    /// The message for subscribers that lack only this epoch.
     var increment: MOSDMap?
-    /// For who has no map yet.
+    /// The message for subscribers that have no map yet.
     var full: MOSDMap?
 
-    /// Makes room for those of another epoch.
+    /// Discards the cached messages when the source changes.
     mutating func replace(with source: Source = Source()) {
         for message in [increment, full] { message?.forms?.retire() }
         self = OSDMapNews(source: source)

@@ -37,8 +37,7 @@ extension OSDMapService {
         if pending.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
     }
 
-    /// Removes changes of state without bits, which would be read as «up», and records when OSDs last went
-    /// up, down, in or out.
+    /// Removes empty state changes, which would be read as «up», and records when OSDs last went up, down, in or out.
     private func finishStates() {
         pending.newState.removeAll { $0.value.isEmpty }
         if pending.newState.contains(where: { $0.value.contains(.up) }) || !pending.newUpClient.isEmpty {
@@ -65,7 +64,7 @@ extension OSDMapService {
         pending.newRequireMinCompatClient = release
     }
 
-    /// An OSD that goes down after two days without failures loses its record of slowness.
+    /// An OSD that goes down after two days without failures loses its laggy statistics.
     private func resetLaggy() {
         for (osd, bits) in pending.newState where bits.contains(.up) {
             let info = map.osdXInfos.indices.contains(Int(osd)) ? map.osdXInfos[Int(osd)] : OSDXInfo()
@@ -83,7 +82,7 @@ extension OSDMapService {
         }
     }
 
-    /// Writes the full map and the increment, with checksums, in the form that the cluster's OSDs understand.
+    /// Writes the full map and the incremental, with checksums, in the encoding that the cluster's OSDs understand.
     private func encodeMaps(into transaction: inout StoreTransaction) throws {
         let next = try pendingMap()
         let features = next.encodingFeatures

@@ -1,10 +1,10 @@
 import CephEncoding
 import CephTypes
 
-/// Which OSDs have FileStore, by what they said when they booted.
+/// Finds the OSDs that use FileStore, from their boot metadata.
 extension OSDMapService {
-    /// Those that the cluster's release warns of.
-    /// - Parameter withPending: whether those count that boot with the next epoch.
+    /// The FileStore OSDs that the cluster's release warns about.
+    /// - Parameter withPending: whether to include OSDs that boot in the next epoch.
     func reportedFileStoreOSDs(withPending: Bool = false) -> Set<Int32> {
         guard (CephRelease.quincy..<CephRelease.squid).contains(monitor.level),
             monitor.options.bool("mon_warn_on_filestore_osds")
@@ -23,7 +23,7 @@ extension OSDMapService {
         metadata?["osd_objectstore"] == "filestore"
     }
 
-    /// Reads only what OSDs have written since the last look: to read it of all takes long.
+    /// Reads only the metadata written since the last scan, because reading all of it is slow.
     private func findFileStoreOSDs() {
         // After a repair the map may be an older one.
         if map.epoch < fileStoreOSDs.epoch { fileStoreOSDs = (0, []) }

@@ -42,8 +42,8 @@ extension OSDMapService {
             CreatingPGs.self, from: value, named: "\(Self.creatingPrefix)/creating")
     }
 
-    /// The full map to begin with: the one that `full_latest` names, or after a synchronization the last one
-    /// in the store. If there is none, the first increment holds a whole map.
+    /// The full map to begin with: the one that `full_latest` names, or after a synchronization the last one in the
+    /// store. If there is none, the first incremental holds a full map.
     private func loadNewestFullMap() throws {
         let named = try number("full_latest")
         if named >= firstCommitted, named > 0, named <= lastCommitted {
@@ -62,8 +62,7 @@ extension OSDMapService {
         throw MonitorStartError("no full OSD map is in the store (osdmap/full_\(lastCommitted) or earlier)")
     }
 
-    /// A leader of Ceph's puts the full map into the value, but leaves it to each member to record it as the
-    /// newest.
+    /// Updates `full_latest`. A ceph-mon leader commits the full map, but leaves that key to each monitor.
     private func noteNewestFullMap() throws {
         let newest = UInt64(map.epoch)
         guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
@@ -78,7 +77,7 @@ extension OSDMapService {
         try CephDecoder.decode(OSDMap.self, from: value, named: "osdmap/\(fullKey(epoch))")
     }
 
-    /// Applies the next increment. If the result differs from the leader's map, the leader's counts.
+    /// Applies the next incremental. If the result differs from the leader's map, the leader's wins.
     private func applyNext() throws {
         let epoch = map.epoch &+ 1
         guard let value = try value(UInt64(epoch)) else {
@@ -117,7 +116,7 @@ extension OSDMapService {
         map = try decodeFull(full, epoch)
     }
 
-    /// Forgets data about OSDs that an increment makes obsolete.
+    /// Forgets data about OSDs that an incremental makes obsolete.
     private func forget(after incremental: OSDMap.Incremental) {
         for (osd, bits) in incremental.newState where bits.contains(.up) || bits.isEmpty {
             lastReports[osd] = nil
@@ -128,7 +127,7 @@ extension OSDMapService {
     }
 
     private func noteDownOSDs() {
-        // A map has many parts. Read through the service in a loop, all of them would be retained for each OSD.
+        // Copy the map once: reading it through the service would retain all its parts on each iteration.
         let map = map
         for osd in map.osdNumbers where !map.isOut(osd) {
             if map.isDown(osd) {
@@ -152,8 +151,9 @@ extension OSDMapService {
             CephMap<String, String>.self, from: value, named: "\(metadataPrefix)/\(osd)")
     }
 
-    /// The metadata of all OSDs, read in one go: to look each up takes ten times as long.
-    /// - Parameter onUnreadable: gets what is wrong with an OSD's, which is then left out; nil for an error instead.
+    /// The metadata of all OSDs, read in one scan, because separate lookups take ten times as long.
+    /// - Parameter onUnreadable: receives the error for each OSD whose metadata is corrupt, which is then skipped; nil
+    ///   to throw instead.
     func allMetadata(
         onUnreadable: ((any Error) -> Void)? = nil
     ) throws -> [Int32: CephMap<String, String>] {

@@ -8,7 +8,7 @@ import NIOCore
 
 extension OSDMapService {
     /// The encoded full map of an epoch, or nil. A pruned map is made from the pinned one before it and the
-    /// increments since.
+    /// incrementals since.
     public func fullMap(_ version: UInt64) throws -> ByteBuffer? {
         if let stored = try value(fullKey(version)) { return stored }
         guard version <= lastCommitted, version >= firstCommitted, version > 0,
@@ -133,7 +133,7 @@ extension OSDMapService {
         reply.incrementalMaps = try collect(message.incrementalFirst, message.incrementalLast) {
             try value($0)
         }
-        // One that had to wait is done with.
+        // A request that had to wait has already been closed, so push the maps instead.
         guard !request.isAnswered else { return monitor.push(reply, to: request.session) }
         monitor.reply(to: request, reply)
     }

@@ -2,10 +2,10 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-// Subscriptions to new epochs, and to groups that are to be created.
+// Subscriptions to new epochs, and to PG creations.
 
 extension OSDMapService {
-    /// Sends `osdmap` and `osd_pg_creates` subscribers what they lack.
+    /// Sends `osdmap` and `osd_pg_creates` subscribers their missing updates.
     public func checkSubscriptions(of session: Session) {
         guard map.epoch > 0 else { return }
         reportingErrors {
@@ -22,8 +22,8 @@ extension OSDMapService {
         }
     }
 
-    /// Gives each new epoch to one OSD that is up, whichever: OSDs ask for maps one at a time, and tell each other
-    /// of new ones (`share_map_with_random_osd`). That it has the epoch is not noted: it may ask for older ones.
+    /// Sends each new epoch to one random OSD that is up, because OSDs share new maps with each other
+    /// (`share_map_with_random_osd`). The session's epoch is not updated, since the OSD may still request older maps.
     public func newsWasSent() {
         guard map.epoch > sharedEpoch else { return }
         sharedEpoch = map.epoch
@@ -39,8 +39,8 @@ extension OSDMapService {
         }
     }
 
-    /// Each OSD that is up has work with a map, and so have clients that follow it. Its increment goes to each of them: at
-    /// ten gigabits a second, a nanosecond a byte.
+    /// The estimated cost of publishing a map. Every OSD that is up and every subscribed client must process it, and
+    /// sending the incremental takes about a nanosecond per byte at 10 Gbit/s.
     public var costOfNews: Duration {
         let osds = map.upOSDCount
         let clients = monitor.sessions.values.count {
@@ -99,7 +99,7 @@ extension OSDMapService {
 
     // MARK: Creating groups
 
-    /// Finds the groups to create, by OSD and by the epoch in which it got the task (`update_creating_pgs`).
+    /// Finds the PGs to create, by OSD and by the epoch in which they were assigned (`update_creating_pgs`).
     private func updateCreates() {
         guard createsEpoch != map.epoch || createsScan != creating.lastScanEpoch else { return }
         createsEpoch = map.epoch

@@ -3,9 +3,8 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-// Old maps are removed when all groups have been clean since, and all OSDs have newer ones. Until then full
-// maps are pruned: only each tenth is kept, and the others can be made from it
-// (doc/dev/mon-osdmap-prune.rst).
+// Old maps are removed when all PGs have been clean since, and all OSDs have newer ones. Until then full maps are
+// pruned: only each tenth is kept, and the others can be rebuilt from it (doc/dev/mon-osdmap-prune.rst).
 
 extension OSDMapService {
     public func trimTarget() throws -> UInt64 {
@@ -20,15 +19,15 @@ extension OSDMapService {
         return floor > firstCommitted ? floor : 0
     }
 
-    /// The oldest epoch that may still be needed: by a group that has not been clean since, or by an OSD that is up. One that
-    /// is down gets what it lacks when it comes back.
+    /// The oldest epoch that may still be needed: by a PG that has not been clean since, or by an OSD that is up. An
+    /// OSD that is down catches up when it boots.
     var minLastEpochClean: UInt32 {
         let map = map
         return osdEpochs.lazy.filter { map.isUp($0.key) }.map(\.value).reduce(
             lastEpochClean.lowerBound(map), min)
     }
 
-    /// The first map that stays must be there as a whole.
+    /// Stores the full map of the first epoch that remains after a trim.
     public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
         guard let full = try fullMap(first) else {
             throw MonitorStartError("osdmap/full_\(first), the first map that stays, cannot be made")

@@ -9,7 +9,7 @@ extension OSDMapService {
     func convertForNewRelease(
         _ next: OSDMap, _ nextCreating: CreatingPGs, into transaction: inout StoreTransaction
     ) throws {
-        // A new cluster begins with a whole map.
+        // A new cluster begins with a full map.
         guard pending.fullMap.readableBytes == 0 else { return }
         let (old, new) = (map.requireOSDRelease, next.requireOSDRelease)
         if old < .nautilus, new >= .nautilus {

@@ -1,15 +1,15 @@
 import CephTypes
 
-/// The lowest epoch in which any group was last clean, from the OSDs' reports on single groups
-/// (src/mon/OSDMonitor.h: `LastEpochClean`). Older maps are not needed.
+/// The lowest epoch in which any PG was last clean, from the OSDs' reports on single PGs (src/mon/OSDMonitor.h:
+/// `LastEpochClean`). Older maps are not needed.
 struct LastEpochClean {
     private struct Pool {
-        /// By group; 0 for those that were not reported.
+        /// The last clean epoch of each PG; 0 if it has not been reported.
         var epochs: [UInt32] = []
-        /// The lowest of them, unless it has to be looked for.
+        /// The cached minimum of `epochs`; nil if it must be recomputed.
         var floor: UInt32?
 
-        /// A pool may have more or fewer groups than when it was last reported.
+        /// A pool may have more or fewer PGs than when it was last reported.
         mutating func resize(to count: Int) {
             guard epochs.count != count else { return }
             if epochs.count > count {
@@ -32,7 +32,7 @@ struct LastEpochClean {
 
     mutating func remove(_ pool: Int64) { pools[pool] = nil }
 
-    /// - Parameter limit: the number of groups in the pool. Reports about others are ignored.
+    /// - Parameter limit: the number of PGs in the pool. Reports about others are ignored.
     mutating func report(_ pg: PGID, _ epoch: UInt32, limit: UInt32) {
         guard pg.seed < limit else { return }
         let seed = Int(pg.seed)
@@ -42,7 +42,7 @@ struct LastEpochClean {
         if pools[pg.pool]?.floor == old { pools[pg.pool]?.floor = nil }
     }
 
-    /// 0 until all groups of all pools have been reported.
+    /// The lowest last-clean epoch; 0 until all PGs of all pools have been reported.
     mutating func lowerBound(_ map: OSDMap) -> UInt32 {
         var lowest = map.epoch
         for (number, pool) in map.pools {
@@ -58,7 +58,7 @@ struct LastEpochClean {
             for (number, pool) in pools.sorted(by: { $0.key < $1.key }) {
                 list.object("pool") {
                     $0.int("poolid", number)
-                    // Before all groups are reported, Ceph names the lowest of the others.
+                    // Until all PGs have been reported, Ceph shows the lowest reported epoch.
                     $0.int("floor", pool.epochs.lazy.filter { $0 > 0 }.min() ?? .max)
                 }
             }

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// Placements that commands set: temporary ones, upmaps, and groups created by force.
+// Commands for pg_temp, primary_temp, upmaps and forced PG creation.
 
 extension OSDMapService {
     static let placementCommands: [Command] = [
@@ -41,7 +41,7 @@ extension OSDMapService {
         },
     ]
 
-    /// A placement group that exists.
+    /// The PG that a command names, which must exist.
     func existingGroup(_ call: CommandCall) throws -> (pg: PGID, pool: PGPool) {
         let pg = try Self.pg(call)
         guard map.pgExists(pg), let pool = map.pools[pg.pool] else {
@@ -50,7 +50,7 @@ extension OSDMapService {
         return (pg, pool)
     }
 
-    /// Since 18 all commands have the same words for it.
+    /// The error for a PG that does not exist. Since 18, all commands use the same text.
     static func noGroup(_ pg: PGID, _ call: CommandCall, beforeReef words: String) -> CommandError {
         CommandError(.noEntry, call.level >= .reef ? "pgid '\(pg)' does not exist" : words)
     }
@@ -92,7 +92,7 @@ extension OSDMapService {
     private func setPrimaryTemp(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try existingGroup(call).pg
         let osd = try Self.requiredOSD(call)
-        // Since 18 there is a command for that.
+        // Since 18, clearing the mapping has its own command.
         if osd != -1 || call.level >= .reef { try checkExists(osd) }
         try requireFirefly(for: "primary-temp")
         pending.newPrimaryTemp[pg] = osd
@@ -101,7 +101,7 @@ extension OSDMapService {
 
     // MARK: Upmaps
 
-    /// The group of a command on upmaps, which old clients do not understand.
+    /// The PG of an upmap command. Throws unless the map requires clients that understand upmaps.
     private func upmapGroup(_ call: CommandCall) throws -> PGID {
         guard map.requireMinCompatClient >= .luminous else {
             throw CommandError(
@@ -201,7 +201,7 @@ extension OSDMapService {
         info.createEpoch = map.epoch
         info.createStamp = environment.now
         pendingForcedPGs[pg] = info
-        // OSDs must not ignore the group, and the pool's number of groups stays the same until it exists.
+        // OSDs must not ignore the PG, and the pool's pg_num must not change until the PG exists.
         withPendingPool(pg.pool) { $0.flags.insert(.creating) }
         return .propose("pg \(pg) now creating, ok")
     }

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// The number of placement groups of a pool, present and planned.
+// The number of PGs of a pool, actual and target.
 
 extension OSDMapService {
     private func checkPGChange(_ pool: PGPool, _ what: String) throws {
@@ -11,7 +11,7 @@ extension OSDMapService {
             "pool \(what) change is disabled; you must unset nopgchange flag for the pool first")
     }
 
-    /// Sets the actual number of groups, which the manager brings to the target step by step.
+    /// Sets the actual number of PGs, which the manager brings to the target step by step.
     func setActualPGNum(_ change: PoolChange, of pool: inout PGPool) throws -> Bool {
         if monitor.level >= .reef { try checkPGChange(pool, "pg_num") }
         let value = try change.int()
@@ -41,10 +41,10 @@ extension OSDMapService {
                         + " currently supported")
             }
             pool.pgNumPending = count
-            // Clients older than nautilus do not notice that groups merge.
+            // Clients older than nautilus do not notice that PGs merge.
             pool.lastForceOpResendPreNautilus = pending.epoch
         }
-        // Clients older than luminous do not notice that groups split.
+        // Clients older than luminous do not notice that PGs split.
         pool.lastForceOpResendPreLuminous = pending.epoch
         return true
     }
@@ -81,7 +81,7 @@ extension OSDMapService {
             pool.pgNum = count
             pool.pgNumPending = count
         } else {
-            // The manager does the rest. Placements keep in step with groups if they have so far.
+            // The manager does the rest. pgp_num follows pg_num if the two targets were equal.
             if pool.pgNumTarget == pool.pgpNumTarget { pool.pgpNumTarget = count }
             pool.pgNumTarget = count
         }

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Primaries that an operator chooses among a group's OSDs, since 18.
+/// Primaries that an operator chooses among a PG's OSDs, since 18.
 extension OSDMapService {
     static let primaryCommands: [Command] = [
         .write("osd pg-upmap-primary") { (service: OSDMapService, call) in
@@ -10,7 +10,7 @@ extension OSDMapService {
         .write("osd rm-pg-upmap-primary") { (service: OSDMapService, call) in
             try service.checkClientsKnowPrimaries()
             let pg = try service.existingGroup(call).pg
-            // What an erasure coded pool has from elsewhere can go.
+            // An existing entry can be removed even from an erasure coded pool.
             if service.map.pgUpmapPrimaries[pg] == nil { try service.checkIsReplicated(pg) }
             try service.checkNoPrimaryPending(pg)
             service.pending.oldPGUpmapPrimary.insert(pg)
@@ -33,7 +33,7 @@ extension OSDMapService {
         }
     }
 
-    /// A chunk's place in an erasure coded pool says which one it is: another primary would swap two.
+    /// Rejects erasure coded pools: an OSD's position identifies its shard, so changing the primary would swap two.
     private func checkIsReplicated(_ pg: PGID) throws {
         guard map.pools[pg.pool]?.isReplicated ?? false else {
             throw CommandError(.invalid, "pg-upmap-primary is only supported for replicated pools")
@@ -60,7 +60,7 @@ extension OSDMapService {
         guard placement.actingPrimary != osd else {
             throw CommandError(.invalid, "osd.\(osd) is already primary for pg \(pg)")
         }
-        // A rule may take the first copy from other devices than the rest: from the fast ones, say.
+        // A rule may place the first replica on different devices from the rest, such as faster ones.
         var (acting, rules) = (placement.acting, UpmapRules(map.crush))
         acting.swapAt(0, place)
         guard rules.allow(acting, rule: Int(pool.crushRule), size: Int(pool.size)) else {

@@ -1,10 +1,10 @@
 import CephEncoding
 import CephTypes
 
-// Placement groups of new pools: queued, then assigned to OSDs some at a time until these have created them.
+// PGs of new pools are queued, then assigned to OSDs in batches until the OSDs have created them.
 
 extension OSDMapService {
-    /// The groups to create once `next` is the map (`update_pending_pgs`).
+    /// The PGs to create once `next` is the map (`update_pending_pgs`).
     func creatingPGs(in next: OSDMap) -> CreatingPGs {
         var result = creating
         if result.lastScanEpoch < pending.epoch {
@@ -64,7 +64,7 @@ extension OSDMapService {
         }
     }
 
-    /// Records which OSDs would have served a group before it was created.
+    /// Records which OSDs would have served a PG before it was created.
     private func trackIntervals(_ result: inout CreatingPGs, _ next: OSDMap) {
         guard !result.pgs.isEmpty, monitor.monmap.minMonRelease >= .octopus else { return }
         let mapper = PGMapper(next)
@@ -79,7 +79,7 @@ extension OSDMapService {
 }
 
 extension CreatingPGs {
-    /// Whether a pool still has groups to create.
+    /// Whether a pool still has PGs to create.
     public func isCreating(_ pool: Int64) -> Bool {
         queue.contains(pool) || pgs.contains { $0.key.pool == pool }
     }
@@ -119,8 +119,8 @@ extension CreatingPGs.PG {
         actingPrimary = placement.actingPrimary
     }
 
-    /// Whether a change makes OSDs peer anew (`PastIntervals::is_new_interval`). The number of groups does
-    /// not change while some are being created.
+    /// Whether a change makes OSDs peer again (`PastIntervals::is_new_interval`). The number of PGs does not change
+    /// while some are being created.
     private func isNewInterval(_ placement: PGPlacement, _ before: PGPool, _ after: PGPool) -> Bool {
         up != placement.up || upPrimary != placement.upPrimary || acting != placement.acting
             || actingPrimary != placement.actingPrimary || before.size != after.size

@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 
 extension OSDMapService {
-    /// The most groups that are checked in one commit; Ceph limits the time to half a second.
+    /// The maximum number of PGs checked in one commit; Ceph limits the time to half a second.
     private static let primeLimit = 1 << 16
 
-    /// When OSDs come or go, groups that go on being served by their old OSDs get these as a temporary place
-    /// in the same epoch, before the OSDs ask for it (`maybe_prime_pg_temp`).
+    /// When OSDs come or go, sets pg_temp to the old acting set of the affected PGs in the same epoch, before the OSDs
+    /// request it (`maybe_prime_pg_temp`).
     func primeTemporaries() throws {
         guard settings.primesPGTemp, pending.fullMap.readableBytes == 0, !map.pools.isEmpty else { return }
         guard changesPlacement else { return }

@@ -5,12 +5,12 @@ import CephTypes
 struct NewPool {
     var name: String
     var isErasure = false
-    /// 0 for the number from the options.
+    /// The number of PGs; 0 for the default from the options.
     var pgNum: Int64 = 0
     var pgpNum: Int64 = 0
     var pgNumMin: Int64 = 0
     var pgNumMax: Int64 = 0
-    /// 0 for the size from the options, or from the erasure code.
+    /// The pool's size; 0 to take it from the options, or from the erasure code.
     var size: Int64 = 0
     /// The rule's number; nil to find it by name, or to use the default.
     var rule: UInt8?
@@ -20,14 +20,14 @@ struct NewPool {
     var fastRead: Bool?
     var autoscaleMode = ""
     var isBulk = false
-    /// For OSDs of the other kind, crimson's.
+    /// Whether the pool is for crimson OSDs.
     var isCrimson = false
     var targetSizeBytes: Int64 = 0
     var targetSizeRatio: Double = 0
 }
 
 extension OSDMapService {
-    /// Adds a pool to what is pending (`prepare_new_pool`).
+    /// Adds a pool to the pending incremental (`prepare_new_pool`).
     /// - Throws: ``CommandError`` or ``Retry`` (its CRUSH rule must be committed first).
     /// - Returns: its number, or nil if a pool of that name is pending.
     @discardableResult
@@ -74,7 +74,7 @@ extension OSDMapService {
         return number
     }
 
-    /// The OSDs of crimson can't split or merge groups.
+    /// Checks the restrictions on crimson pools, whose OSDs cannot split or merge PGs.
     private func checkCrimson(_ wanted: NewPool) throws {
         func refusal(_ reason: String) -> CommandError {
             CommandError(.invalid, "\(reason) (--crimson specified or osd_pool_default_crimson set)")
@@ -92,7 +92,7 @@ extension OSDMapService {
         }
     }
 
-    /// The number of groups that a pool begins with if it isn't told. Since 17 the autoscaler starts from one.
+    /// The initial number of PGs if the command gives none. Since 17, an autoscaled pool starts with one.
     private func defaultPGNum(autoscaleMode: String) -> Int64 {
         let mode =
             autoscaleMode.isEmpty
@@ -124,7 +124,7 @@ extension OSDMapService {
                 + " (you may adjust 'mon max pool pg num' for higher values)")
     }
 
-    /// Checks that OSDs do not get too many groups (`check_pg_num`).
+    /// Checks that OSDs do not get too many PGs (`check_pg_num`).
     /// - Parameters:
     ///   - pool: nil for a new pool.
     ///   - rule: which OSDs the pool uses. Since 17 only they count, and the pools with this rule.

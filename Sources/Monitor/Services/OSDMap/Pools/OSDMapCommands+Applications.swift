@@ -30,7 +30,7 @@ extension OSDMapService {
             throw CommandError(.invalid, "value cannot be 'all'")
         }
         let app = try call.arguments.string("app") ?? ""
-        // If the committed map has the change already, the answer comes at once.
+        // If the committed map has the change already, reply immediately.
         var committed = ApplicationChange(pool: pool, poolName: name, app: app, key: key)
         try body(&committed)
         guard committed.changes else { return .say(committed.status) }
@@ -52,7 +52,7 @@ struct ApplicationChange {
     let app: String
     let key: String
     var status = ""
-    /// False if the map has the change already, and the answer needs no commit.
+    /// False if the map has the change already, and the reply needs no commit.
     var changes = true
 
     /// `MAX_POOL_APPLICATIONS`, `MAX_POOL_APPLICATION_KEYS`, `MAX_POOL_APPLICATION_LENGTH`

@@ -76,7 +76,7 @@ extension OSDMapService {
     private func setFlag(_ change: PoolChange, of pool: inout PGPool) throws {
         guard let flag = PGPool.Flags(name: change.variable) else { return }
         let isSet = try change.bool()
-        // Its OSDs can't split or merge groups.
+        // Crimson OSDs cannot split or merge PGs.
         guard isSet || flag != .noPGChange || !pool.flags.contains(.crimson) else {
             throw CommandError(.invalid, "cannot clear FLAG_NOPGCHANGE on a crimson pool")
         }
@@ -113,7 +113,7 @@ extension OSDMapService {
         }
         let size = UInt8(value)
         try checkRule(pool.crushRule, isErasure: pool.isErasure, size: size)
-        // Since 17 fewer copies are never too many.
+        // Since 17, reducing the size skips the PG limit check.
         if size > pool.size || monitor.level < .quincy {
             try checkPGNum(number, pool.pgNum, size: size, rule: pool.crushRule)
         }
@@ -174,8 +174,7 @@ extension OSDMapService {
         pool.flags.insert(.ecOverwrites)
     }
 
-    /// An OSD of the pool without BlueStore. Only a few groups are checked, because other OSDs could join
-    /// later anyway.
+    /// An OSD of the pool without BlueStore. Only a few PGs are checked, because other OSDs could join later anyway.
     private func osdWithoutBlueStore(of pool: PGPool, _ number: Int64) throws -> String? {
         let mapper = PGMapper(map)
         for seed in 0..<min(8, pool.pgNum) {

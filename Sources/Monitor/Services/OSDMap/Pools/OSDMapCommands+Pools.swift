@@ -66,7 +66,8 @@ extension OSDMapService {
         return .propose("pool '\(wanted.name)' created")
     }
 
-    /// Since 17.2 names that begin with a dot are for Ceph itself. It answers so without an error.
+    /// Whether a pool name is reserved: since 17.2, names that begin with a dot need confirmation. Ceph reports this
+    /// refusal without an error code.
     private func isReserved(_ name: String, _ call: CommandCall) throws -> Bool {
         try call.level >= .quincy && name.hasPrefix(".") && !call.isSure()
     }

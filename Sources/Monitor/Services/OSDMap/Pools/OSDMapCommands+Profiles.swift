@@ -72,8 +72,9 @@ extension OSDMapService {
         pending.setProfile(name, profile)
     }
 
-    /// Pools keep the profile's name, not a copy: with other numbers of chunks their data can't be read any more. Since 18 who
-    /// overrides a profile must be sure; 16.2 has no such word, and refuses what would harm a pool.
+    /// Checks that a profile may be overridden. Pools refer to a profile by name, so different chunk counts would make
+    /// their data unreadable. Since 18 this needs confirmation; 16.2 has no such flag, so changes that would harm a
+    /// pool are refused.
     private func checkOverriding(
         _ name: String, _ existing: CephMap<String, String>, by profile: CephMap<String, String>,
         _ call: CommandCall
@@ -104,7 +105,7 @@ extension OSDMapService {
         pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
     }
 
-    /// `k=2 m=1`, on top of the default profile unless another plug-in is named.
+    /// Parses words such as `k=2 m=1`, on top of the default profile unless another plug-in is named.
     private func parseProfile(_ words: [String]) throws -> CephMap<String, String> {
         var profile = try defaultProfile
         let plugin = profile["plugin"]
@@ -174,7 +175,7 @@ extension OSDMapService {
 }
 
 extension CommandCall {
-    /// Some answers end their JSON with a line break.
+    /// Some replies end their JSON with a line break.
     func withNewline(_ reply: CommandReply) -> CommandReply {
         guard style != nil else { return reply }
         var reply = reply

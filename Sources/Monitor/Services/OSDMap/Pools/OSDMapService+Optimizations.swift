@@ -1,8 +1,8 @@
 import CephEncoding
 import CephTypes
 
-// `allow_ec_optimizations`: OSDs store a pool's chunks in the way that is new in 20.2. Only the first chunk and those that are
-// computed then know everything of an object, and can lead.
+// `allow_ec_optimizations`: the erasure coding layout that is new in 20.2. Only the first shard and the parity shards
+// then have an object's complete metadata and can be primary.
 
 extension OSDMapService {
     func setOptimizations(_ change: PoolChange, of pool: inout PGPool, _ number: Int64) throws {
@@ -51,7 +51,7 @@ extension OSDMapService {
         pool.nonprimaryShards = ShardSet(1..<code.dataChunks)
     }
 
-    /// Temporary sets from before the change are in the order of the shards.
+    /// pg_temp entries from before the change are in the order of the shards.
     private func reorderTemporaries(of pool: PGPool, _ number: Int64) {
         for (pg, osds) in map.pgTemp where pg.pool == number && !pending.newPGTemp.contains(pg) {
             pending.newPGTemp[pg] = osds

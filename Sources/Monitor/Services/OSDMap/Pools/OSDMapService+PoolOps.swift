@@ -26,8 +26,8 @@ extension OSDMapService {
         }
     }
 
-    /// Whoever may write to a pool's objects may take snapshots of them: RBD's clients have no other right here
-    /// (`is_unmanaged_snap_op_permitted`).
+    /// Whether a session may manage unmanaged snapshots. Write access to the pool is enough, because RBD clients have
+    /// no other capability for it (`is_unmanaged_snap_op_permitted`).
     private func maySnapshot(_ pool: String?, _ session: Session) -> Bool {
         let mayRunCommand = session.caps.isCapable(
             session.authName, service: "osd", command: "osd pool op unmanaged-snap",
@@ -72,7 +72,7 @@ extension OSDMapService {
 
     private struct Settled { var error: ErrorNumber? }
 
-    /// The answer to a request that is fulfilled already, or impossible.
+    /// The reply to a request that is fulfilled already, or impossible.
     private func settled(
         _ operation: MPoolOp.Op, _ message: MPoolOp, _ number: Int64, _ pool: PGPool
     ) throws -> Settled? {
@@ -169,7 +169,7 @@ extension OSDMapService {
             $0.snapEpoch = epoch
         }
         pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
-        // The number that this took is not a snapshot. Recording it as purged leaves no gap.
+        // The id that this operation consumed is not a snapshot. Recording it as purged leaves no gap.
         if takesNumber, let sequence = pending.newPools[number]?.snapSeq {
             pendingPseudoPurgedSnaps[number, default: []].insert(sequence)
         }

@@ -42,8 +42,8 @@ extension OSDMapService {
         try removeFromCrush(number, pool)
     }
 
-    /// Removes a pool's own weights, and since 20 an erasure coded pool's rule: one that is made anew under the same name with
-    /// another profile would get it otherwise, and with it the old failure domain.
+    /// Removes a pool's own weights, and since 20 an erasure coded pool's rule: otherwise a pool recreated under the
+    /// same name with another profile would inherit the rule and its failure domain.
     private func removeFromCrush(_ number: Int64, _ pool: PGPool) throws {
         var crush = try pendingCrush()
         let hasWeights = crush.chooseArgs.contains(number)

@@ -5,7 +5,7 @@ import CephTypes
 extension OSDMapService {
     /// Brings the priorities of an old cluster into that range, in proportion (`convert_pool_priorities`).
     func convertRecoveryPriorities() {
-        // Once: later ones are set by somebody who knows what he does.
+        // Convert only once: values set later are deliberate.
         guard !hasConvertedPriorities, monitor.isLeader, isWriteable,
             let key = PoolOptions.Key(name: "recovery_priority")
         else {

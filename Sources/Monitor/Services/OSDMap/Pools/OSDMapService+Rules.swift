@@ -17,7 +17,7 @@ extension OSDMapService {
         return map.stretchModeEnabled ? try stretchRule() : try defaultReplicatedRule()
     }
 
-    /// The rule that places copies at both sites. No record names it, so it is the one that most stretched pools have
+    /// The rule that places copies at both sites. No record names it, so it is the one that most stretch pools have
     /// (`get_replicated_stretch_crush_rule`).
     private func stretchRule() throws -> UInt8 {
         var users: CephMap<UInt8, Int> = [:]
@@ -116,7 +116,7 @@ extension OSDMapService {
         return UInt32(clamping: chunk.multipliedReportingOverflow(by: code.dataChunks).partialValue)
     }
 
-    /// Checks that a rule is for pools of this kind and size (`check_crush_rule`), and that it comes to an end.
+    /// Checks that a rule is for pools of this kind and size (`check_crush_rule`), and that it terminates.
     func checkRule(_ number: UInt8, isErasure: Bool, size: UInt8) throws {
         let found = map.crush.rules.lazy.compactMap(\.self).first {
             $0.ruleset == number && $0.suits(erasure: isErasure)
@@ -159,7 +159,8 @@ extension CrushMap {
         return number
     }
 
-    /// Several chunks to each failure domain: a device that is out is replaced together with its domain's others.
+    /// The steps of a rule with several chunks per failure domain. A device that is out is replaced together with the
+    /// others in its domain.
     private func multiStepRule(for code: ErasureCode) throws -> [CrushRule.Step] {
         let (count, chunks) = (code.domains.count, code.domains.chunks)
         guard count >= 1 else {
@@ -177,7 +178,7 @@ extension CrushMap {
         ]
     }
 
-    /// Where a code's rule starts: the root, or its shadow with one class of devices.
+    /// The bucket at which a code's rule starts: the root, or its shadow bucket for a device class.
     private func root(for code: ErasureCode) throws -> Int32 {
         guard var root = item(named: code.crushRoot) else {
             throw CrushEditError(.notFound, "root item \(code.crushRoot) does not exist")

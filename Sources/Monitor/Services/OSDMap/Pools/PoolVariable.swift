@@ -14,7 +14,7 @@ struct PoolVariable: Sendable {
         /// A boolean in JSON, but 1 or 0 in plain text.
         case switched(Bool)
         case float(Double)
-        /// A ratio in millionths. JSON shows both forms.
+        /// A ratio in millionths. JSON shows both the integer and the ratio.
         case micro(UInt32)
     }
 
@@ -22,9 +22,9 @@ struct PoolVariable: Sendable {
     var scope = Scope.any
     /// The first release whose monitors show it.
     var since = CephRelease.unknown
-    /// The last release that shows it at this place, if there is one.
+    /// The last release that shows it at this position in the list, if there is one.
     var until: CephRelease?
-    /// Nil if there is nothing to show.
+    /// Reads the variable's value; returns nil if there is nothing to show.
     let value: @Sendable (PGPool, OSDMap) -> Value?
 
     init(
@@ -107,7 +107,7 @@ struct PoolVariable: Sendable {
 }
 
 extension PoolVariable {
-    /// In the order in which `osd pool get POOL all` shows them.
+    /// All variables, in the order in which `osd pool get POOL all` shows them.
     static let all: [PoolVariable] = placement + hitSets + caching + options
 
     private static let placement: [PoolVariable] = [

@@ -57,7 +57,7 @@ extension OSDMapService {
             $0.removeSnapshot(snap, takesNumber: takesNumber)
             $0.snapEpoch = epoch
         }
-        // 16.2 forgets to tell the OSDs, which then keep the snapshot's objects.
+        // 16.2 does not notify the OSDs, which then keep the snapshot's objects.
         if call.level >= .reef {
             pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
         }
@@ -66,8 +66,8 @@ extension OSDMapService {
 
     var removalTakesNumber: Bool { monitor.level < .tentacle }
 
-    /// Has OSDs trim the snapshots of a range once more, for those that clients have lost track of. Only purged ones are left
-    /// out: as in Ceph, a snapshot that still has a name loses its data too.
+    /// Makes OSDs trim a range of snapshots again, to clean up leaked ones. Only purged ones are left out: as in Ceph,
+    /// a snapshot that still has a name loses its data too.
     private func forceRemoveSnapshots(_ call: CommandCall) throws -> RequestOutcome {
         let (number, pool, name) = try pool(call)
         guard pool.isPoolSnapsMode || pool.isUnmanagedSnapsMode else {
@@ -99,7 +99,7 @@ extension OSDMapService {
         return .propose(text)
     }
 
-    /// How many snapshots an answer names.
+    /// The maximum number of snapshots listed in a reply.
     private static let mostSnapsNamed = 1000
 }
 

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-// A single pool over several sites, in a cluster that is not stretched as a whole (`osd pool stretch`).
+// A single pool over several sites, in a cluster that is not in stretch mode (`osd pool stretch`).
 
 extension OSDMapService {
     static let poolStretchCommands: [Command] = [
@@ -103,7 +103,7 @@ extension OSDMapService {
         return (type, name)
     }
 
-    /// Where a pool's copies go, and how many there are.
+    /// A pool's CRUSH rule, size and minimum size.
     private struct Copies {
         let rule: UInt8
         let size: UInt8
@@ -114,7 +114,7 @@ extension OSDMapService {
         }
     }
 
-    /// Ceph takes any size here, also 0, and one that does not fit an erasure code.
+    /// Ceph accepts any size here, including 0 and a size that does not fit an erasure code.
     private func copies(_ call: CommandCall, of pool: PGPool) throws -> Copies {
         let rule = try poolRule(try call.arguments.string("crush_rule") ?? "", for: pool)
         let size = try call.arguments.int("size") ?? 0

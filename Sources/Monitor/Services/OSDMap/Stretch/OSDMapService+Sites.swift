@@ -1,10 +1,10 @@
 import CephTypes
 
-// A site is lost, and comes back (`OSDMonitor::trigger_degraded_stretch_mode` and following).
+// Handles the loss and recovery of a site (`OSDMonitor::trigger_degraded_stretch_mode` and following).
 //
-// Ceph decides at single events: an election, an OSD that went down, one that came up. Here the leader compares what is
-// with what should be, after elections, after each change of the map and from time to time. So the order in which
-// monitors and OSDs come and go does not matter.
+// Ceph reacts to single events: an election, or an OSD going down or up. Here the leader reconciles the actual state
+// with the desired state after elections, after each map change and periodically, so the order in which monitors and
+// OSDs fail or return does not matter.
 
 extension OSDMapService {
     public func onActive() {
@@ -14,7 +14,7 @@ extension OSDMapService {
         followSites()
     }
 
-    /// Requires only the site that is left while the other is gone, and both again once all data is there.
+    /// Enters degraded stretch mode while one site is down, and leaves it once both sites have all data.
     func followSites() {
         guard monitor.isLeader, isWriteable, !pending.changeStretchMode, let sites = monitor.stretchSites
         else { return }
@@ -32,8 +32,7 @@ extension OSDMapService {
         }
     }
 
-    /// The site that has lost its monitors and all its OSDs, and the other one; nil where there is nothing to do about
-    /// it.
+    /// The site that has lost its monitors and all its OSDs, and the other one; nil if no action is needed.
     private func lostSite(_ sites: StretchSites) -> (
         lost: (bucket: Int32, monitors: [String]), remaining: Int32
     )? {
@@ -48,7 +47,7 @@ extension OSDMapService {
         return ((lost, monitors), remaining)
     }
 
-    /// Enough OSDs are up to try it with both sites again.
+    /// Whether enough OSDs are up to start recovering to both sites.
     private var isBackAgain: Bool {
         guard map.degradedStretchMode != 0, map.recoveringStretchMode == 0, map.osdCount > 0 else {
             return false
@@ -64,7 +63,7 @@ extension OSDMapService {
         recoveringSince = isRecovering ? recoveringSince ?? environment.monotonicTime : nil
     }
 
-    /// Whether the manager has reported since the last look. What it said before may be about the time before.
+    /// Whether the manager has reported since the last check. An earlier report may predate the recovery.
     private func hasNewDigest() -> Bool {
         let version = monitor.service(MgrStatService.self).lastCommitted
         defer { seenDigest = version }

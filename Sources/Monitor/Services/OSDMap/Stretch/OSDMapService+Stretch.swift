@@ -58,7 +58,7 @@ extension OSDMapService {
                 + " currently requires \(rule)")
     }
 
-    /// The same for a rule that is given by name.
+    /// Checks that all pools can enter stretch mode with the named rule.
     func checkPoolsCanStretch(ruleName: String) throws {
         guard let rule = try pendingCrush().rule(named: ruleName) else {
             // Ceph prints the error's number in place of the name.
@@ -150,16 +150,16 @@ extension OSDMapService {
         proposeNow()
     }
 
-    /// One site is gone: the other one serves alone, with half of the copies. What is written meanwhile is only there, so
-    /// no group serves without it until both sites have everything again.
+    /// Enters degraded stretch mode: the surviving site serves alone, with half the replicas. New writes exist only
+    /// there, so no PG may go active without that site until recovery is complete.
     func degradeStretchMode(lost: (bucket: Int32, monitors: [String]), remaining: Int32) {
         let monMaps = monitor.service(MonMapService.self)
-        // The next look tries again.
+        // The next check retries.
         guard monMaps.isWriteable else { return }
         let names = [lost.bucket, remaining].map { map.crush.itemNames[$0] ?? "\($0)" }
         environment.log(0, .mon, "site \(names[0]) is gone, \(names[1]) goes on alone: degraded stretch mode")
         changeStretch(degraded: 1, recovering: 0) {
-            // One that was made for a single site, or is still degraded, stays as it is.
+            // A pool that was made for a single site, or is still degraded, is left unchanged.
             guard $0.peeringCrushBucketCount > 1 else { return }
             $0.peeringCrushBucketCount = 1
             $0.peeringCrushMandatoryMember = remaining
@@ -169,13 +169,13 @@ extension OSDMapService {
         monMaps.proposeNow()
     }
 
-    /// Both sites are up again, but some data is on one of them only.
+    /// Starts the recovery: both sites are up again, but some data exists on only one of them.
     func beginStretchRecovery() {
         guard monitor.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode == 0 else { return }
         changeStretch(degraded: map.degradedStretchMode, recovering: 1) { _ in }
     }
 
-    /// The same by command.
+    /// Starts the recovery at an operator's command.
     func forceStretchRecovery() throws {
         if map.degradedStretchMode != 0, let silent = monitor.stretchSites?.silent, !silent.isEmpty {
             throw CommandError(
@@ -186,7 +186,7 @@ extension OSDMapService {
         beginStretchRecovery()
     }
 
-    /// All data is on both sites. Their monitors may lead again.
+    /// Ends the recovery: both sites have all data, and their monitors may lead again.
     func endStretchRecovery() {
         guard monitor.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode != 0 else { return }
         let monMaps = monitor.service(MonMapService.self)

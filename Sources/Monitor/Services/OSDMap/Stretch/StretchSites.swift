@@ -1,12 +1,12 @@
 import CephEncoding
 import CephTypes
 
-/// The sites of a stretched cluster, as a quorum shows them (`Monitor::do_stretch_mode_election_work`). The
-/// tiebreaker's is not among them: it has no data.
+/// The sites of a stretch cluster, as a quorum shows them (`Monitor::do_stretch_mode_election_work`). The tiebreaker's
+/// site is excluded, because it has no data.
 struct StretchSites: Equatable {
-    /// Those that have a monitor in the quorum.
+    /// The sites that have a monitor in the quorum.
     private(set) var present: CephSet<String> = []
-    /// Those that have none, with their monitors.
+    /// The sites without a monitor in the quorum, and their monitors.
     private(set) var silent: CephMap<String, [String]> = [:]
 
     /// - Parameter divider: the type of the buckets that are the sites: `datacenter`.
@@ -23,23 +23,22 @@ struct StretchSites: Equatable {
 }
 
 extension Monitor {
-    /// Both maps must say so: they change one after the other.
+    /// Whether both the monmap and the OSD map are in stretch mode. They change one after the other.
     var isStretched: Bool { monmap.stretchModeEnabled && osdMap.stretchModeEnabled }
 
-    /// The type of the buckets that are the sites; nil where the cluster is not stretched.
+    /// The type of the buckets that are the sites; nil outside stretch mode.
     private var siteType: String? {
         guard isStretched else { return nil }
         return osdMap.crush.typeNames[osdMap.stretchModeBucket]
     }
 
-    /// nil where the cluster is not stretched.
+    /// The sites as the current quorum shows them; nil outside stretch mode.
     var stretchSites: StretchSites? {
         siteType.map { StretchSites(monmap: monmap, quorum: quorum, divider: $0) }
     }
 
-    /// Whether a session is an OSD's from another site (`session_stretch_allowed`). An OSD talks to the monitors of its
-    /// own site only: so it is lost together with them, and the cluster sees a site as either there or gone. One
-    /// that is in no site yet may talk to any.
+    /// Whether a session belongs to an OSD of another site (`session_stretch_allowed`). An OSD may use only its own
+    /// site's monitors, so that a site fails as a unit. An OSD without a site may use any monitor.
     func isFromOtherSite(_ session: Session) -> Bool {
         guard session.name.type == .osd, !session.isAtHome, session.proxy == nil, let siteType else {
             return false
@@ -51,7 +50,8 @@ extension Monitor {
         return ours != theirs
     }
 
-    /// The cluster may just have been stretched (`disconnect_disallowed_stretch_sessions`).
+    /// Closes the sessions of OSDs from other sites, as needed after entering stretch mode
+    /// (`disconnect_disallowed_stretch_sessions`).
     func endSessionsFromOtherSites() {
         guard siteType != nil else { return }
         for session in sessionsInOrder where isFromOtherSite(session) { endFromOtherSite(session) }

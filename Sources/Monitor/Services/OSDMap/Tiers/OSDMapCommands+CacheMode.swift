@@ -39,7 +39,7 @@ extension OSDMapService {
         }
     }
 
-    /// A tier that may hold changes must not stop writing them back.
+    /// Checks a change of cache mode: a tier that may hold dirty objects must keep writing them back.
     private func checkTransition(
         from pool: PGPool, to mode: PGPool.CacheMode, _ number: Int64, _ name: String
     ) throws {

@@ -78,7 +78,7 @@ extension OSDMapService {
         withPendingPool(tierNumber) { $0.tierOf = number }
     }
 
-    /// - Returns: the answer if the pool is this tier already.
+    /// - Returns: the reply if the pool is this tier already.
     private func checkBecomesTier(
         _ number: Int64, _ base: PGPool, _ tierNumber: Int64, _ tier: PGPool
     ) throws -> RequestOutcome? {
