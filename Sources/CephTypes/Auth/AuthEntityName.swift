@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// Ceph's `class EntityName` (src/common/entity_name.h): whom a key belongs to, `client.admin`, `osd.3`,
-/// `mon.`. The part after the first point is any text, unlike that of `EntityName` (`entity_name_t`).
+/// Ceph's `class EntityName` (src/common/entity_name.h): the owner of a key, such as `client.admin`, `osd.3`, `mon.`.
+/// The part after the first dot is any text, unlike that of `EntityName` (`entity_name_t`).
 ///
 /// On the wire: type u32, id string.
 public struct AuthEntityName: Hashable, Sendable {
@@ -18,8 +18,8 @@ public struct AuthEntityName: Hashable, Sendable {
         self.init(name.type, String(name.number))
     }
 
-    /// Reads `type.id`; nil without a point or with a type that Ceph does not know. The id may be empty
-    /// and may have points.
+    /// Reads `type.id`; nil without a dot or with a type that Ceph does not know. The id may be empty and may contain
+    /// dots.
     public init?(_ text: some StringProtocol) {
         guard let point = text.firstIndex(of: ".") else { return nil }
         guard let type = EntityType(name: text[..<point]) else { return nil }
@@ -54,7 +54,7 @@ extension AuthEntityName: CephOrdered {
 }
 
 extension AuthEntityName: CustomStringConvertible {
-    /// `client.admin`; nothing at all without a type.
+    /// The name as text, such as `client.admin`; empty without a type.
     public var description: String {
         var text: [UInt8] = []
         write(to: &text)
@@ -71,7 +71,7 @@ extension AuthEntityName: CustomStringConvertible {
 }
 
 extension EntityType {
-    /// `ceph_entity_type_name` (src/common/ceph_strings.cc), which calls what it does not know `unknown`.
+    /// `ceph_entity_type_name` (src/common/ceph_strings.cc), which returns `unknown` for unknown types.
     var cephName: String {
         switch self {
         case .mon, .mds, .osd, .client, .mgr, .auth: name

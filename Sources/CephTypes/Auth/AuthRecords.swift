@@ -1,4 +1,4 @@
-/// The records of this folder.
+/// The records of this directory.
 enum AuthRecords {
     static let all: [any CephRecord.Type] = [
         AuthEntityName.self, CryptoKey.self, EntityAuth.self, ExpiringCryptoKey.self, RotatingSecrets.self,

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// What prefix `auth` has under a version's number: the changes of one commit.
+/// The value stored under a version number in prefix `auth`: the changes of one commit.
 ///
-/// Stored: version byte 1, then incrementals to the end of the value (src/mon/AuthMonitor.cc).
-/// Beside them lie `full_N` (an ``AuthFull``) for the newest full one, `full_latest`, `first_committed`,
-/// `last_committed` and `format_version`, each a u64.
+/// Stored: version byte 1, then incrementals to the end of the value (src/mon/AuthMonitor.cc). The prefix also holds
+/// `full_N` (an ``AuthFull``) for the newest full version, `full_latest`, `first_committed`, `last_committed` and
+/// `format_version`, each a u64.
 public struct AuthVersion: Hashable, Sendable {
-    /// What 16.2 leaves under `format_version`.
+    /// The value that 16.2 stores under `format_version`.
     public static let formatVersion: UInt64 = 3
 
     public var changes: [AuthMonitorIncremental]
@@ -30,11 +30,11 @@ extension AuthVersion: CephCodable {
     }
 }
 
-/// What prefix `auth` has under `full_N`: all keys as they were in version N.
+/// The value stored under `full_N` in prefix `auth`: all keys as they were in version N.
 ///
 /// Stored: version byte 1, highest global id u64, ``KeyServerData``.
 public struct AuthFull: Hashable, Sendable {
-    /// Where global ids begin: `MIN_GLOBAL_ID`.
+    /// The first global id: `MIN_GLOBAL_ID`.
     public static let firstGlobalID: UInt64 = 0x1000
 
     public var maxGlobalID: UInt64
@@ -45,10 +45,10 @@ public struct AuthFull: Hashable, Sendable {
         self.keys = keys
     }
 
-    /// Goes on to the next version.
-    /// - Throws: `CephDecodingError` when what a cephx change says cannot be read.
+    /// Applies the changes of the next version.
+    /// - Throws: `CephDecodingError` if a cephx change cannot be decoded.
     public mutating func apply(_ version: AuthVersion) throws {
-        // What was there before the first version are keys of the bootstrap.
+        // Keys present before the first version are only bootstrap keys.
         if keys.version == 0 { keys.secrets.removeAll() }
         for change in version.changes {
             switch change {

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// What a ticket says its holder may do (src/auth/Auth.h). On the wire: version u8, flag u8, bufferlist.
+/// The capabilities that a ticket grants to its holder (src/auth/Auth.h). On the wire: version u8, flag u8, bufferlist.
 public struct AuthCapsInfo: Hashable, Sendable {
     public var allowAll: Bool
     public var caps: ByteBuffer
@@ -33,10 +33,10 @@ extension AuthCapsInfo: CephRecord {
     }
 }
 
-/// Who the holder of a ticket is, and for how long (src/auth/Auth.h).
+/// The identity of a ticket's holder and the ticket's validity period (src/auth/Auth.h).
 ///
-/// On the wire: version u8, name, global id u64, an auid u64 that nobody reads (from version 2), created,
-/// expires, capabilities, flags u32.
+/// On the wire: version u8, name, global id u64, an auid u64 that is unused (from version 2), created, expires,
+/// capabilities, flags u32.
 public struct AuthTicket: Hashable, Sendable {
     public var name: AuthEntityName
     public var globalID: UInt64

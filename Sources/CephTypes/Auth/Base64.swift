@@ -33,7 +33,7 @@ public enum Base64 {
         return String(decoding: text, as: UTF8.self)
     }
 
-    /// - Returns: nil for what is not base64.
+    /// - Returns: nil if the text is not valid base64.
     public static func decode(_ text: some StringProtocol) -> [UInt8]? {
         let digits = text.utf8.filter { $0 != UInt8(ascii: "\n") }
         guard digits.count.isMultiple(of: 4) else { return nil }

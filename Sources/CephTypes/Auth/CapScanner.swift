@@ -1,6 +1,6 @@
-/// Reads the texts of capabilities from left to right: each function takes what it describes, or takes
-/// nothing and says so. Alternatives are tried in order and never again, as in the parsing expression
-/// grammars that Ceph writes with Boost Spirit.
+/// A scanner for capability strings. Each function either consumes its token or fails without consuming input.
+/// Alternatives are tried in order without later backtracking, as in the parsing expression grammars that Ceph writes
+/// with Boost Spirit.
 struct CapScanner {
     let bytes: [UInt8]
     var position = 0
@@ -10,10 +10,10 @@ struct CapScanner {
     var isAtEnd: Bool { position >= bytes.count }
     private var next: UInt8? { position < bytes.count ? bytes[position] : nil }
 
-    /// What has not been taken.
+    /// The input that has not been consumed.
     var rest: String { String(cephBytes: Array(bytes.dropFirst(position))) }
 
-    /// Runs `body`; where it fails, nothing is taken.
+    /// Runs `body`, and restores the position if it returns nil.
     mutating func attempt<T>(_ body: (inout CapScanner) -> T?) -> T? {
         let start = position
         let result = body(&self)
@@ -21,7 +21,7 @@ struct CapScanner {
         return result
     }
 
-    /// Runs `body`; where it says no, nothing is taken.
+    /// Runs `body`, and restores the position if it returns false.
     mutating func test(_ body: (inout CapScanner) -> Bool) -> Bool {
         let start = position
         guard body(&self) else {
@@ -39,7 +39,7 @@ struct CapScanner {
         }
     }
 
-    /// As many bytes as there are that fit.
+    /// Consumes bytes while they match.
     @discardableResult
     mutating func skip(while fits: (UInt8) -> Bool) -> Bool {
         let start = position
@@ -47,14 +47,14 @@ struct CapScanner {
         return position > start
     }
 
-    /// One byte or more that fit.
+    /// Consumes one or more matching bytes.
     mutating func run(of fits: (UInt8) -> Bool) -> String? {
         let start = position
         guard skip(while: fits) else { return nil }
         return String(cephBytes: Array(bytes[start..<position]))
     }
 
-    /// Blank, newline or tab, at least one.
+    /// Consumes at least one space, newline or tab.
     mutating func spaces() -> Bool { skip { $0 == 0x20 || $0 == 0x0a || $0 == 0x09 } }
 
     /// `keyword` between white space.
@@ -72,7 +72,7 @@ struct CapScanner {
         test { $0.literal(keyword) && ($0.literal("=") || $0.spaces()) }
     }
 
-    /// Text between quotes of either kind, which has none of its own kind within.
+    /// Consumes text in single or double quotes. The text cannot contain its own quote character.
     mutating func quoted(allowsEmpty: Bool = false) -> String? {
         for quote in [UInt8(ascii: "\""), UInt8(ascii: "'")] where next == quote {
             return attempt { scanner in

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// What the monitor checks of capabilities before it stores them (`AuthMonitor::valid_caps`).
+/// Validates capabilities before the monitor stores them (`AuthMonitor::valid_caps`).
 public enum CapsValidation {
     /// Checks one capability's syntax.
     /// - Parameters:
     ///   - service: `mon`, `osd`, `mds` or `mgr`.
-    ///   - allServices: the option `mon_auth_validate_all_caps`; false lets all but the monitors' pass.
-    /// - Throws: ``CapSyntaxError`` with Ceph's words.
+    ///   - allServices: the option `mon_auth_validate_all_caps`; if false, only mon capabilities are checked.
+    /// - Throws: ``CapSyntaxError`` with Ceph's error text.
     public static func validate(
         service: String, text: String, allServices: Bool = true
     ) throws(CapSyntaxError) {
@@ -31,8 +31,7 @@ public enum CapsValidation {
         }
     }
 
-    /// What is wrong with the capabilities of entities, by entity: the detail of the health check
-    /// `AUTH_BAD_CAPS`.
+    /// The capability errors of each entity: the detail of the health check `AUTH_BAD_CAPS`.
     public static func problems(of keys: KeyServerData) -> [(entity: AuthEntityName, details: [String])] {
         keys.secrets.compactMap { name, auth in
             let details = auth.capTexts.compactMap { service, text -> String? in

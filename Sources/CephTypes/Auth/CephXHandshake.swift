@@ -4,7 +4,7 @@ import NIOCore
 // The cephx records that client and monitor exchange until the client has tickets
 // (src/auth/cephx/CephxProtocol.h, doc/dev/cephx.rst). None has an envelope: a version byte at most.
 
-/// The monitor's first word: version u8, challenge u64.
+/// The monitor's first message: version u8, challenge u64.
 public struct CephXServerChallenge: Hashable, Sendable {
     public var serverChallenge: UInt64
     public init(serverChallenge: UInt64 = 0) { self.serverChallenge = serverChallenge }
@@ -28,7 +28,7 @@ extension CephXServerChallenge: CephRecord {
     }
 }
 
-/// What a request is: type u16.
+/// The header of a request: type u16.
 public struct CephXRequestHeader: Hashable, Sendable {
     /// `CEPHX_GET_*`
     public static let authSessionKey: UInt16 = 0x0100
@@ -47,7 +47,7 @@ extension CephXRequestHeader: CephRecord {
     public func dump(to formatter: inout CephFormatter) { formatter.int("request_type", requestType) }
 }
 
-/// What a response answers, and how it went: type u16, status i32 (0 or a negative errno).
+/// The header of a response: type u16, status i32 (0 or a negative errno).
 public struct CephXResponseHeader: Hashable, Sendable {
     public var requestType: UInt16
     public var status: Int32
@@ -162,7 +162,7 @@ extension CephXAuthenticate: CephRecord {
     }
 }
 
-/// What both sides encrypt to prove that they know the client's key: the two challenges.
+/// The data that both sides encrypt to prove that they know the client's key: the two challenges.
 public struct CephXChallengeBlob: Hashable, Sendable {
     public var serverChallenge: UInt64
     public var clientChallenge: UInt64

@@ -25,8 +25,7 @@ extension CephXServiceTicketRequest: CephRecord {
     public func dump(to formatter: inout CephFormatter) { formatter.int("keys", keys) }
 }
 
-/// What a client learns of its ticket, encrypted with its own key: version u8, session key, validity (a
-/// span).
+/// The client's part of a ticket, encrypted with its own key: version u8, session key, validity (a span).
 public struct CephXServiceTicket: Hashable, Sendable {
     public var sessionKey: CryptoKey
     public var validity: UTime
@@ -58,7 +57,7 @@ extension CephXServiceTicket: CephRecord {
     }
 }
 
-/// What a service learns of its client, encrypted with the service's key: version u8, ticket, session key.
+/// The service's part of a ticket, encrypted with the service's key: version u8, ticket, session key.
 public struct CephXServiceTicketInfo: Hashable, Sendable {
     public var ticket: AuthTicket
     public var sessionKey: CryptoKey
@@ -90,7 +89,7 @@ extension CephXServiceTicketInfo: CephRecord {
     }
 }
 
-/// A service's challenge to who shows an authorizer: version u8, challenge u64.
+/// A service's challenge to a client that presents an authorizer: version u8, challenge u64.
 public struct CephXAuthorizeChallenge: Hashable, Sendable {
     public var serverChallenge: UInt64
     public init(serverChallenge: UInt64 = 0) { self.serverChallenge = serverChallenge }

@@ -1,10 +1,10 @@
 import CephEncoding
 import NIOCore
 
-/// A secret key (src/auth/Crypto.h): kind, birth, bytes.
+/// A secret key (src/auth/Crypto.h): its type, creation time and bytes.
 ///
-/// On the wire: kind u16, created utime, length u16, secret. As text, in keyrings and answers: base64 of
-/// those bytes.
+/// On the wire: kind u16, created utime, length u16, secret. As text, in keyrings and command output: base64 of those
+/// bytes.
 public struct CryptoKey: Hashable, Sendable {
     /// `CEPH_CRYPTO_*` (src/include/ceph_fs.h).
     public struct Kind: RawRepresentable, Hashable, Sendable {
@@ -17,7 +17,7 @@ public struct CryptoKey: Hashable, Sendable {
         /// AES-256, since 20.2; 32 bytes of secret.
         public static let aes256k = Kind(rawValue: 2)
 
-        /// The least bytes of secret; nil for an unknown kind.
+        /// The minimum size of the secret in bytes; nil for an unknown kind.
         public var secretSize: Int? {
             switch self {
             case .none: 0
@@ -27,7 +27,7 @@ public struct CryptoKey: Hashable, Sendable {
             }
         }
 
-        /// Whether messages that are encrypted with it cannot be changed unnoticed.
+        /// Whether the cipher detects tampering with encrypted messages.
         public var isSecure: Bool { self == .aes256k }
     }
 
@@ -43,7 +43,7 @@ public struct CryptoKey: Hashable, Sendable {
         secret = []
     }
 
-    /// - Returns: nil when the secret is longer than its length field can say.
+    /// - Returns: nil when the secret is too long for its length field.
     public init?(kind: Kind, created: UTime, secret: [UInt8]) {
         guard secret.count <= Int(UInt16.max) else { return nil }
         self.kind = kind
@@ -62,7 +62,7 @@ public struct CryptoKey: Hashable, Sendable {
 
     public var isEmpty: Bool { secret.isEmpty }
 
-    /// Whether Ceph would take it: a kind it knows with a secret long enough.
+    /// Whether Ceph would accept the key: it is empty, or of a known kind with a long enough secret.
     public var isUsable: Bool {
         secret.isEmpty || kind.secretSize.map { secret.count >= $0 } ?? false
     }
@@ -98,11 +98,11 @@ extension CryptoKey: CephRecord {
 }
 
 extension CryptoKey: CustomStringConvertible {
-    /// The base64 form.
+    /// The key in base64.
     public var description: String { Base64.encode(encoded().readableBytesView) }
 
-    /// Reads the base64 form; bytes after the key are ignored, as Ceph does.
-    /// - Returns: nil for what is not the text of a key that Ceph would take.
+    /// Reads a key in base64; bytes after the key are ignored, as Ceph does.
+    /// - Returns: nil unless the text is a key that Ceph would accept.
     public init?(base64 text: some StringProtocol) {
         guard let bytes = Base64.decode(text) else { return nil }
         var decoder = CephDecoder(bytes: bytes)

@@ -1,16 +1,15 @@
 import CephEncoding
 import NIOCore
 
-/// What a keyring or the monitor keeps of one entity (src/auth/Auth.h): its key and what it may do.
+/// One entity's key and capabilities, in a keyring or in the monitor's store (src/auth/Auth.h).
 ///
-/// On the wire: version u8, from version 2 an auid
-/// u64 that nobody reads any more, key, capabilities, and from version 3 (quincy) a pending key.
+/// On the wire: version u8, from version 2 an auid u64 that is no longer used, key, capabilities, and from version 3
+/// (quincy) a pending key.
 public struct EntityAuth: Hashable, Sendable {
     public var key: CryptoKey
-    /// By service (`mon`, `osd`, …) the encoded text of its capability. Bytes, because Ceph compares and
-    /// stores them as bytes.
+    /// The encoded capability text for each service (`mon`, `osd`, …). Ceph compares and stores these as bytes.
     public var caps: CephMap<String, ByteBuffer>
-    /// A key that takes the place of `key` once it has been used, since 17.2.
+    /// A key that replaces `key` once it has been used, since 17.2.
     public var pendingKey: CryptoKey
 
     public init(
@@ -27,10 +26,10 @@ public struct EntityAuth: Hashable, Sendable {
         self.init(key: key, caps: CephMap(caps.map { ($0.0, EntityAuth.encodeCap($0.1)) }))
     }
 
-    /// The stored form of a capability's text.
+    /// The stored encoding of a capability's text.
     public static func encodeCap(_ text: String) -> ByteBuffer { CephEncoder.encode(text) }
 
-    /// The text of the capability for a service; nil if there is none or it is no text.
+    /// The text of the capability for a service; nil if there is none or it cannot be decoded.
     public func cap(for service: String) -> String? {
         caps[service].flatMap(EntityAuth.decodeCap)
     }
@@ -77,6 +76,6 @@ extension EntityAuth: CephRecord {
 }
 
 extension EntityAuth: CustomStringConvertible {
-    /// As Ceph's log and the status line of `auth export` have it.
+    /// The text that Ceph's log and the status line of `auth export` show.
     public var description: String { "auth(key=\(key))" }
 }

@@ -4,13 +4,13 @@
 
 /// A POSIX extended regular expression, which capabilities can have.
 enum ExtendedRegex {
-    /// Whether the expression fits all of `text`; an invalid one fits nothing. Text with a NUL never fits.
+    /// Whether the expression matches all of `text`. An invalid expression, or a text with a NUL, never matches.
     static func matches(_ pattern: String, all text: String) -> Bool {
         let bytes = text.cephBytes
         let patternBytes = pattern.cephBytes
         guard !bytes.contains(0), !patternBytes.contains(0) else { return false }
         var regex = regex_t()
-        // The longest of the leftmost fits is found: if anything fits all, this does.
+        // POSIX finds the longest leftmost match, so it finds a full match if one exists.
         guard regcomp(&regex, patternBytes.map { CChar(bitPattern: $0) } + [0], REG_EXTENDED) == 0 else {
             return false
         }

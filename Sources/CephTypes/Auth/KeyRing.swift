@@ -3,8 +3,8 @@ import NIOCore
 
 /// A keyring file: keys and capabilities by entity (src/auth/KeyRing.cc).
 ///
-/// It is text with a section an entity; the binary form, version u8 and a map of ``EntityAuth``, is read
-/// too.
+/// The file is text with one section per entity. The binary format, version u8 and a map of ``EntityAuth``, is also
+/// read.
 public struct KeyRing: Hashable, Sendable {
     public var keys: CephMap<AuthEntityName, EntityAuth>
 
@@ -13,14 +13,14 @@ public struct KeyRing: Hashable, Sendable {
     /// The keyring that `auth export` gives.
     public init(_ data: KeyServerData) { keys = data.secrets }
 
-    /// Adds what another keyring has, and takes its side where both have something.
+    /// Adds the entries of another keyring, replacing those with the same name.
     public mutating func merge(_ other: KeyRing) {
         for (name, auth) in other.keys { keys[name] = auth }
     }
 }
 
 extension KeyRing {
-    /// Reads a keyring in either form, the text also as editors save it; bytes after a binary one are ignored.
+    /// Reads a keyring in either format, the text also as editors save it; bytes after a binary one are ignored.
     /// - Throws: ``KeyRingError``
     public init(bytes: ByteBuffer) throws(KeyRingError) {
         var decoder = CephDecoder(bytes)
@@ -36,7 +36,7 @@ extension KeyRing {
         keys = try decoder.decode("keys")
     }
 
-    /// The binary form.
+    /// The keyring in binary format.
     public var binary: ByteBuffer {
         var encoder = CephEncoder()
         encoder.integer(UInt8(1))
@@ -44,7 +44,7 @@ extension KeyRing {
         return encoder.buffer
     }
 
-    /// Reads the text form. Keys of a section are `key`, `caps SERVICE` and, for old files, `auid`.
+    /// Reads the text format. Keys of a section are `key`, `caps SERVICE` and, for old files, `auid`.
     /// - Throws: ``KeyRingError``
     public init(text: String) throws(KeyRingError) {
         keys = [:]
@@ -69,7 +69,7 @@ extension KeyRing {
         do throws(ConfigFileError) {
             return try ConfigFile(bytes: text.cephBytes).sections
         } catch {
-            // Ceph does not say where.
+            // Ceph's message does not give the position either.
             throw KeyRingError("cannot parse buffer")
         }
     }
@@ -87,7 +87,7 @@ extension KeyRing {
         return key == "auid"
     }
 
-    /// The text form, as `ceph-authtool` and `auth get` write it.
+    /// The keyring in text format, as `ceph-authtool` and `auth get` write it.
     public var plain: String {
         var text = ""
         for (name, auth) in keys {
@@ -121,7 +121,7 @@ extension KeyRing {
         }
     }
 
-    /// As `auth ls` lists keys plainly.
+    /// The plain-text output of `auth ls`.
     public var listing: String {
         var text = ""
         for (name, auth) in keys {
@@ -132,7 +132,7 @@ extension KeyRing {
     }
 }
 
-/// Says why bytes are no keyring.
+/// The reason why a keyring cannot be parsed.
 public struct KeyRingError: Error, Hashable, Sendable, CustomStringConvertible {
     public let description: String
     init(_ description: String) { self.description = description }

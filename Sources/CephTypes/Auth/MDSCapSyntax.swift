@@ -31,7 +31,7 @@ extension CapScanner {
     }
 
     private mutating func mdsPermissions() -> Bool {
-        // Of two that begin alike the longer one first, as Ceph tries them.
+        // A longer token comes before its prefix, in the order in which Ceph tries them.
         let known: [StaticString] = [
             "*", "all", "rwfps", "rwps", "rwfp", "rwfs", "rwp", "rws", "rwf", "rw", "r",
         ]

@@ -1,11 +1,12 @@
 import CephEncoding
 
-/// Says why a text is no capability, in Ceph's words.
+/// The reason why a capability cannot be parsed, with Ceph's error text.
 public struct CapSyntaxError: Error, Hashable, Sendable, CustomStringConvertible {
     public let description: String
     public init(_ description: String) { self.description = description }
 
-    /// - Parameter namesEnd: monitor and manager have words of their own for a text that ends too early.
+    /// - Parameter namesEnd: whether to use the separate message that the monitor and manager have for a text that ends
+    ///   too early.
     init(service: String, stoppedAt rest: String, of text: String, namesEnd: Bool) {
         description =
             rest.isEmpty && namesEnd

@@ -4,12 +4,12 @@ import CephEncoding
 ///
 /// On the wire: envelope of version 4 with the text.
 public struct MonCap: Hashable, Sendable {
-    /// As it was written.
+    /// The capability string as written.
     public private(set) var text: String
-    /// What the text means; none when it is no capability.
+    /// The parsed grants; empty if the text is not a valid capability.
     public private(set) var grants: [MonCapGrant]
-    /// Whether it allows everything from everywhere, as those of monitors, managers and operators do. Each of their
-    /// messages asks.
+    /// Whether the capability allows everything from any network, as for monitors, managers and administrators. Cached,
+    /// because it is checked for every message.
     package let isUnlimited: Bool
 
     public init() { self.init(text: "", grants: []) }
@@ -21,7 +21,7 @@ public struct MonCap: Hashable, Sendable {
     }
 
     /// Reads a capability.
-    /// - Throws: ``CapSyntaxError`` with Ceph's words.
+    /// - Throws: ``CapSyntaxError`` with Ceph's error text.
     public init(_ text: String) throws(CapSyntaxError) {
         self.init(text: text, grants: try MonCap.parse(text))
     }
@@ -33,8 +33,8 @@ public struct MonCap: Hashable, Sendable {
 
     /// Whether `name` at `peer` may do something (`MonCap::is_capable`).
     /// - Parameters:
-    ///   - service: whom the request is for: `mon`, `osd`, `auth`, `config-key`, …
-    ///   - command: the command's prefix; empty for what is no command.
+    ///   - service: the service that the request addresses: `mon`, `osd`, `auth`, `config-key`, …
+    ///   - command: the command's prefix; empty for a request that is not a command.
     ///   - arguments: the command's other arguments, as text.
     ///   - needs: all of these must be allowed, by one clause or several together.
     public func isCapable(
@@ -79,7 +79,7 @@ extension MonCap: CephRecord {
         let text: String = try decoder.versioned(upTo: 4, named: "MonCap") { _, body in
             try body.decode("text")
         }
-        // Each forwarded request brings its sender's capabilities, and operators give most of them.
+        // A fast path: each forwarded request carries its sender's capability, which is usually `allow *`.
         if text == Self.allowAll.text {
             self = .allowAll
         } else {
@@ -95,6 +95,6 @@ extension MonCap: CephRecord {
 }
 
 extension MonCap: CustomStringConvertible {
-    /// The clauses in Ceph's own words, which are not always those of ``text``.
+    /// The grants as Ceph prints them, which may differ from ``text``.
     public var description: String { grants.map(\.description).joined(separator: ", ") }
 }

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// What a capability lets its holder do: `mon_rwxa_t` (src/mon/MonCap.h).
+/// The permissions that a capability grants: `mon_rwxa_t` (src/mon/MonCap.h).
 public struct CapPermissions: OptionSet, Hashable, Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -9,7 +9,7 @@ public struct CapPermissions: OptionSet, Hashable, Sendable {
     public static let write = CapPermissions(rawValue: 1 << 2)
     public static let execute = CapPermissions(rawValue: 1 << 3)
     public static let all: CapPermissions = [.read, .write, .execute]
-    /// `*`: all there is and will be.
+    /// `*`: all current and future permissions.
     public static let any = CapPermissions(rawValue: 0xff)
 }
 
@@ -21,11 +21,11 @@ extension CapPermissions: CustomStringConvertible {
     }
 }
 
-/// What an argument of a command must be.
+/// A constraint on a command's argument.
 public enum StringConstraint: Hashable, Sendable {
     case equal(String)
     case prefix(String)
-    /// A POSIX extended regular expression that must fit the whole argument.
+    /// A POSIX extended regular expression that must match the whole argument.
     case regex(String)
 
     public func allows(_ value: String) -> Bool {
@@ -45,9 +45,9 @@ public struct MonCapGrant: Hashable, Sendable {
     public var command = ""
     public var commandArguments: CephMap<String, StringConstraint> = [:]
     public var allow: CapPermissions = []
-    /// Only peers of this network, as written; empty for all.
+    /// The network that the grant is restricted to, as written; empty for any.
     public var network = ""
-    /// Only this file system; empty for all.
+    /// The file system that the grant is restricted to; empty for any.
     public var fileSystem = ""
 
     public init(_ allow: CapPermissions = []) { self.allow = allow }
@@ -66,14 +66,14 @@ public struct MonCapGrant: Hashable, Sendable {
 
     public var allowsAll: Bool { allow == .any && service.isEmpty && profile.isEmpty && command.isEmpty }
 
-    /// Whether the clause counts for a peer. One with a network that cannot be read counts for none.
+    /// Whether the grant applies to a peer. A grant with an invalid network applies to none.
     public func applies(to peer: EntityAddress) -> Bool {
         network.isEmpty || NetworkRange(network)?.contains(peer) == true
     }
 
-    /// What this clause lets `name` do.
+    /// The permissions that this grant gives `name`.
     /// - Parameters:
-    ///   - service: whom the request is for: `osd`, `config-key`, …
+    ///   - service: the service that the request addresses: `osd`, `config-key`, …
     ///   - command: the command's prefix; empty for a message.
     public func permissions(
         for name: AuthEntityName, service: String, command: String, arguments: [String: String]
@@ -92,13 +92,13 @@ public struct MonCapGrant: Hashable, Sendable {
             }
             return fits ? .all : []
         }
-        // Stored keys are secrets: only `*` opens them, and the caller has looked for that.
+        // `config-key` holds secrets, so only `*` grants access, and the caller has already checked for that.
         return service == "config-key" ? [] : allow
     }
 }
 
 extension MonCapGrant: CustomStringConvertible {
-    /// As Ceph prints it, which leaves out the file system.
+    /// The grant as Ceph prints it, without the file system.
     public var description: String {
         var text = "allow"
         if !service.isEmpty { text += " service " + Self.quoted(service) }

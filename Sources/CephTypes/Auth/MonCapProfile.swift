@@ -61,7 +61,7 @@ extension MonCapGrant {
         }
     }
 
-    /// Every daemon has stored keys that only it sees.
+    /// The grants for a daemon's private `config-key` entries.
     private static func privateKeys(of name: AuthEntityName) -> [MonCapGrant] {
         ["get", "put", "set", "exists", "delete"].map {
             MonCapGrant(command: "config-key \($0)", with: ["key": .prefix("daemon-private/\(name)/")])
@@ -72,7 +72,7 @@ extension MonCapGrant {
         MonCapGrant(command: "config-key get", with: ["key": key])
     }
 
-    /// Puts a dead client that held a lock on the blocklist: an address with its nonce.
+    /// The grant to blocklist a dead client that held a lock, by an address with its nonce.
     private static func addsToBlocklist(_ command: String, _ operation: String) -> MonCapGrant {
         MonCapGrant(command: command, with: [operation: .equal("add"), "addr": .regex("^[^/]+/[0-9]+$")])
     }

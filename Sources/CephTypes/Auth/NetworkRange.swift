@@ -4,13 +4,13 @@ import CephEncoding
     import Glibc
 #endif
 
-/// `10.0.0.0/8`: a network and how many of its first bits count (src/common/ipaddr.cc).
+/// A network address and prefix length, such as `10.0.0.0/8` (src/common/ipaddr.cc).
 public struct NetworkRange: Hashable, Sendable {
     /// 4 or 16 bytes in network order.
     public let host: [UInt8]
     public let prefixLength: Int
 
-    /// - Returns: nil without a slash, or for what is no numeric address or no length.
+    /// - Returns: nil without a slash, or if the address or length is not numeric.
     public init?(_ text: some StringProtocol) {
         guard let slash = text.firstIndex(of: "/") else { return nil }
         guard let length = Int(text[text.index(after: slash)...]), length >= 0 else { return nil }

@@ -17,18 +17,18 @@ public struct OSDCap: Hashable, Sendable {
     }
 
     fileprivate struct Scope: Hashable, Sendable {
-        /// Empty for all pools.
+        /// The pool's name; empty for all pools.
         var pool = ""
-        /// Whether it counts only for pools that an application has marked.
+        /// Whether the clause applies only to pools with an application tag.
         var isTagged = false
-        /// Whether it counts only for some objects of a pool.
+        /// Whether the clause applies only to some objects of a pool.
         var isPartial = false
     }
 
     private let clauses: [Clause]
 
     /// Reads a capability.
-    /// - Throws: ``CapSyntaxError`` with Ceph's words.
+    /// - Throws: ``CapSyntaxError`` with Ceph's error text.
     public init(_ text: String) throws(CapSyntaxError) {
         var scanner = CapScanner(text)
         scanner.skip(while: CapScanner.isSpace)
@@ -42,7 +42,7 @@ public struct OSDCap: Hashable, Sendable {
 
     /// Whether its owner may write to a pool, or to a part of it, and so may take snapshots there
     /// (`is_osd_writable`). Pools that are named by an application's tag don't count.
-    /// - Parameter pool: nil for one that doesn't exist. Only a capability for all pools has that.
+    /// - Parameter pool: nil for a pool that does not exist, which only a capability for all pools covers.
     public func allowsWriting(toPool pool: String?) -> Bool {
         clauses.contains { clause in
             let scope = clause.scope
@@ -88,8 +88,8 @@ extension CapScanner {
 
     private mutating func wildcardOrString() -> Bool { wildcard() || string() != nil }
 
-    /// What is allowed.
-    /// - Returns: whether writing is; nil where nothing of this kind stands here.
+    /// Parses the permissions of a clause.
+    /// - Returns: whether they allow writing; nil if there are no permissions at this position.
     private mutating func osdSpec() -> Bool? {
         if test({ $0.whiteSpace() && $0.wildcard() }) { return true }
         let letters = attempt { $0.whiteSpace() ? $0.permissionLetters() : nil }
@@ -109,7 +109,7 @@ extension CapScanner {
         return read || write || execute ? write : nil
     }
 
-    /// Takes whichever of the forms fits first. The last one fits nothing at all, too.
+    /// Parses the first alternative that matches. The last alternative also matches the empty string.
     private mutating func osdMatch() -> OSDCap.Scope {
         if test({ $0.poolTag() }) || test({ $0.namespace() && $0.poolTag() }) {
             return OSDCap.Scope(isTagged: true)

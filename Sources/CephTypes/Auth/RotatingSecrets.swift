@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A service's key and when it ends (src/auth/Auth.h). On the wire: version u8, key, expiration.
+/// A service's key and its expiry time (src/auth/Auth.h). On the wire: version u8, key, expiration.
 public struct ExpiringCryptoKey: Hashable, Sendable {
     public var key: CryptoKey
     public var expiration: UTime
@@ -55,7 +55,7 @@ public struct RotatingSecrets: Hashable, Sendable {
     public var current: ExpiringCryptoKey? { secrets.elements.dropFirst().first?.value }
     public var next: ExpiringCryptoKey? { secrets.elements.last?.value }
 
-    /// Adds the newest key, drops the oldest above three, and says the new key's id.
+    /// Adds the newest key, drops the oldest above three, and returns the new key's id.
     @discardableResult
     public mutating func add(_ key: ExpiringCryptoKey) -> UInt64 {
         maxVersion &+= 1
@@ -66,7 +66,7 @@ public struct RotatingSecrets: Hashable, Sendable {
         return maxVersion
     }
 
-    /// Whether it is time to add a key: fewer than three, or the current one has ended.
+    /// Whether it is time to add a key: fewer than three, or the current one has expired.
     public func needsNewSecrets(now: UTime) -> Bool {
         guard secrets.count >= Self.kept, let current else { return true }
         return current.expiration <= now
