@@ -2,7 +2,7 @@
     import Glibc
 #endif
 
-// What each algorithm derives from the items' weights (src/crush/builder.c).
+// Builds the data that each bucket algorithm derives from the items' weights (src/crush/builder.c).
 
 extension CrushBucket {
     /// A tree's nodes are counted in a byte, and it has a power of two of them.
@@ -11,7 +11,7 @@ extension CrushBucket {
     /// A bucket of items with weights.
     /// - Parameters:
     ///   - itemWeights: as many as items; a uniform bucket takes the first for all.
-    ///   - strawCalcVersion: of the map's tunables.
+    ///   - strawCalcVersion: the map's `straw_calc_version`.
     public init(
         id: Int32, type: UInt16, algorithm: Algorithm, hash: UInt8 = CrushBucket.rjenkins1, items: [Int32],
         weights itemWeights: [UInt32], strawCalcVersion: UInt8
@@ -25,7 +25,7 @@ extension CrushBucket {
         var sums: [UInt32] = []
         for itemWeight in itemWeights {
             let (sum, overflows) = weight.addingReportingOverflow(itemWeight)
-            // Straws have never been checked for it.
+            // Ceph has never checked straw buckets for overflow.
             guard !overflows || algorithm == .straw || algorithm == .straw2 else { throw overflow }
             weight = sum
             sums.append(sum)
@@ -79,9 +79,9 @@ extension CrushBucket {
         return nodes
     }
 
-    /// Straw lengths, 16.16 fixed point, so that the longest of the straws (each times a random number) is an
-    /// item's about as often as its weight wants. From the lightest item on, each straw is the one before,
-    /// longer by what is left to distribute.
+    /// Straw lengths in 16.16 fixed point. Each is multiplied by a random number, and an item draws the longest straw
+    /// roughly in proportion to its weight. From the lightest item on, each straw is the one before, longer by what is
+    /// left to distribute.
     /// - Parameter version: 0 miscounts what is left when weights are equal or zero; maps made so keep it.
     static func straws(_ itemWeights: [UInt32], version: UInt8) -> [UInt32] {
         var straws = [UInt32](repeating: 0, count: itemWeights.count)
@@ -133,7 +133,7 @@ extension CrushBucket {
             }
             items.append(item)
         } else {
-            // The sum of the items is not always the bucket's weight, so only what is derived is made anew.
+            // The sum of the items is not always the bucket's weight, so only the derived data is rebuilt.
             let again = try CrushBucket(
                 id: id, type: type, algorithm: algorithm, hash: hash, items: items + [item],
                 weights: itemWeights + [itemWeight], strawCalcVersion: strawCalcVersion)
@@ -183,8 +183,8 @@ extension CrushBucket {
         }
     }
 
-    /// Removes an item. A tree keeps it with weight 0 unless only such items follow it: the others must not
-    /// change their places.
+    /// Removes an item. A tree keeps it with weight 0 unless only such items follow it: the others must not change
+    /// position.
     mutating func remove(_ item: Int32, strawCalcVersion: UInt8) {
         guard let position = items.firstIndex(of: item) else { return }
         let itemWeight = itemWeight(at: position)

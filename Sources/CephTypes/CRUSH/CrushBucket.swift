@@ -46,10 +46,10 @@ public struct CrushBucket: Hashable, Sendable {
         case straw2(items: [UInt32])
     }
 
-    /// `rjenkins1`, the only hash there is.
+    /// The number of `rjenkins1`, the only hash that CRUSH has.
     public static let rjenkins1: UInt8 = 0
 
-    /// Negative; the bucket lies at index `-1 - id` of its map.
+    /// The bucket's negative id. Its index in the map is `-1 - id`.
     public var id: Int32
     /// A key of ``CrushMap/typeNames``; not 0.
     public var type: UInt16
@@ -81,7 +81,7 @@ public struct CrushBucket: Hashable, Sendable {
         }
     }
 
-    /// Where the weight of item `position` lies in a tree bucket.
+    /// The node that holds the weight of item `position` in a tree bucket.
     static func treeNode(_ position: Int) -> Int { 2 * position + 1 }
 
     /// The weight of the item at `position`; 0 where there is none.

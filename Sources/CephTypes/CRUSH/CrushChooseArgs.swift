@@ -3,7 +3,7 @@ import CephEncoding
 /// Other weights (and ids to hash) for some buckets, used in place of their own for one pool or for all
 /// (`crush_choose_arg_map` in src/crush/crush.h).
 public struct CrushChooseArgs: Hashable, Sendable {
-    /// What stands in for one straw2 bucket's weights and ids.
+    /// The replacements for one straw2 bucket's weights and ids.
     public struct Bucket: Hashable, Sendable {
         /// A weight for each item, for each position of the result; the last serves all further positions.
         public var weightSets: [[UInt32]]
@@ -21,7 +21,7 @@ public struct CrushChooseArgs: Hashable, Sendable {
     /// The key for pools that have no arguments of their own.
     public static let defaultIndex: Int64 = -1
 
-    /// By bucket index (`-1 - id`); never an empty one.
+    /// The replacements by bucket index (`-1 - id`). No entry is empty.
     public var buckets: CephMap<Int32, Bucket>
 
     public init(_ buckets: CephMap<Int32, Bucket> = [:]) { self.buckets = buckets }
@@ -32,13 +32,13 @@ public struct CrushChooseArgs: Hashable, Sendable {
         set { buckets[-1 &- id] = newValue?.isEmpty == true ? nil : newValue }
     }
 
-    /// How many positions the weight sets have (the first bucket that has any tells); 1 if none has.
+    /// The number of positions in the weight sets, taken from the first bucket that has any; 1 if none has.
     public var positions: Int { buckets.values.first { !$0.weightSets.isEmpty }?.weightSets.count ?? 1 }
 }
 
 extension CrushChooseArgs.Bucket: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
-        // A weight set is at least its length.
+        // An encoded weight set takes at least the four bytes of its length.
         let positions = try decoder.count(minimumSize: 4)
         weightSets = try decoder.array(count: positions)
         ids = try decoder.decode("ids")

@@ -1,8 +1,8 @@
-// How each kind of bucket chooses one item for an input and a trial `r`. Every one is asked for buckets
-// that have items only.
+// How each kind of bucket chooses one item for an input and a trial `r`. These functions are called only for buckets
+// that have items.
 
 extension CrushChooser {
-    /// - Parameter position: of the item in the result, which chooses the weight set.
+    /// - Parameter position: the item's position in the result, which chooses the weight set.
     @inline(__always)
     func choose(in index: Int, r: Int32, position: Int32) -> Int32 {
         let bucket = buckets + index
@@ -15,7 +15,7 @@ extension CrushChooser {
         }
     }
 
-    /// A bucket's own hash of the input and two more numbers; the only one there is, or 0.
+    /// Hashes the input and two more numbers with the bucket's hash; 0 if that hash is unknown.
     @inline(__always)
     private func hash(_ bucket: UnsafePointer<CrushFlatBucket>, _ b: Int32, _ c: Int32) -> UInt32 {
         guard bucket.pointee.hash == CrushBucket.rjenkins1 else { return 0 }
@@ -29,8 +29,8 @@ extension CrushChooser {
         return CrushHash.hash(x, UInt32(bitPattern: b), UInt32(bitPattern: c), UInt32(bitPattern: d))
     }
 
-    /// The item at place `r` of a random permutation that depends on the input. It is made as far as it is
-    /// needed and kept until the input changes.
+    /// The item at position `r` of a random permutation that depends on the input. It is made as far as it is needed
+    /// and kept until the input changes.
     func permuted(_ index: Int, r: Int32) -> Int32 {
         let bucket = buckets + index
         let size = UInt32(truncatingIfNeeded: bucket.pointee.size)
@@ -59,7 +59,7 @@ extension CrushChooser {
         return items[bucket.pointee.first &+ Int(permutation[Int(wanted)])]
     }
 
-    /// From the last item to the first: this one, or one of those before it?
+    /// Chooses in a list bucket: from the last item to the first, decides between that item and those before it.
     private func list(_ bucket: UnsafePointer<CrushFlatBucket>, r: Int32) -> Int32 {
         let items = items + bucket.pointee.first
         let weights = itemWeights + bucket.pointee.first
@@ -73,7 +73,7 @@ extension CrushChooser {
         return items[0]
     }
 
-    /// Down a binary tree: left or right by the weights below.
+    /// Chooses in a tree bucket: descends left or right according to the subtree weights.
     private func tree(_ bucket: UnsafePointer<CrushFlatBucket>, r: Int32) -> Int32 {
         let nodes = derived + bucket.pointee.derived
         var node = bucket.pointee.nodeCount / 2
@@ -160,7 +160,7 @@ extension CrushChooser {
         return best
     }
 
-    /// The same as Ceph computes it where a weight has its highest bit set: it divides by a signed number.
+    /// The variant for a weight with its highest bit set, which Ceph divides by as a signed number.
     private func highestSigned(
         _ hashes: UnsafePointer<UInt32>, _ weights: UnsafePointer<UInt32>, _ size: Int
     ) -> Int {

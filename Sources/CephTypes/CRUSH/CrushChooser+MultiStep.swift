@@ -1,14 +1,14 @@
 // Multi-step retry rules (`crush_msr_do_rule` in src/crush/mapper.c, since squid): where a device is out, the whole
 // descent is tried again, not its last step alone.
 //
-// A rule has blocks of «take, choosemsr …, emit». The places of a block are divided into strides by its first step,
-// each stride into smaller ones by the next. What a step chose for one stride, no other stride gets.
+// A rule has blocks of «take, choosemsr …, emit». The result positions of a block are divided into strides by its first
+// step, each stride into smaller ones by the next. An item that a step chose for one stride is not used for another.
 
 extension CrushChooser {
-    /// Steps that a block may have: each is a level of recursion. Real hierarchies have a dozen levels.
+    /// The maximum number of steps in a block. Each is a level of recursion. Real hierarchies have a dozen levels.
     static let longestBlock = 32
 
-    /// A block's steps, and the places that it fills.
+    /// A block's steps, and the result positions that it fills.
     private struct Block {
         let steps: ArraySlice<CrushRule.Step>
         let rule: CrushRule
@@ -18,7 +18,7 @@ extension CrushChooser {
         var attempt: UInt32 = 0
     }
 
-    /// - Returns: how many places of `result` mean something.
+    /// - Returns: the number of valid entries in `result`.
     mutating func runMultiStep(
         _ rule: CrushRule, result: UnsafeMutablePointer<Int32>, resultMax: Int32
     ) -> Int {
@@ -69,7 +69,7 @@ extension CrushChooser {
         return rule.type == CrushRule.msrFirstN ? filled : width
     }
 
-    /// How many devices a block chooses; nil for more than a number can say.
+    /// How many devices a block chooses; nil on overflow.
     private static func fanOut(of steps: ArraySlice<CrushRule.Step>, resultMax: Int) -> Int? {
         var product = 1
         for step in steps {
@@ -80,7 +80,7 @@ extension CrushChooser {
         return product
     }
 
-    /// What a step has chosen, stride after stride: those of a stride stand at its beginning.
+    /// The items that a step has chosen, stride by stride. Each stride's items are at its start.
     private func chosen(_ level: Int) -> UnsafeMutablePointer<Int32> { vectors + level * width }
 
     private func emit(
@@ -91,8 +91,9 @@ extension CrushChooser {
         filled += 1
     }
 
-    /// Tries once to fill the places that are still empty of `first..<last`, with what is in a bucket.
-    /// - Parameter total: places that the steps from this one on would fill, some of them beyond `last`.
+    /// Makes one attempt to fill the empty positions in `first..<last` from a bucket.
+    /// - Parameter total: the number of positions that the steps from this one on would fill, some of them beyond
+    ///   `last`.
     /// - Returns: how many it filled.
     private mutating func choose(
         in bucket: Int, level: Int, total: Int, from first: Int, to last: Int, _ block: Block,
@@ -101,7 +102,7 @@ extension CrushChooser {
         let step = block.steps[block.steps.startIndex + level]
         let length = total / (step.argument1 == 0 ? block.resultMax : Int(step.argument1))
         let mine = chosen(level)
-        // Chosen in vain: others may have it, but not before the next attempt.
+        // Items that led to no device. Other strides may use them, but only from the next attempt.
         let vain = chosen(block.steps.count + level)
         let isLastLevel = level == block.steps.count - 1
         let devices = chosen(block.steps.count - 1)
@@ -118,7 +119,7 @@ extension CrushChooser {
                     })
             else { continue }
             if step.argument2 == 0 {
-                // A device that more is to be chosen from, or that is out.
+                // Skip a device that further steps would have to choose from, or that is out.
                 guard length == 1, isLastLevel, !isOut(item) else { continue }
                 mine[start] = item
                 emit(item, at: start, block.rule, block.result, &filled)
@@ -181,20 +182,20 @@ extension CrushChooser {
 }
 
 extension CrushRule {
-    /// Whether it retries all its steps together.
+    /// Whether the rule retries all its steps together.
     public var isMultiStep: Bool { type == Self.msrFirstN || type == Self.msrIndep }
 
-    /// Where the emit of the block stands that begins here; nil if the block is not one.
+    /// The index of the emit step that ends the block starting here; nil if the block is malformed.
     fileprivate func endOfBlock(from start: Int) -> Int? {
         guard steps[start].operation == .take else { return nil }
         let end = steps[(start + 1)...].firstIndex { $0.operation != .chooseMSR }
         return end.flatMap { steps[$0].operation == .emit ? $0 : nil }
     }
 
-    /// How many vectors of places a mapping with it needs.
+    /// The number of scratch vectors that a mapping with this rule needs.
     var vectorCount: Int {
         guard isMultiStep else { return 3 }
-        // Two for each step of the longest block, of which more than so many are refused.
+        // Two vectors for each step of the longest block. Blocks above the limit are refused.
         let choices = steps.count(where: { $0.operation == .chooseMSR })
         return max(3, 2 * min(choices, CrushChooser.longestBlock))
     }

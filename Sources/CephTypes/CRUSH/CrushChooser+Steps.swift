@@ -1,7 +1,7 @@
-// The two ways to choose several items: first n (a failed place is left out, all later ones move up) and
-// indep (every place stands for itself, as erasure coding needs it).
+// The two ways to choose several items: first n, where a failed position is dropped and later items shift, and indep,
+// where positions are independent, as erasure coding requires.
 
-/// What a descent found.
+/// The result of a descent.
 private enum Found {
     /// An item of the wanted type (0 for devices), in the bucket with this index.
     case item(Int32, type: Int32)
@@ -22,9 +22,9 @@ extension CrushChooser {
 
     /// - Parameters:
     ///   - start: index of the bucket to start in.
-    ///   - first: the place of the first item in `places`; places before it are taken.
+    ///   - first: the position of the first item in `places`; earlier positions are taken.
     ///   - room: how many items may still be placed.
-    /// - Returns: the place after the last item.
+    /// - Returns: the position after the last item.
     mutating func firstN(
         _ start: Int, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32, room: Int32,
         tries: UInt32, leafTries: UInt32, parentR: Int32
@@ -70,7 +70,7 @@ extension CrushChooser {
                         permutes ? permuted(bucket, r: r) : choose(in: bucket, r: r, position: place)
                     guard case .item(let item, let itemType) = look(at: chosen) else { return nil }
                     guard itemType == type else {
-                        // Deeper, unless it is a device or we go round in circles.
+                        // Descend, unless the item is a device or the hierarchy has a cycle.
                         depth += 1
                         guard item < 0, depth <= bucketCount, let index = index(of: item) else { return nil }
                         bucket = index
@@ -121,7 +121,7 @@ extension CrushChooser {
         return false
     }
 
-    /// Fills `count` places from `first` on, each with an item or ``CrushMapper/none``.
+    /// Fills `count` positions from `first` on, each with an item or ``CrushMapper/none``.
     /// - Parameter wanted: how many the whole step wants; it spaces the retries.
     mutating func indep(
         _ start: Int, count: Int32, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32,
@@ -154,8 +154,8 @@ extension CrushChooser {
         }
     }
 
-    /// One try for one place: an item, ``CrushMapper/undefined`` if it is taken or out, and
-    /// ``CrushMapper/none`` if there is no hope.
+    /// One attempt for one position. Returns an item, ``CrushMapper/undefined`` if the item is taken or out, or
+    /// ``CrushMapper/none`` if retrying cannot help.
     private mutating func indepItem(
         _ start: Int, place: Int32, places: CrushPlaces, range: (Int32, Int32), wanted: Int32, type: Int32,
         failures: UInt32, leafTries: UInt32, parentR: Int32

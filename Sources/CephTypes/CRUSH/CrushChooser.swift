@@ -19,7 +19,7 @@ struct CrushChooser {
     let vectors: UnsafeMutablePointer<Int32>
     let width: Int
 
-    // What a rule's set_… steps change.
+    // The settings that a rule's `set_…` steps can change.
     private var chooseTries: UInt32
     private var leafTries: UInt32 = 0
     private var descendsOnce: Bool
@@ -29,9 +29,9 @@ struct CrushChooser {
     var stable: Bool
     let msrDescents: UInt32
     let msrCollisionTries: UInt32
-    /// Items that may still be looked at.
+    /// The remaining budget of items to examine.
     var effort: Int
-    /// What going down one level takes besides its items, in items.
+    /// The fixed cost of descending one level, counted in items.
     static let descentEffort = 8
 
     init(
@@ -57,7 +57,7 @@ struct CrushChooser {
         hashes = workspace.hashes
         vectors = workspace.vectors
         width = workspace.width
-        // The tunable counts retries, the step tries.
+        // The tunable counts retries, whereas the step counts tries.
         chooseTries = mapper.tunables.chooseTotalTries &+ 1
         descendsOnce = mapper.tunables.chooseLeafDescendOnce != 0
         localRetries = mapper.tunables.chooseLocalTries
@@ -139,7 +139,7 @@ struct CrushChooser {
         let leaves = vectors + 2 * width
         var size: Int32 = 0
         for index in 0..<workSize {
-            // Not positive: relative to what is wanted in all.
+            // A count of zero or less is relative to the result size.
             let wanted = step.argument1 > 0 ? step.argument1 : step.argument1 &+ resultMax
             guard wanted > 0, let bucket = self.index(of: work[index]) else { continue }
             let place = CrushPlaces(
@@ -172,7 +172,7 @@ struct CrushChooser {
     }
 }
 
-/// Where a choose step puts what it finds.
+/// The output buffers of a choose step.
 struct CrushPlaces {
     let output: UnsafeMutablePointer<Int32>
     /// For the devices below the items, if they are wanted.

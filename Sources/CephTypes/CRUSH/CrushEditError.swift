@@ -1,6 +1,6 @@
-/// Why a CRUSH map cannot be changed so.
+/// The reason why a CRUSH map edit failed.
 public struct CrushEditError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// As Ceph's commands answer them.
+    /// The error codes that Ceph's commands return.
     public enum Code: Sendable {
         case exists, notFound, invalid, busy, notEmpty, outOfRange, overflow, loop
     }
@@ -15,6 +15,6 @@ public struct CrushEditError: Error, Equatable, Sendable, CustomStringConvertibl
 
     public var description: String { reason }
 
-    /// How the reason ends when there are as many rules as there can be.
+    /// The end of the reason text when no rule number is free.
     public static let noSpace = "(28) No space left on device"
 }

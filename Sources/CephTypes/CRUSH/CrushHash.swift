@@ -1,4 +1,4 @@
-/// Robert Jenkins' 32-bit mix in the form CRUSH has it (src/crush/hash.c, `rjenkins1`).
+/// Robert Jenkins' 32-bit mix as CRUSH uses it (src/crush/hash.c, `rjenkins1`).
 public enum CrushHash {
     private static let seed: UInt32 = 1_315_423_911
     private static let extraX: UInt32 = 231_232

@@ -1,14 +1,14 @@
-/// A bucket as the mapper wants it: fixed size, offsets into flat arrays.
+/// A bucket in the mapper's layout: fixed size, offsets into flat arrays.
 struct CrushFlatBucket {
-    /// 0 where there is no bucket.
+    /// The bucket's algorithm; 0 for an empty slot.
     var algorithm: UInt8 = 0
     var hash: UInt8 = 0
     var type: Int32 = 0
     var id: Int32 = 0
     var size: Int = 0
-    /// Of the first item, its weight, and its place in the permutation.
+    /// The offset of the first item, its weight, and its permutation entry.
     var first: Int = 0
-    /// Of the first sum (list), straw or tree node.
+    /// The offset of the first sum (list), straw or tree node.
     var derived: Int = 0
     var nodeCount: Int = 0
     /// A straw2 weight of 2^31 or more, which Ceph takes for negative.
@@ -17,7 +17,7 @@ struct CrushFlatBucket {
     var exists: Bool { algorithm != 0 }
 }
 
-/// What stands in for one bucket's weights and ids.
+/// The replacements for one bucket's weights and ids.
 struct CrushFlatArgument {
     /// Offset of the first weight set, or -1: the bucket's own weights.
     var weights = -1
@@ -62,7 +62,7 @@ public final class CrushMapperArguments: @unchecked Sendable {
             guard flat.indices.contains(Int(index)), let owner = map.buckets[Int(index)] else { continue }
             let size = owner.items.count
             var argument = CrushFlatArgument()
-            // A set of another size is Ceph's to read beyond; here what is missing weighs nothing.
+            // Ceph would read past the end of a set of the wrong size. Here missing weights count as 0.
             if bucket.weightSets.allSatisfy({ $0.count == size }), !bucket.weightSets.isEmpty {
                 argument.weights = allWeights.count
                 argument.positions = bucket.weightSets.count

@@ -38,7 +38,7 @@ extension CrushMap {
         -1 - Int32(truncatingIfNeeded: buckets.firstIndex { $0 == nil } ?? buckets.count)
     }
 
-    /// Puts a bucket at its place. The array doubles as Ceph's does, since its size is in the encoding.
+    /// Puts a bucket into its slot. The array doubles as Ceph's does, since its size is in the encoding.
     mutating func insert(_ bucket: CrushBucket) throws {
         let index = -1 - Int(bucket.id)
         guard index >= 0, index < Self.bucketLimit else {

@@ -4,8 +4,8 @@ import CephEncoding
 // alone, so that a rule can start from `default~ssd`.
 
 extension CrushMap {
-    /// Makes the shadow trees anew (`rebuild_roots_with_classes`); to be called when devices, weights or
-    /// classes have changed. Shadow buckets keep their ids.
+    /// Rebuilds the shadow trees (`rebuild_roots_with_classes`); to be called when devices, weights or classes have
+    /// changed. Shadow buckets keep their ids.
     public mutating func rebuildShadowTrees() throws {
         let old = shadowBuckets
         removeDeadClasses()
@@ -14,7 +14,7 @@ extension CrushMap {
         try makeShadowTrees(keeping: old)
     }
 
-    /// Classes that no device has and no rule uses go.
+    /// Removes the classes that no device has and no rule uses.
     private mutating func removeDeadClasses() {
         var used = Set(itemClasses.elements.lazy.filter { $0.key >= 0 }.map(\.value))
         let taken = takenItems
@@ -39,7 +39,7 @@ extension CrushMap {
     /// - Parameter old: ids of shadow buckets from before, which they get again.
     mutating func makeShadowTrees(keeping old: CephMap<Int32, CephMap<Int32, Int32>>) throws {
         var builder = ShadowBuilder(map: self, old: old)
-        // What was made before a failure stays, as in Ceph.
+        // As in Ceph, trees built before a failure are kept.
         defer { self = builder.map }
         for root in nonShadowRoots {
             for deviceClass in classNames.keys { _ = try builder.clone(root, deviceClass, depth: 0) }

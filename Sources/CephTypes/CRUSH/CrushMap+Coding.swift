@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// No envelope: magic, sizes, buckets, rules, names, and then what each release added, as far as it goes
+/// No envelope: magic, sizes, buckets, rules, names, and then the optional fields that each release added
 /// (`CrushWrapper::encode`).
 extension CrushMap: CephCodable {
     public static let magic: UInt32 = 0x0001_0000
@@ -125,7 +125,7 @@ extension CrushMap: CephCodable {
         encoder.integer(Int32(truncatingIfNeeded: buckets.count))
         encoder.integer(UInt32(truncatingIfNeeded: rules.count))
         encoder.integer(maxDevices)
-        // Who knows no weight sets gets the only one in place of the weights.
+        // A reader without weight set support gets the only weight set instead of the weights.
         let merged = isLuminous ? nil : chooseArgs.first?.value
         for (index, bucket) in buckets.enumerated() {
             let replaced = merged?.buckets[Int32(truncatingIfNeeded: index)]?.weightSets.first
@@ -139,7 +139,7 @@ extension CrushMap: CephCodable {
             encoder.integer(UInt32(rule == nil ? 0 : 1))
             guard var rule else { continue }
             if encoder.features.contains(.serverQuincy) {
-                // No longer used: all write the same.
+                // These fields are obsolete, so Ceph writes fixed values.
                 rule.ruleset = UInt8(truncatingIfNeeded: number)
                 (rule.minSize, rule.maxSize) = (1, 100)
             }
@@ -169,7 +169,7 @@ extension CrushMap {
     /// Drops arguments of buckets that are gone or not straw2, and gives weight sets the buckets' sizes
     /// (`CrushWrapper::update_choose_args`; some old releases wrote such maps).
     /// - Parameter limit: how many weights may be made; a hostile map could ask for very many.
-    /// - Returns: whether that was enough.
+    /// - Returns: whether the repair stayed within the limit.
     @discardableResult
     mutating func repairChooseArgs(limit: Int = .max) -> Bool {
         var budget = limit

@@ -42,7 +42,7 @@ private struct CrushCompiler {
             case .rule(let rule):
                 if !sawRule {
                     sawRule = true
-                    // Ceph goes on with what it got when a tree cannot be copied (uniform buckets cannot).
+                    // Ceph keeps the partial result when a tree cannot be copied (uniform buckets cannot).
                     try? map.makeShadowTrees(keeping: shadows)
                 }
                 try add(rule)
@@ -61,8 +61,8 @@ private struct CrushCompiler {
         do { return try body() } catch let error as CrushEditError { throw failure(line, error.reason) }
     }
 
-    /// Where a bucket holds one that is defined after it, the two change places (`adjust_bucket_item_place`:
-    /// one pass over the pairs, by names and the places they had at first).
+    /// Where a bucket holds one that is defined after it, the two are swapped (`adjust_bucket_item_place`: one pass
+    /// over the pairs, by names and the original positions).
     private func inOrderOfUse(_ definitions: [CrushText.Definition]) -> [CrushText.Definition] {
         var result = definitions
         var buckets: [CrushText.Bucket] = []
@@ -166,8 +166,7 @@ private struct CrushCompiler {
         return lastFreeID
     }
 
-    /// A bucket's items and their weights at their places: those with a position there, the others in order
-    /// where there is room.
+    /// A bucket's items and weights in order. Items with an explicit position go there, and the others fill the gaps.
     private func members(
         of bucket: CrushText.Bucket, _ algorithm: CrushBucket.Algorithm
     ) throws -> ([Int32], [UInt32]) {

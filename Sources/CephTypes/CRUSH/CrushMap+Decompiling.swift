@@ -44,7 +44,7 @@ private struct CrushTextWriter {
         output += "\n# end crush map\n"
     }
 
-    /// Those that differ from the legacy ones, which a text starts with.
+    /// Writes the tunables that differ from the legacy values, which the compiler assumes.
     private mutating func writeTunables() {
         let (mine, legacy) = (map.tunables, CrushTunables.legacy)
         func line(_ name: String, _ value: some FixedWidthInteger, _ unless: some FixedWidthInteger) -> String
@@ -148,7 +148,7 @@ private struct CrushTextWriter {
         output += "}\n"
     }
 
-    /// Nil for a step that the text has no word for.
+    /// The text of a step; nil if the language has no keyword for it.
     private func stepText(_ step: CrushRule.Step) throws -> String? {
         if let keyword = CrushRule.Operation.settings.first(where: { $0.operation == step.operation })?
             .keyword
@@ -200,7 +200,7 @@ private struct CrushTextWriter {
 }
 
 extension CrushRule.Operation {
-    /// The steps that set one number, with their words.
+    /// The steps that set one number, with their keywords.
     static let settings: [(keyword: String, operation: CrushRule.Operation)] = [
         ("set_choose_tries", .setChooseTries),
         ("set_choose_local_tries", .setChooseLocalTries),
@@ -214,7 +214,7 @@ extension CrushRule.Operation {
 }
 
 extension CrushRule {
-    /// The types of rules with their words.
+    /// The types of rules with their keywords.
     static let typeNames: [(name: String, type: UInt8)] = [
         ("replicated", replicated), ("erasure", erasure), ("msr_firstn", msrFirstN), ("msr_indep", msrIndep),
     ]

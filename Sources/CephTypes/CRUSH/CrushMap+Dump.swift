@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// As `crushtool --dump` and `ceph osd crush dump`.
+/// The output of `crushtool --dump` and `ceph osd crush dump`.
 extension CrushMap: CephDumpable {
     public func dump(to formatter: inout CephFormatter) {
         formatter.array("devices", dumpDevices)

@@ -1,12 +1,12 @@
 import CephEncoding
 
-// Moving things about (src/crush/CrushWrapper.cc). A location names a bucket for some types, as
+// Inserts, moves and removes items (src/crush/CrushWrapper.cc). A location names a bucket for some types, as
 // `host=a rack=b` does.
 
 extension CrushMap {
     public typealias Location = CephMap<String, String>
 
-    /// A weight as Ceph makes it of a decimal number.
+    /// Converts a decimal weight to fixed point, as Ceph does.
     public static func fixedPoint(_ weight: Float) throws -> UInt32 {
         guard weight >= 0, weight < 65536 else {
             throw CrushEditError(.overflow, "weight \(weight) is out of range")
@@ -69,7 +69,7 @@ extension CrushMap {
         try rebuildShadowTrees()
     }
 
-    /// Hangs an item, with weight 0, below what a location names.
+    /// Attaches an item with weight 0 at a location.
     private mutating func attach(_ item: Int32, at location: Location) throws {
         var current = item
         for (type, typeName) in typeNames where type != 0 {
@@ -208,7 +208,7 @@ extension CrushMap {
             initializingWeightSets: false)
     }
 
-    /// Puts a bucket into one more place.
+    /// Links a bucket at an additional location.
     public mutating func linkBucket(_ id: Int32, to location: Location) throws {
         guard id < 0, let name = itemNames[id], let bucket = bucket(id) else {
             throw CrushEditError(id < 0 ? .notFound : .invalid, "there is no bucket \(id)")
@@ -216,7 +216,7 @@ extension CrushMap {
         try insertItem(id, weight: Float(bucket.weight) / 0x10000, name: name, at: location)
     }
 
-    /// Puts an item where it belongs; one that is elsewhere keeps its weight.
+    /// Creates an item at a location, or moves it there; a moved item keeps its weight.
     /// - Returns: whether anything changed.
     public mutating func createOrMoveItem(
         _ item: Int32, weight: Float, name: String, at location: Location, initializingWeightSets: Bool = true
@@ -234,7 +234,7 @@ extension CrushMap {
         return true
     }
 
-    /// Puts an item where it belongs, with this weight and name.
+    /// Puts an item at a location, with this weight and name.
     /// - Returns: whether anything changed.
     public mutating func updateItem(_ item: Int32, weight: Float, name: String, at location: Location) throws
         -> Bool

@@ -1,20 +1,20 @@
 import CephEncoding
 
-// What a program must understand to use a map (`CrushWrapper::has_v2_rules` and its kin; the bits are put
-// together in `OSDMap::get_features`).
+// The features that a program needs in order to use a map (`CrushWrapper::has_v2_rules` and related functions; the bits
+// are put together in `OSDMap::get_features`).
 
 extension CrushRule {
     private func uses(_ operations: Operation...) -> Bool {
         steps.contains { operations.contains($0.operation) }
     }
 
-    /// Indep steps, or numbers of tries.
+    /// Whether the rule has indep steps or sets numbers of tries.
     public var isV2: Bool {
         uses(.chooseIndep, .chooseLeafIndep, .setChooseTries, .setChooseLeafTries)
     }
-    /// Sets `vary_r`.
+    /// Whether the rule sets `vary_r`.
     public var isV3: Bool { uses(.setChooseLeafVaryR) }
-    /// Sets `stable`.
+    /// Whether the rule sets `stable`.
     public var isV5: Bool { uses(.setChooseLeafStable) }
 
     /// The features that a pool with this rule needs.
@@ -31,7 +31,7 @@ extension CrushTunables {
     public var areNonDefaultMSR: Bool {
         msrDescents != Self.defaultMSRTries || msrCollisionTries != Self.defaultMSRTries
     }
-    /// Tries that differ from argonaut's.
+    /// Whether the numbers of tries differ from argonaut's.
     public var areNonDefault: Bool {
         chooseLocalTries != 2 || chooseLocalFallbackTries != 5 || chooseTotalTries != 19
     }
@@ -47,12 +47,12 @@ extension CrushMap {
     public var hasV3Rules: Bool { rules.contains { $0?.isV3 ?? false } }
     public var hasV5Rules: Bool { rules.contains { $0?.isV5 ?? false } }
     public var hasMSRRules: Bool { rules.contains { $0?.isMultiStep ?? false } }
-    /// Straw2 buckets.
+    /// Whether the map has straw2 buckets.
     public var hasV4Buckets: Bool { existingBuckets.contains { $0.algorithm == .straw2 } }
     public var hasNonStraw2Buckets: Bool { existingBuckets.contains { $0.algorithm != .straw2 } }
 
-    /// Arguments that cannot be written in place of the buckets' weights for old readers: of single pools,
-    /// with more than one position, or with ids.
+    /// Whether there are weight sets that cannot be written in place of the buckets' weights for old readers: of single
+    /// pools, with more than one position, or with ids.
     public var hasIncompatibleChooseArgs: Bool {
         guard let first = chooseArgs.first else { return false }
         guard chooseArgs.count == 1, first.key == CrushChooseArgs.defaultIndex else { return true }
@@ -85,7 +85,7 @@ extension CrushMap {
 }
 
 extension CephFeatures {
-    /// Weight sets; the bit of luminous.
+    /// The feature for weight sets, which shares luminous's bit.
     public static let crushChooseArgs = serverLuminous
     /// All bits that depend on the CRUSH map.
     public static let crush: CephFeatures = [

@@ -1,7 +1,6 @@
 import CephEncoding
 
-// Looking around in the hierarchy. A map from outside may have cycles and buckets that are not there; none
-// of this goes round in circles.
+// Queries on the hierarchy. They terminate even on an imported map with cycles or missing buckets.
 
 extension CrushMap {
     /// Buckets that no bucket holds, by rising id.
@@ -11,7 +10,7 @@ extension CrushMap {
         return existingBuckets.map(\.id).filter { !held.contains($0) }.sorted()
     }
 
-    /// Roots of the trees that were drawn, and those of the classes' trees.
+    /// The roots of the regular trees, and those of the shadow trees.
     public var nonShadowRoots: [Int32] { roots.filter { !isShadow($0) } }
     public var shadowRoots: [Int32] { roots.filter(isShadow) }
 
@@ -120,8 +119,8 @@ extension CrushMap {
 
     /// The share of each device in what a rule places, the sum over all starting points
     /// (`get_rule_weight_osd_map`).
-    /// - Parameter asOneTree: whether the starting points make up one tree, as for releases since reef; else each is
-    ///   a whole of its own.
+    /// - Parameter asOneTree: whether the starting points make up one tree, as for releases since reef; otherwise each
+    ///   is normalized separately.
     public func deviceShares(ofRule number: Int, asOneTree: Bool = false) -> CephMap<Int32, Float>? {
         guard let rule = rule(number) else { return nil }
         guard !asOneTree else { return deviceShares(below: rule.takenItems) }
@@ -161,6 +160,6 @@ extension CrushMap {
 }
 
 extension CrushRule {
-    /// Where the rule starts, in order.
+    /// The items from which the rule starts, in order.
     public var takenItems: [Int32] { steps.filter { $0.operation == .take }.map(\.argument1) }
 }

@@ -6,7 +6,7 @@ extension CrushMap {
     ///   - rootName: the name of the item to start from.
     ///   - failureDomain: a type's name; empty: devices.
     ///   - deviceClass: empty: any device.
-    ///   - isFirstN: as replicated pools want it; else indep.
+    ///   - isFirstN: true for firstn, as replicated pools use; false for indep.
     ///   - number: nil for the lowest that is free.
     /// - Returns: the rule's number.
     @discardableResult

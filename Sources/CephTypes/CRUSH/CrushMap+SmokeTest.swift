@@ -1,21 +1,21 @@
 /// Why a CRUSH map would crash or hang the OSDs and clients that compute placements with it.
 package enum CrushHazard: Hashable, Sendable {
-    /// A bucket that a rule reaches has an item that is no bucket of the map.
+    /// A bucket that a rule reaches has an item that is not a bucket of the map.
     case missingBucket(Int32, in: Int32)
     /// A bucket that a rule reaches is below itself.
     case cycle(through: Int32)
-    /// A rule takes too long to find so many devices.
+    /// A rule takes too long to find this many devices.
     case endless(rule: Int, devices: Int)
 }
 
 extension CrushMap {
-    /// As many as Ceph's monitor tries (`mon_osd_crush_smoke_test`).
+    /// The inputs that ceph-mon tests (`mon_osd_crush_smoke_test`).
     private static let smokeInputs: ClosedRange<Int32> = 0...50
 
-    /// Tries rules, and finds the first reason not to have others use them.
+    /// Tests rules, and returns the first hazard found.
     ///
-    /// Ceph's monitor does this in a child process, and sees whether that dies or takes too long. Here the work is counted, so
-    /// that the answer does not depend on the host.
+    /// Ceph's monitor does this in a child process, and sees whether that dies or takes too long. Here the work is
+    /// counted, so that the result does not depend on the host.
     /// - Parameters:
     ///   - trials: the rules, each with the number of devices that it is to find.
     ///   - effort: items that a rule may look at for one input: about the tenth of a second that Ceph allows. A sound MSR rule in

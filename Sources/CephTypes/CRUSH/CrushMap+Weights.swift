@@ -17,7 +17,7 @@ extension CrushMap {
     private mutating func adjustWeight(
         of item: Int32, to weight: UInt32, _ updatingWeightSets: Bool, depth: Int
     ) -> Int {
-        // No tree is deeper than it has buckets; what is, has a cycle.
+        // A depth above the number of buckets means a cycle.
         guard depth <= buckets.count else { return 0 }
         var changed = 0
         for index in buckets.indices where buckets[index] != nil {
@@ -72,7 +72,7 @@ extension CrushMap {
 
     /// Sets an item's weights (one a position) in a set of arguments, and the sums above it. Buckets that have
     /// no weight set get one with their own weights.
-    /// - Returns: how many changes that took; 0: the item is nowhere.
+    /// - Returns: the number of changes; 0 if no bucket holds the item.
     @discardableResult
     public mutating func adjustChooseArgs(_ key: Int64, of item: Int32, to weights: [UInt32]) -> Int {
         adjustChooseArgs(key, of: item, to: weights, depth: 0)
@@ -193,8 +193,8 @@ extension CrushMap {
 }
 
 extension CrushBucket {
-    /// Sets the items' weights as `crush_reweight_bucket` does: what is derived in list and tree buckets stays
-    /// as it was, and a uniform bucket takes the mean of the buckets in it, if most of its items are such.
+    /// Sets the items' weights as `crush_reweight_bucket` does: the derived data of list and tree buckets is left
+    /// unchanged, and a uniform bucket takes the mean of the buckets in it, if most of its items are such.
     fileprivate mutating func setAll(
         _ new: [UInt32], total: UInt32, strawCalcVersion: UInt8
     ) {

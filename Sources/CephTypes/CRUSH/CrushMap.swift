@@ -14,7 +14,7 @@ public struct CrushMap: Hashable, Sendable {
     public var maxDevices: Int32
     /// Type 0 is that of devices.
     public var typeNames: CephMap<Int32, String>
-    /// Of devices and buckets. Shadow buckets are named `bucket~class`.
+    /// The names of devices and buckets. Shadow buckets are named `bucket~class`.
     public var itemNames: CephMap<Int32, String>
     public var ruleNames: CephMap<Int32, String>
     public var tunables: CrushTunables
@@ -23,9 +23,9 @@ public struct CrushMap: Hashable, Sendable {
     public var classNames: CephMap<Int32, String>
     /// Bucket to class to shadow bucket, which has that class's devices alone.
     public var shadowBuckets: CephMap<Int32, CephMap<Int32, Int32>>
-    /// By pool, or ``CrushChooseArgs/defaultIndex``.
+    /// The weight sets by pool, or under ``CrushChooseArgs/defaultIndex``.
     public var chooseArgs: CephMap<Int64, CrushChooseArgs>
-    /// What a newer release writes after all that is known here.
+    /// The trailing bytes written by a newer release.
     public var unknownTail = ByteBuffer()
 
     /// An empty map with today's tunables.
@@ -102,7 +102,7 @@ extension CrushMap {
             }
     }
 
-    /// Whether an item is of a class's tree and not of the tree that was drawn: its name has a `~`.
+    /// Whether an item belongs to a shadow tree: its name contains a `~`.
     public func isShadow(_ item: Int32) -> Bool { itemNames[item]?.utf8.contains(UInt8(ascii: "~")) ?? false }
 
     /// Sets ``maxDevices`` by what the buckets hold and what has a name.

@@ -5,14 +5,14 @@
 ///
 /// - Note: `@unchecked`: its memory is not written after `init`.
 public final class CrushMapper: @unchecked Sendable {
-    /// A place of an indep result that nothing was found for.
+    /// The marker for a position of an indep result that could not be filled.
     public static let none: Int32 = 0x7fff_ffff
-    /// A place not yet decided; never in a result.
+    /// The marker for a position that is not decided yet. It never appears in a result.
     static let undefined: Int32 = 0x7fff_fffe
 
-    /// Items looked at before a mapping gives up: far more than any sane map needs, so that a hostile one
-    /// (with billions of tries, say) cannot hang its reader. A workspace in which mappings gave up allows the
-    /// next ones less.
+    /// The number of items examined before a mapping gives up: far more than any sane map needs, so that a hostile one
+    /// (with billions of tries, say) cannot hang its reader. A workspace in which mappings gave up lowers the limit for
+    /// later ones.
     public static let effortLimit = 1 << 25
 
     let buckets: CrushStorage<CrushFlatBucket>
@@ -24,7 +24,7 @@ public final class CrushMapper: @unchecked Sendable {
     let maxDevices: Int32
     let tunables: CrushTunables
     let rules: [CrushRule?]
-    /// Vectors of places that a mapping needs.
+    /// The number of scratch vectors that a mapping needs.
     let vectorCount: Int
     let effortLimit: Int
     private let arguments: [Int64: CrushMapperArguments]
@@ -46,7 +46,7 @@ public final class CrushMapper: @unchecked Sendable {
                 size: bucket.items.count, first: items.count, derived: derived.count)
             items += bucket.items
             weights += bucket.itemWeights
-            // As long as the items, whatever a bucket holds.
+            // Pad or truncate each list to the number of items, even in a malformed bucket.
             func fitted(_ list: [UInt32]) -> [UInt32] {
                 list.prefix(entry.size) + [UInt32](repeating: 0, count: max(0, entry.size - list.count))
             }
@@ -97,7 +97,7 @@ public final class CrushMapper: @unchecked Sendable {
     ///   - weights: a device's share of the mappings it would get, 16.16 fixed point: `0x10000` all, 0 none (it
     ///     is out). A device without a weight is out.
     ///   - arguments: from ``arguments(forPool:)`` of this mapper.
-    /// - Returns: devices; ``none`` for a place of an indep rule that could not be filled.
+    /// - Returns: devices; ``none`` for a position of an indep rule that could not be filled.
     public func map(
         rule: Int, x: Int32, resultMax: Int, weights: [UInt32], arguments: CrushMapperArguments? = nil,
         workspace: CrushWorkspace
@@ -112,8 +112,8 @@ public final class CrushMapper: @unchecked Sendable {
         }
     }
 
-    /// The same without any allocation.
-    /// - Parameter result: where the items go; it has as many places as are wanted at most.
+    /// Maps an input to devices without allocating.
+    /// - Parameter result: the output buffer; its size is the maximum number of items.
     /// - Returns: how many were written.
     public func map(
         rule: Int, x: Int32, into result: UnsafeMutableBufferPointer<Int32>,

@@ -14,7 +14,7 @@ public struct CrushParents: Sendable {
 
     public subscript(item: Int32) -> Int32? { parents[item] }
 
-    /// The buckets above an item, the nearest first. In a hierarchy that goes in circles, it ends somewhere.
+    /// The buckets above an item, the nearest first. The list is cut short if the hierarchy has a cycle.
     public func ancestors(of item: Int32) -> [CrushBucket] {
         var found: [CrushBucket] = []
         var current = item

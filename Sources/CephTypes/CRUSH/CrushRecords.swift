@@ -1,4 +1,4 @@
-/// The records of this folder.
+/// The records of this directory.
 enum CrushRecords {
     static let all: [any CephRecord.Type] = [CrushMap.self]
 }

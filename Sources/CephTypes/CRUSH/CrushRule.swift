@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// How to place a thing: a little program (`struct crush_rule` in src/crush/crush.h).
+/// A placement rule: a short program of steps (`struct crush_rule` in src/crush/crush.h).
 public struct CrushRule: Hashable, Sendable {
     /// The pools that a rule is for, as `pg_pool_t` numbers them.
     public static let replicated: UInt8 = 1
@@ -9,14 +9,14 @@ public struct CrushRule: Hashable, Sendable {
     public static let msrFirstN: UInt8 = 4
     public static let msrIndep: UInt8 = 5
 
-    /// Whether pools of a kind can have it.
+    /// Whether pools of this kind can use the rule.
     public func suits(erasure: Bool) -> Bool {
         erasure
             ? type == Self.erasure || type == Self.msrIndep
             : type == Self.replicated || type == Self.msrFirstN
     }
 
-    /// What a step does.
+    /// The operation of a step.
     public struct Operation: RawRepresentable, Hashable, Sendable {
         public let rawValue: UInt32
         public init(rawValue: UInt32) { self.rawValue = rawValue }
@@ -39,7 +39,7 @@ public struct CrushRule: Hashable, Sendable {
         public static let setChooseLeafStable = Operation(rawValue: 13)
         public static let setMSRDescents = Operation(rawValue: 14)
         public static let setMSRCollisionTries = Operation(rawValue: 15)
-        /// As the other choices, in rules that retry all steps together.
+        /// The choose step of multi-step retry rules.
         public static let chooseMSR = Operation(rawValue: 16)
     }
 

@@ -2,9 +2,9 @@
     import Glibc
 #endif
 
-/// What is wrong with a CRUSH map's text, and where.
+/// An error in a CRUSH map's text, with its line.
 public struct CrushTextError: Error, Equatable, Sendable, CustomStringConvertible {
-    /// The first line is 1.
+    /// The line number, starting at 1.
     public let line: Int
     public let reason: String
 
@@ -105,7 +105,7 @@ struct CrushTextParser {
             switch byte {
             case UInt8(ascii: "\n"), UInt8(ascii: "\r"):
                 finish()
-                // A line may end with both.
+                // A CRLF pair counts as one line ending.
                 if byte == UInt8(ascii: "\r") || last != UInt8(ascii: "\r") { line += 1 }
                 isComment = false
             case _ where isComment: break
@@ -336,7 +336,7 @@ struct CrushTextParser {
     private mutating func chooseArgs() throws -> CrushText.ChooseArgs {
         let line = line
         try expect("choose_args")
-        // Ceph reads it as a C int, which makes -1 of what it writes for the default: 2^64 - 1.
+        // Ceph reads it as a C int, which turns the 2^64 - 1 that it writes for the default into -1.
         let number = try integer("a pool's number", UInt64.self)
         let key = number > UInt64(Int64.max) ? -1 : Int64(Int32(truncatingIfNeeded: number))
         var all = CrushText.ChooseArgs(key: key, line: line)

@@ -9,9 +9,9 @@ public struct CrushTunables: Hashable, Sendable {
     public var chooseLeafVaryR: UInt8
     public var chooseLeafStable: UInt8
     public var strawCalcVersion: UInt8
-    /// A bit an algorithm; see ``CrushBucket/Algorithm/bit``.
+    /// One bit per algorithm; see ``CrushBucket/Algorithm/bit``.
     public var allowedBucketAlgorithms: UInt32
-    /// How often a multi-step retry rule begins anew, and looks for another item where one is taken. Since squid.
+    /// How often a multi-step retry rule restarts its descent, and retries after a collision. Since squid.
     public var msrDescents = Self.defaultMSRTries
     public var msrCollisionTries = Self.defaultMSRTries
 
@@ -19,7 +19,7 @@ public struct CrushTunables: Hashable, Sendable {
 
     /// Uniform, list and straw.
     public static let legacyBucketAlgorithms: UInt32 = 1 << 1 | 1 << 2 | 1 << 4
-    /// Those and straw2.
+    /// Uniform, list, straw and straw2.
     public static let hammerBucketAlgorithms: UInt32 = legacyBucketAlgorithms | 1 << 5
 
     /// A release's set, as `ceph osd crush tunables` names it.
@@ -45,9 +45,9 @@ public struct CrushTunables: Hashable, Sendable {
         self.strawCalcVersion = strawCalcVersion
     }
 
-    /// What a map has that says nothing.
+    /// The tunables of a map that specifies none.
     public static let legacy = CrushTunables(.argonaut, strawCalcVersion: 0)
-    /// What a new map gets.
+    /// The tunables of a new map.
     public static let `default` = CrushTunables(.jewel, strawCalcVersion: 1)
 
     /// The profile that these are, whatever the straw calculation.
@@ -59,14 +59,14 @@ public struct CrushTunables: Hashable, Sendable {
         self = CrushTunables(profile, strawCalcVersion: strawCalcVersion)
     }
 
-    /// The algorithm of buckets that are made without being told one: the best that is allowed.
+    /// The default algorithm for new buckets: the best one that is allowed.
     public var defaultBucketAlgorithm: CrushBucket.Algorithm? {
         [.straw2, .straw, .tree, .list, .uniform].first { allowedBucketAlgorithms & $0.bit != 0 }
     }
 }
 
 extension CrushTunables {
-    /// Reads as much as the writer knew.
+    /// Decodes the tunables that are present; the others keep their legacy values.
     init(trailing decoder: inout CephDecoder) throws {
         self = .legacy
         guard decoder.remaining > 0 else { return }

@@ -1,18 +1,18 @@
 /// Scratch memory for ``CrushMapper``, to be used again for mapping after mapping by one thread.
 public final class CrushWorkspace {
-    /// Whose buckets the permutations are of.
+    /// The mapper whose buckets the permutations belong to.
     private(set) var mapper: CrushMapper?
     /// A permutation of each uniform (or retried) bucket's positions, as far as `done` says, for input `input`.
     private(set) var permutations: UnsafeMutablePointer<UInt32>
     private(set) var done: UnsafeMutablePointer<UInt32>
     private(set) var input: UnsafeMutablePointer<UInt32>
-    /// A hash an item of the largest bucket.
+    /// One hash per item of the largest bucket.
     private(set) var hashes: UnsafeMutablePointer<UInt32>
     /// Vectors of `width` items, as many as the mapper needs.
     private(set) var vectors: UnsafeMutablePointer<Int32>
     private(set) var width = 0
-    /// How many items the next mapping may look at. Each that gives up leaves a fraction of it: otherwise a
-    /// hostile map could take a second for every one of its groups.
+    /// The number of items that the next mapping may examine. It shrinks each time a mapping gives up; otherwise a
+    /// hostile map could take a second for every PG.
     private(set) var patience = 0
     /// How many items all mappings have looked at.
     private(set) var spent = 0
@@ -35,7 +35,7 @@ public final class CrushWorkspace {
         vectors.deallocate()
     }
 
-    /// Makes room for a mapper's buckets and for results of `width` items.
+    /// Allocates memory for a mapper's buckets and for results of `width` items.
     @inline(__always)
     func prepare(for mapper: CrushMapper, width: Int) {
         guard self.mapper !== mapper || self.width < width else { return }

@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// Tells whether devices could have been chosen by a rule (`CrushWrapper::verify_upmap`). A large cluster has ten thousand
-/// exceptions under a few rules, so what a rule reaches is looked up once.
+/// Checks whether devices could have been chosen by a rule (`CrushWrapper::verify_upmap`). A large cluster has ten
+/// thousand upmaps under a few rules, so what a rule reaches is looked up once.
 package struct UpmapRules {
     private struct Domain: Hashable {
         let rule: Int
@@ -20,7 +20,7 @@ package struct UpmapRules {
         guard let rule = crush.rule(number) else { return false }
         var root: Int32 = 0
         var cursor = 0
-        /// Type to how many of it are chosen.
+        /// The number of buckets chosen of each type.
         var chosen: [Int32: Int] = [:]
         for step in rule.steps {
             switch step.operation {
