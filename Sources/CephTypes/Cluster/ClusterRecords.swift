@@ -1,4 +1,4 @@
-/// The records of this folder.
+/// The records of this directory.
 enum ClusterRecords {
     static let all: [any CephRecord.Type] = [
         MonMap.self, LatestMonMap.self, MonInfo.self, CompatSet.self, ScrubResult.self,

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `CompatSet`: what a program must understand before it may read or write a store or a file system
+/// `CompatSet`: the features that a program must support before it may read or write a store or a file system
 /// (src/include/CompatSet.h).
 public struct CompatSet: Hashable, Sendable {
     /// A feature's number, 1 to 62, and its name.
@@ -37,7 +37,7 @@ public struct CompatSet: Hashable, Sendable {
             mask &= ~Self.bit(id)
         }
 
-        /// What `other` has and this lacks.
+        /// The features that `other` has and this set lacks.
         func missing(from other: FeatureSet) -> FeatureSet {
             var difference = FeatureSet()
             let bits = other.mask & ~mask
@@ -68,13 +68,13 @@ public struct CompatSet: Hashable, Sendable {
 
     public init(incompat: [Feature]) { self.init(incompat: FeatureSet(incompat)) }
 
-    /// No feature in any of the three.
+    /// Whether all three feature sets are empty.
     public var isEmpty: Bool { compat.mask == 0 && roCompat.mask == 0 && incompat.mask == 0 }
 
-    /// Whether a program with these features can read what has `other`.
+    /// Whether a program with these features can read data that requires `other`.
     public func canRead(_ other: CompatSet) -> Bool { other.incompat.mask & ~incompat.mask == 0 }
 
-    /// Whether a program with these features can write what has `other`.
+    /// Whether a program with these features can write data that requires `other`.
     public func canWrite(_ other: CompatSet) -> Bool {
         canRead(other) && other.roCompat.mask & ~roCompat.mask == 0
     }
@@ -92,7 +92,7 @@ public struct CompatSet: Hashable, Sendable {
             incompat: incompat.missing(from: other.incompat))
     }
 
-    /// Takes in the features of `other`.
+    /// Adds the features of `other`.
     /// - Returns: whether that added any.
     @discardableResult
     public mutating func merge(_ other: CompatSet) -> Bool {
@@ -108,7 +108,7 @@ extension CompatSet.FeatureSet: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
         mask = try decoder.decode("mask")
         names = try decoder.decode("names")
-        // An old bug or-ed in the number instead of its bit. Only its masks have bit 0; they are made anew.
+        // An old Ceph bug ORed in the number instead of its bit. Only such masks have bit 0, so rebuild them.
         guard mask & 1 != 0 else { return }
         mask = names.keys.reduce(0) { $0 | Self.bit($1) }
     }

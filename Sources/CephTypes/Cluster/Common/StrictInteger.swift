@@ -1,9 +1,9 @@
 import CephEncoding
 
-/// Whole numbers in the arguments of commands, as strict_strtoll() reads them (src/common/strtol.cc): decimal,
-/// blanks and a sign in front, nothing after.
+/// Integers in the arguments of commands, as strict_strtoll() reads them (src/common/strtol.cc): decimal, blanks and a
+/// sign in front, nothing after.
 public enum StrictInteger {
-    /// What is wrong with a text, in Ceph's words.
+    /// A parse error, with Ceph's error text.
     public struct Malformed: Error, Equatable, CustomStringConvertible {
         public let description: String
     }
@@ -30,7 +30,7 @@ public enum StrictInteger {
         return number
     }
 
-    /// The same of 32 bits, as strict_strtol() reads it.
+    /// Parses a 32-bit integer, as strict_strtol() does.
     public static func parse32(_ text: some StringProtocol) throws(Malformed) -> Int32 {
         guard let number = Int32(exactly: try parse(text)) else { throw outOfRange(text) }
         return number

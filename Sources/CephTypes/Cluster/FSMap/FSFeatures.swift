@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `feature_bitset_t`: what a file system asks of its clients (src/mds/mdstypes.h). On the wire: length u32
-/// in bytes, words of 64 bits.
+/// `feature_bitset_t`: the features that a file system requires of its clients (src/mds/mdstypes.h). On the wire:
+/// length u32 in bytes, words of 64 bits.
 public struct FSFeatures: Hashable, Sendable {
     private var words: [UInt64] = []
 
@@ -14,7 +14,7 @@ public struct FSFeatures: Hashable, Sendable {
         allNames.prefix(level >= .tentacle ? 24 : level >= .reef ? 22 : 19)
     }
 
-    /// As 20.2 knows them.
+    /// The feature names as of 20.2.
     private static let allNames = [
         "reserved", "reserved", "reserved", "reserved", "reserved", "jewel", "kraken", "luminous",
         "mimic",
@@ -28,7 +28,7 @@ public struct FSFeatures: Hashable, Sendable {
         name == "reserved" ? nil : names(at: level).firstIndex { $0 == name }
     }
 
-    /// What `min_compat_client` meant before features were listed.
+    /// The features that a `min_compat_client` release implied before features were listed individually.
     init(release: CephRelease) {
         let bits: [(CephRelease, Int)] = [
             (.octopus, 13), (.nautilus, 12), (.mimic, 8), (.luminous, 7), (.kraken, 6), (.jewel, 5),

@@ -1,10 +1,10 @@
 import CephEncoding
 
-// Servers that come, go, and take ranks (src/mds/FSMap.cc). A map that ``problems(pending:)`` finds whole stays
-// so. Where a server is not what a change needs, nothing is changed.
+// Adds and removes MDS daemons, and assigns ranks (src/mds/FSMap.cc). A map that passes ``problems(pending:)`` stays
+// consistent. If a daemon is not in the state that a change requires, nothing changes.
 
 extension FSMap {
-    /// Changes what is known of a server, with effect from this epoch.
+    /// Changes an MDS's info, with effect from this epoch.
     public mutating func modifyDaemon(_ gid: UInt64, _ change: (inout MDSInfo) -> Void) {
         guard let fscid = roles[gid] else { return }
         if fscid == MDSInfo.none {
@@ -20,9 +20,9 @@ extension FSMap {
         }
     }
 
-    /// Gives a rank to a standby, or to the server that replays it. What it then has to do follows from what
-    /// the rank was: new (creating), stopped (starting) or failed (replay).
-    /// - Returns: whether that could be done.
+    /// Assigns a rank to a standby or to its standby-replay daemon. The daemon's new state depends on whether the rank
+    /// was new (creating), stopped (starting) or failed (replay).
+    /// - Returns: whether the rank was assigned.
     @discardableResult
     public mutating func promote(_ gid: UInt64, in fscid: Int32, rank: Int32) -> Bool {
         guard var map = filesystems[fscid]?.mdsMap,
@@ -51,7 +51,7 @@ extension FSMap {
     }
 
     /// Lets a standby replay the journal of a rank.
-    /// - Returns: whether that could be done.
+    /// - Returns: whether the standby was assigned.
     @discardableResult
     public mutating func assignStandbyReplay(_ gid: UInt64, to fscid: Int32, rank: Int32) -> Bool {
         guard var info = standbyDaemons[gid], filesystems.contains(fscid) else { return false }
@@ -64,9 +64,9 @@ extension FSMap {
         return true
     }
 
-    /// Forgets a server. Its rank waits for the next one (failed), or is forgotten too if it never came past
-    /// creating. A rank that was starting is stopped again: it has no journal to replay yet.
-    /// - Parameter blocklistEpoch: the OSD map that keeps it from writing; 0 if none has to.
+    /// Removes an MDS. Its rank becomes failed, or is removed too if it was still being created. A rank that was
+    /// starting is stopped again, because it has no journal to replay yet.
+    /// - Parameter blocklistEpoch: the OSD map epoch that blocklists the daemon; 0 if none is needed.
     public mutating func erase(_ gid: UInt64, blocklistEpoch: UInt32) {
         defer { roles.removeValue(forKey: gid) }
         guard let fscid = roles[gid], fscid != MDSInfo.none else { return removeStandby(gid) }
@@ -88,7 +88,7 @@ extension FSMap {
         filesystems[fscid]?.mdsMap = map
     }
 
-    /// Forgets a server whose rank cannot be used until somebody repaired it.
+    /// Removes an MDS and marks its rank damaged, so that the rank is not used until it is repaired.
     public mutating func markDamaged(_ gid: UInt64, blocklistEpoch: UInt32) {
         guard let fscid = roles[gid], let rank = filesystems[fscid]?.mdsMap.info[gid]?.rank else {
             return
@@ -102,7 +102,7 @@ extension FSMap {
         }
     }
 
-    /// Lets a repaired rank wait for a server again.
+    /// Marks a repaired rank as failed, so that a standby can take it.
     /// - Returns: whether it was damaged.
     public mutating func undamage(_ role: MDSRole) -> Bool {
         guard filesystems[role.fscid]?.mdsMap.damaged.remove(role.rank) == true else { return false }
@@ -110,8 +110,8 @@ extension FSMap {
         return true
     }
 
-    /// Takes away a rank that its server has given up, with that server and those that replayed it.
-    /// - Returns: the global ids of those that replayed it.
+    /// Stops a rank that its MDS has given up, and removes that MDS and its standby-replay daemons.
+    /// - Returns: the global ids of the standby-replay daemons.
     public mutating func stop(_ gid: UInt64) -> [UInt64] {
         guard let fscid = roles[gid], let rank = filesystems[fscid]?.mdsMap.info[gid]?.rank else {
             return []

@@ -1,13 +1,13 @@
 import CephEncoding
 
-// File systems that come, go and change (src/mds/FSMap.cc). A change takes effect with the map's epoch, which
-// is the pending one: a monitor counts it up before it changes anything. Times are given by the caller.
+// Creates, removes and changes file systems (src/mds/FSMap.cc). A change takes effect with the map's epoch, which is
+// the pending one: a monitor increments it before it changes anything. Times are given by the caller.
 
 extension FSMap {
     /// Makes a file system of two pools, the default one if it is the first.
     /// - Parameters:
-    ///   - fscid: an id to have, at least 0; nil for the next one. The caller has seen that it is free.
-    ///   - recover: rank 0 exists already and waits for a server, which may not join yet.
+    ///   - fscid: the requested id, at least 0; nil for the next one. The caller has checked that it is free.
+    ///   - recover: rank 0 exists already and waits for an MDS, which may not join yet.
     /// - Returns: its id.
     @discardableResult
     public mutating func createFilesystem(
@@ -46,8 +46,8 @@ extension FSMap {
         return wanted
     }
 
-    /// Forgets all that a file system did, but not what it is: its name, its pools, and which ranks ever
-    /// were. Rank 0 waits for a server. No server may hold a rank.
+    /// Resets a file system's state, but keeps its name, its pools and the set of ranks that ever existed. Rank 0 waits
+    /// for an MDS. No MDS may hold a rank when this is called.
     public mutating func resetFilesystem(_ fscid: Int32, at now: UTime) {
         guard let old = filesystems[fscid]?.mdsMap else { return }
         var map = MDSMap()
@@ -64,13 +64,12 @@ extension FSMap {
         map.modified = now
         map.standbyCountWanted = old.standbyCountWanted
         map.enabled = true
-        // A rank that ever was has an inode table, which its next holder must load instead of making one.
+        // A rank that ever existed has an inode table, which its next holder must load instead of making one.
         for rank in Array(old.ranks) + Array(old.stopped) where rank != 0 { map.stopped.insert(rank) }
         filesystems[fscid] = Filesystem(fscid: fscid, mdsMap: map)
     }
 
-    /// Removes a file system that no server serves any more. Servers that would rather have served it have no
-    /// preference now.
+    /// Removes a file system that has no MDS left. Daemons with an affinity for it lose that affinity.
     public mutating func eraseFilesystem(_ fscid: Int32) {
         filesystems.removeValue(forKey: fscid)
         for (gid, info) in allInfo where info.joinFSCID == fscid {
@@ -91,7 +90,7 @@ extension FSMap {
         return result
     }
 
-    /// Lets two file systems have each other's ids (`FSMap::swap_fscids`). No server may serve either.
+    /// Swaps the ids of two file systems (`FSMap::swap_fscids`). Neither may have an MDS.
     public mutating func swapFilesystemIDs(_ first: Int32, _ second: Int32) {
         guard let (old, new) = filesystems[first].flatMap({ old in filesystems[second].map { (old, $0) } })
         else { return }
@@ -105,8 +104,8 @@ extension FSMap {
         if isEnabled { everEnabledMultiple = true }
     }
 
-    /// Keeps what somebody who may see only these file systems is shown. Standbys stay, but have no role.
-    /// - Parameter names: none for somebody who may see all.
+    /// Restricts the map to the named file systems. Standbys stay, but have no role.
+    /// - Parameter names: the allowed file systems; empty for all.
     public mutating func filter(allowed names: [String]) {
         guard !names.isEmpty else { return }
         filesystems.removeAll { !names.contains($0.value.mdsMap.fsName) }
@@ -116,8 +115,8 @@ extension FSMap {
 
     public var isAnyDegraded: Bool { filesystems.contains { $0.value.mdsMap.isDegraded } }
 
-    /// The name of the file system that a server serves; empty for a standby.
-    /// - Returns: nil if there is no such server.
+    /// The name of the file system that an MDS serves; empty for a standby.
+    /// - Returns: nil if there is no such MDS.
     public func filesystemName(ofGID gid: UInt64) -> String? {
         roles[gid].map { filesystems[$0]?.mdsMap.fsName ?? "" }
     }

@@ -1,12 +1,11 @@
 import CephEncoding
 
-// What is wrong with file systems (src/mds/FSMap.cc, MDSMap.cc and src/mon/MDSMonitor.cc).
+// Health checks for file systems (src/mds/FSMap.cc, MDSMap.cc and src/mon/MDSMonitor.cc).
 
 extension FSMap {
-    /// The checks of all file systems, and what servers complain about.
-    /// - Parameter health: by global id, what each server last said; servers of whom nothing is known are left
-    ///   out.
-    /// - Parameter level: the cluster's, by which their complaints are numbered.
+    /// The checks of all file systems, and those that MDS daemons report.
+    /// - Parameter health: the last health report of each MDS, by global id. Daemons without a report are skipped.
+    /// - Parameter level: the cluster's release, which determines how metrics are numbered.
     public func healthChecks(
         withHealth health: CephMap<UInt64, MDSHealth> = [:], at level: CephRelease = .newest
     ) -> HealthCheckMap {
@@ -27,7 +26,7 @@ extension FSMap {
         return checks.mapSummaries { $0.countingDetails }
     }
 
-    /// Ranks that nobody will take over soon.
+    /// Adds the check for failed ranks that have no replacement.
     private func addFailedRanks(of filesystem: Filesystem, to checks: inout HealthCheckMap) {
         let stuck = filesystem.mdsMap.failed.filter {
             replacement(for: MDSRole(fscid: filesystem.fscid, rank: $0)) == nil
@@ -81,7 +80,7 @@ extension MDSMap {
 }
 
 extension MDSHealth {
-    /// Adds each complaint of a server to the check that it belongs to.
+    /// Adds each health metric of an MDS to its check.
     fileprivate func addChecks(
         of info: MDSInfo, at level: CephRelease, to checks: inout HealthCheckMap
     ) {
@@ -96,7 +95,7 @@ extension MDSHealth {
 }
 
 extension HealthCheck {
-    /// The summary with numbers and words by how many details there are.
+    /// The summary with its placeholders filled in from the number of details.
     fileprivate var countingDetails: String {
         let isMany = detail.count > 1
         let words = [

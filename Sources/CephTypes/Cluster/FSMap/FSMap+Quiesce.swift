@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension FSMap {
-    /// Says which servers of each file system pause it together (`ceph fs quiesce`): those with an active rank, led by
-    /// that of the lowest one (`assign_quiesce_db_leader`). Without them servers refuse to.
+    /// Assigns each file system's quiesce cluster (`ceph fs quiesce`): the daemons with an active rank, led by the one
+    /// with the lowest rank (`assign_quiesce_db_leader`). Without it, MDS daemons refuse to quiesce.
     public mutating func assignQuiesceClusters() {
         for fscid in filesystems.keys {
             guard var map = filesystems[fscid]?.mdsMap else { continue }

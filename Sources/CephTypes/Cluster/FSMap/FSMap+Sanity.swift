@@ -1,10 +1,9 @@
 import CephEncoding
 
-// What must be true of an FSMap that a monitor goes on with (src/mds/FSMap.cc, sanity). Ceph ends where one is
-// not; here it is said.
+// The invariants of an FSMap (src/mds/FSMap.cc, sanity). Ceph aborts on a violation; here it is reported.
 
 extension FSMap {
-    /// What is wrong with the map, a sentence each; none if it is whole.
+    /// The map's inconsistencies, one sentence each; empty if the map is consistent.
     /// - Parameter pending: this map is about to be committed, and must not break what older maps did.
     public func problems(pending: Bool = false) -> [String] {
         var found = defaultProblems
@@ -69,7 +68,7 @@ extension FSMap {
         return found
     }
 
-    /// Epochs and roles of servers that are nowhere.
+    /// Epochs and roles that refer to daemons that are not in the map.
     private var strayProblems: [String] {
         var found: [String] = []
         for gid in standbyEpochs.keys where !standbyDaemons.contains(gid) {

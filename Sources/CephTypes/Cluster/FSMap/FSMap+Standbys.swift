@@ -1,9 +1,9 @@
 import CephEncoding
 
-// Which standby serves what (src/mds/FSMap.cc).
+// Chooses standbys for file systems and ranks (src/mds/FSMap.cc).
 
 extension Filesystem {
-    /// Whether a server that knows more may change what the file system needs: nobody else would have to.
+    /// Whether a newer MDS may raise the file system's compat set, because no other daemon would have to support it.
     public var isUpgradeable: Bool {
         guard !mdsMap.flags.contains(.allowStandbyReplay) else { return mdsMap.ranks.isEmpty }
         // All ranks are down after `fs fail`, which is how a file system with several ranks is upgraded.
@@ -13,9 +13,9 @@ extension Filesystem {
 }
 
 extension FSMap {
-    /// The standby to serve a file system: one that prefers it, else one without a preference, else any whose
-    /// beacons are in time, that is not frozen and that knows what is needed. With `refuse_standby_for_another_fs`,
-    /// a standby that prefers another file system is never chosen.
+    /// The standby to serve a file system: one that prefers it, else one without a preference, else any whose beacons
+    /// are in time, that is not frozen and that supports the required features. With `refuse_standby_for_another_fs`, a
+    /// standby that prefers another file system is never chosen.
     public func availableStandby(for filesystem: Filesystem) -> MDSInfo? {
         availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable)
     }
@@ -34,8 +34,8 @@ extension FSMap {
         return best
     }
 
-    /// Who takes a rank over: the server that replays it, else a standby. One that replays it but is frozen
-    /// keeps the rank for itself.
+    /// The daemon to take over a rank: its standby-replay daemon, or else a standby. A frozen standby-replay daemon
+    /// blocks the takeover.
     public func replacement(for role: MDSRole) -> MDSInfo? {
         guard let filesystem = filesystems[role.fscid] else { return nil }
         if let follower = filesystem.mdsMap.standbyReplay(ofRank: role.rank) {
@@ -46,8 +46,8 @@ extension FSMap {
         return availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable && isAlone)
     }
 
-    /// Asks for a standby of each active file system of which nobody said how many it should have, once there
-    /// is one. (That is no change of the file system's own epoch.)
+    /// Sets the wanted standby count to one for each active file system that has no explicit count, once a standby
+    /// exists. This does not change the file system's own epoch.
     /// - Returns: whether that changed anything.
     public mutating func wantStandbys() -> Bool {
         var isChanged = false

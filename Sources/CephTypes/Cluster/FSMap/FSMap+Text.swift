@@ -55,7 +55,7 @@ extension FSMap: CephDumpable {
         filesystems.values.reduce(0) { $0 + count($1.mdsMap) }
     }
 
-    /// The servers that serve a file system, by global id, and which.
+    /// The daemons that serve a file system, with its id, in the order of their global ids.
     private var placed: [(fscid: Int32, info: MDSInfo)] {
         roles.compactMap { gid, id in
             guard id != MDSInfo.none, let info = filesystems[id]?.mdsMap.info[gid] else { return nil }
@@ -70,10 +70,10 @@ extension MDSInfo {
 }
 
 extension FSMap: CustomStringConvertible {
-    /// As `ceph fs dump` shows it; every line ends.
+    /// The output of `ceph fs dump`, with a final newline.
     public var description: String { text(at: .pacific) }
 
-    /// As a release's `ceph fs dump` shows it.
+    /// The output of `ceph fs dump` in the given release.
     public func text(at level: CephRelease) -> String {
         func flag(_ value: Bool) -> String { value ? "1" : "0" }
         var text = "e\(epoch)\n"

@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension FSMap {
-    /// `    volumes: 1/1 healthy` with a line's end, as the data section of `ceph status` begins; empty without
-    /// file systems (`FSMap::print_fs_summary`).
+    /// `    volumes: 1/1 healthy` with a newline, as the data section of `ceph status` begins; empty without file
+    /// systems (`FSMap::print_fs_summary`).
     public var volumesText: String {
         guard !filesystems.isEmpty else { return "" }
         var counts: [String: Int] = [:]

@@ -1,23 +1,23 @@
 import CephEncoding
 
-/// All file systems and the metadata servers that none of them uses (src/mds/FSMap.h). Its Paxos service
-/// is still called `mdsmap`, and until jewel held a single ``MDSMap``.
+/// All file systems and the standby MDS daemons (src/mds/FSMap.h). Its Paxos service is still called `mdsmap`, and
+/// until jewel held a single ``MDSMap``.
 public struct FSMap: Hashable, Sendable {
     public var epoch: UInt32 = 0
     public var nextFilesystemID: UInt64 = 1
-    /// What clients get that do not say which file system they want; -1 for none.
+    /// The default file system for clients that name none; -1 if there is no default.
     public var legacyClientFSCID: Int32 = -1
-    /// What a new file system needs of its servers.
+    /// The features that a new file system requires of its MDS daemons.
     public var defaultCompat: CompatSet = .mdsDefault
     public var enableMultiple = true
     public var everEnabledMultiple = true
-    /// By their id.
+    /// The file systems by id.
     public var filesystems: CephMap<Int32, Filesystem> = [:]
-    /// By a server's global id: the file system that it serves, -1 for a standby.
+    /// The file system that each MDS serves, by global id; -1 for a standby.
     public var roles: CephMap<UInt64, Int32> = [:]
-    /// By global id.
+    /// The standbys by global id.
     public var standbyDaemons: CephMap<UInt64, MDSInfo> = [:]
-    /// By global id: the epoch since which it is a standby.
+    /// The epoch since which each daemon has been a standby, by global id.
     public var standbyEpochs: CephMap<UInt64, UInt32> = [:]
     /// When this epoch was made; zero in maps from before 19.2.
     public var born: UTime = .zero
@@ -29,7 +29,7 @@ public struct FSMap: Hashable, Sendable {
         filesystems.first { $0.value.mdsMap.fsName == name }?.value
     }
 
-    /// Every server, standbys too, by global id.
+    /// Every MDS, including standbys, by global id.
     public var allInfo: CephMap<UInt64, MDSInfo> {
         var all = standbyDaemons
         for filesystem in filesystems.values {
@@ -52,8 +52,7 @@ public struct FSMap: Hashable, Sendable {
         filesystems.contains { $0.value.mdsMap.usesPool(pool) }
     }
 
-    /// Takes in a standby, since this epoch. One that does not say what it knows is of before 16.2.5 and knows
-    /// ``CompatSet/mdsAll``.
+    /// Adds a standby in this epoch. A daemon without a compat set predates 16.2.5 and gets ``CompatSet/mdsAll``.
     public mutating func insert(_ info: MDSInfo) {
         var standby = info
         if standby.compat.isEmpty { standby.compat = .mdsAll }
@@ -104,7 +103,7 @@ extension FSMap: CephRecord, TailKeeping {
         if version >= 8 { born = try body.decode("btime") }
     }
 
-    /// Makes of the one map of before jewel a file system and its standbys, as jewel did.
+    /// Converts the single map from before jewel into a file system and its standbys, as jewel did.
     init(migrating legacy: MDSMap) {
         epoch = legacy.epoch
         defaultCompat = legacy.compat
@@ -116,7 +115,7 @@ extension FSMap: CephRecord, TailKeeping {
         map.info = [:]
         for (gid, old) in legacy.info {
             var info = old
-            // A server that replayed another had that one's rank in a field of its own.
+            // A standby-replay daemon had the rank that it followed in a separate field.
             if info.state == .standbyReplay { info.rank = info.standbyForRank }
             if info.rank != MDSInfo.none {
                 map.info[gid] = info

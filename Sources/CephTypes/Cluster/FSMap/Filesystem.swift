@@ -50,10 +50,10 @@ extension Filesystem: CephRecord, TailKeeping {
 }
 
 extension Filesystem: CustomStringConvertible {
-    /// As `ceph fs get` shows it; every line ends.
+    /// The output of `ceph fs get`, with a final newline.
     public var description: String { text(at: .pacific) }
 
-    /// As a release's `ceph fs get` shows it.
+    /// The output of `ceph fs get` in the given release.
     public func text(at level: CephRelease) -> String {
         "Filesystem '\(mdsMap.fsName)' (\(fscid))\n\(mdsMap.text(at: level))"
             + (mirrorInfo.isMirrored ? "\(mirrorInfo)\n" : "")

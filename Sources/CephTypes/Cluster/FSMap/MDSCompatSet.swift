@@ -1,4 +1,4 @@
-// What a file system may need of its metadata servers (src/mds/MDSMap.h).
+// The features that a file system may require of its MDS daemons (src/mds/MDSMap.h).
 
 import CephEncoding
 
@@ -13,27 +13,26 @@ extension CompatSet.Feature {
     public static let mdsNoAnchor = Self(8, "no anchor table")
     public static let mdsFileLayout2 = Self(9, "file layout v2")
     public static let mdsSnapRealm2 = Self(10, "snaprealm v2")
-    /// Since 19.2, as the next one.
+    /// This feature and the next were added in 19.2.
     public static let mdsMinorLogSegments = Self(11, "minor log segments")
     public static let mdsQuiesceSubvolumes = Self(12, "quiesce subvolumes")
 }
 
 extension CompatSet {
-    /// Everything that 16.2's metadata server knows; also what one of up to 16.2.4 is taken to know, which
-    /// did not say.
+    /// All features of a 16.2 MDS. Daemons up to 16.2.4 report none, and are assumed to have these.
     public static let mdsAll = CompatSet(incompat: [
         .mdsBase, .mdsClientRanges, .mdsFileLayout, .mdsDirInode, .mdsEncoding, .mdsOMapDirFrag,
         .mdsInline,
         .mdsNoAnchor, .mdsFileLayout2, .mdsSnapRealm2,
     ])
 
-    /// What a new file system needs.
+    /// The features that a new file system requires.
     public static let mdsDefault = CompatSet(incompat: [
         .mdsBase, .mdsClientRanges, .mdsFileLayout, .mdsDirInode, .mdsEncoding, .mdsOMapDirFrag,
         .mdsNoAnchor, .mdsFileLayout2, .mdsSnapRealm2,
     ])
 
-    /// What a new file system needs in a cluster that was made at a level.
+    /// The features that a new file system requires in a cluster created at this release.
     public static func mdsDefault(at level: CephRelease) -> CompatSet {
         var set = mdsDefault
         guard level >= .squid else { return set }
@@ -42,6 +41,6 @@ extension CompatSet {
         return set
     }
 
-    /// What maps of before 0.20 need, which did not say.
+    /// The features assumed for maps from before 0.20, which list none.
     public static let mdsBase = CompatSet(incompat: [.mdsBase])
 }

@@ -1,11 +1,11 @@
 import CephEncoding
 
-// What the complaints of metadata servers are called (src/messages/MMDSBeacon.h).
+// The names of MDS health metrics (src/messages/MMDSBeacon.h).
 
 extension MDSHealth.Metric {
     private typealias Kind = (code: String, summary: String)
 
-    /// `MDS_HEALTH_*` by number, which begin at 1: the health check, and what it says of how many.
+    /// The health check code and summary for each `MDS_HEALTH_*` number, starting at 1.
     private static let kinds: [Kind] = [
         ("MDS_TRIM", "%num% MDSs behind on trimming"),
         ("MDS_CLIENT_RECALL", "%num% clients failing to respond to cache pressure"),
@@ -31,7 +31,7 @@ extension MDSHealth.Metric {
         ("MDS_CLIENTS_LAGGY", "%num% client(s) laggy due to laggy OSDs"),
     ]
 
-    /// Those that follow since 18.
+    /// The metrics added in release 18 and later.
     private static let kindsSinceReef: [Kind] = [
         ("MDS_CLIENTS_LAGGY_MANY", "%num% MDSs have many clients laggy due to laggy OSDs"),
         (
@@ -44,7 +44,8 @@ extension MDSHealth.Metric {
         ("MDS_ESTIMATED_REPLAY_TIME", "%num% estimated journal replay time")
     ]
 
-    /// The last one of each release is for tests, and is not shown: so the same number is another kind in the next release.
+    /// Each release's last metric is for tests and is not shown, so its number means something else in the next
+    /// release.
     private static let dummy: Kind = ("MDS_DUMMY", "???")
 
     private func kind(at level: CephRelease) -> Kind {
@@ -55,11 +56,11 @@ extension MDSHealth.Metric {
         return kinds.indices.contains(Int(type) - 1) ? kinds[Int(type) - 1] : ("???", "???")
     }
 
-    /// The health check that the complaint belongs to; `???` if it is not known.
-    /// - Parameter level: the cluster's, since releases number their kinds differently.
+    /// The health check that the metric belongs to; `???` if it is not known.
+    /// - Parameter level: the cluster's release, because releases number their kinds differently.
     public func code(at level: CephRelease) -> String { kind(at: level).code }
 
-    /// What the check says; `%num%` stands for how many complaints there are.
+    /// The check's summary; `%num%` stands for the number of metrics.
     public func summary(at level: CephRelease) -> String { kind(at: level).summary }
 
     /// ``code(at:)`` in the newest release.

@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// What a metadata server complains about in its beacons, kept at `mds_health/GID`
-/// (src/messages/MMDSBeacon.h).
+/// The health metrics that an MDS reports in its beacons, kept at `mds_health/GID` (src/messages/MMDSBeacon.h).
 public struct MDSHealth: Hashable, Sendable {
     public struct Metric: Hashable, Sendable {
         /// `mds_metric_t`

@@ -1,10 +1,10 @@
 import CephEncoding
 
-/// `MDSMap::mds_info_t`: one metadata server.
+/// `MDSMap::mds_info_t`: one MDS daemon.
 public struct MDSInfo: Hashable, Sendable {
     /// Stands for «no rank» and «no file system».
     public static let none: Int32 = -1
-    /// The bit of ``flags`` that keeps a server where it is.
+    /// The bit of ``flags`` that freezes an MDS in its current role.
     public static let frozen: UInt64 = 1
 
     public var globalID: UInt64 = 0
@@ -14,16 +14,16 @@ public struct MDSInfo: Hashable, Sendable {
     public var state: MDSState = .standby
     public var stateSequence: UInt64 = 0
     public var addresses = EntityAddressVector()
-    /// Since when its beacons are late; zero if they are not.
+    /// The time since which the daemon's beacons have been late; zero if they are not.
     public var laggySince: UTime = .zero
     public var exportTargets: CephSet<Int32> = []
-    /// Its messenger's feature bits.
+    /// The daemon's messenger's feature bits.
     public var features: UInt64 = 0
-    /// The file system it would rather serve, ``none`` for any.
+    /// The file system that the daemon prefers; ``none`` for any.
     public var joinFSCID: Int32 = MDSInfo.none
     public var flags: UInt64 = 0
     public var compat = CompatSet()
-    /// Which rank it replays, in maps from before there were several file systems.
+    /// The rank that the daemon replays, in maps from before there were several file systems.
     var standbyForRank: Int32 = MDSInfo.none
     public var unknownTail = UnknownTail.none
 
@@ -66,7 +66,7 @@ extension MDSInfo: CephRecord, TailKeeping {
         compat = version >= 10 ? try body.decode("compat") : .mdsAll
     }
 
-    /// Readers without `MDSENC` or nautilus get older forms.
+    /// Readers without `MDSENC` or nautilus get older encodings.
     public func encode(into encoder: inout CephEncoder) {
         guard encoder.features.contains(.mdsEnc) else { return encodeUnversioned(into: &encoder) }
         let modern = encoder.features.contains(.serverNautilus)
@@ -105,7 +105,7 @@ extension MDSInfo: CephRecord, TailKeeping {
         encoder.integer(stateSequence)
     }
 
-    /// With the places of `standby_for_rank` and `standby_for_name`, which nothing reads any more.
+    /// Encodes the middle fields, with placeholders for the obsolete `standby_for_rank` and `standby_for_name`.
     private func encodeMiddle(into encoder: inout CephEncoder) {
         encoder.encode(laggySince)
         encoder.integer(MDSInfo.none)

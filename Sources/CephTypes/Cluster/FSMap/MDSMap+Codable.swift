@@ -3,8 +3,8 @@ import CephEncoding
 extension MDSMap: CephRecord, TailKeeping {
     public static let cephTypeName = "MDSMap"
 
-    /// The record has two versions: the envelope's (a u16 up to 3), and one for what the kernel's client
-    /// does not read, which counts on.
+    /// The record has two versions: the envelope's (a u16 up to 3), and an inner version, which keeps increasing, for
+    /// the fields that the kernel client does not read.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned16(upTo: 5, envelopeSince: 4, named: Self.cephTypeName) {
             version, body in
@@ -34,14 +34,14 @@ extension MDSMap: CephRecord, TailKeeping {
         try decodeRanks(extended, &body)
         try decodeSettings(extended, &body)
         try decodeNewSettings(extended, &body)
-        // Fields are added here, under the inner number: the outer one has stayed since jewel.
+        // Fields are added here, under the inner version: the outer one has stayed since jewel.
         if version >= 4 {
             settingsTail = body.unknownTail(
                 version: extended, known: UInt16(Self.settingsVersions.newest))
         }
     }
 
-    /// Of the inner number.
+    /// The inner version that each release writes.
     private static let settingsVersions: RecordVersions = [
         .nautilus: 14, .pacific: 16, .reef: 18, .squid: 19,
     ]
@@ -67,7 +67,7 @@ extension MDSMap: CephRecord, TailKeeping {
             everAllowedFeatures = try body.decode("ever_allowed_features")
             explicitlyAllowedFeatures = try body.decode("explicitly_allowed_features")
         } else if version >= 6 {
-            // They were about snapshots alone.
+            // These fields originally covered only snapshots.
             let snaps = UInt8(truncatingIfNeeded: Flags.allowSnaps.rawValue)
             everAllowedFeatures = try body.decode("ever_allowed_snaps", as: Bool.self) ? snaps : 0
             explicitlyAllowedFeatures =
@@ -78,7 +78,7 @@ extension MDSMap: CephRecord, TailKeeping {
             enabled = try body.decode("enabled")
             fsName = try body.decode("fs_name")
         } else {
-            // Where a server ever started, the epoch has moved on.
+            // If an MDS ever started, the epoch is above 1.
             enabled = epoch > 1
         }
         if version >= 9 { damaged = try body.decode("damaged") }
@@ -86,7 +86,7 @@ extension MDSMap: CephRecord, TailKeeping {
         if version >= 12 { standbyCountWanted = try body.decode("standby_count_wanted") }
         if version >= 13 { oldMaxMDS = try body.decode("old_max_mds") }
         if version >= 14 {
-            // As i8 at first, where -1 was «any».
+            // Originally an i8, where -1 meant any release.
             let release: CephRelease = try body.decode("min_compat_client")
             if version >= 16 {
                 requiredClientFeatures = try body.decode("required_client_features")
@@ -158,7 +158,7 @@ extension MDSMap: CephRecord, TailKeeping {
         encoder.encode(modified)
         encoder.integer(tableServer)
         encoder.encode(ranks)
-        // Incarnations are the epoch's for readers that still want some.
+        // Old readers still expect incarnations, so write the epoch for each rank.
         encoder.encode(CephMap(ranks.map { ($0, Int32(bitPattern: epoch)) }))
         encoder.encode(up)
         encoder.encode(failed)
@@ -176,7 +176,7 @@ extension MDSMap: CephRecord, TailKeeping {
         encoder.encode(balancer)
         encoder.integer(standbyCountWanted)
         encoder.integer(oldMaxMDS)
-        // Before 16.2 a release was asked for, not features.
+        // Before 16.2 a release was required, not features.
         encoder.encode(encoder.level < .pacific ? nautilusClient : .unknown)
         encoder.encode(requiredClientFeatures, since: .pacific)
         encoder.encode(balancerRankMask, since: .reef)

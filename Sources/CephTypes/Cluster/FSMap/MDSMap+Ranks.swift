@@ -1,9 +1,9 @@
 import CephEncoding
 
-// What an MDS map says about ranks and their servers (src/mds/MDSMap.h).
+// Queries on an MDS map's ranks and their daemons (src/mds/MDSMap.h).
 
 extension MDSMap {
-    /// What a client or a server is sent that belongs to no file system; no epoch is later.
+    /// The map sent to a client or MDS that belongs to no file system. It has the highest possible epoch.
     public static var null: MDSMap {
         var map = MDSMap()
         map.flags = .defaults
@@ -11,13 +11,13 @@ extension MDSMap {
         return map
     }
 
-    /// The server that holds a rank.
+    /// The MDS that holds a rank.
     public func info(ofRank rank: Int32) -> MDSInfo? { up[rank].flatMap { info[$0] } }
 
-    /// What the holder of a rank does; `null` where there is none.
+    /// The state of the MDS that holds a rank; `null` if there is none.
     public func state(ofRank rank: Int32) -> MDSState { info(ofRank: rank)?.state ?? .null }
 
-    /// Whether a rank is held, or waits for somebody to hold it again. (A damaged rank is neither.)
+    /// Whether a rank is up or failed. A damaged rank is neither.
     public func isIn(_ rank: Int32) -> Bool { up.contains(rank) || failed.contains(rank) }
 
     /// Whether ranks may be added or taken away now.
@@ -26,7 +26,7 @@ extension MDSMap {
             && count(in: .stopping) == 0
     }
 
-    /// The server that replays a rank's journal in standby.
+    /// The standby-replay daemon of a rank.
     public func standbyReplay(ofRank rank: Int32) -> MDSInfo? {
         info.first { $0.value.rank == rank && $0.value.state == .standbyReplay }?.value
     }
@@ -39,12 +39,12 @@ extension MDSMap {
 
     /// How many standbys are missing, if there are `standbys` that could serve any file system.
     public func standbysMissing(with standbys: Int) -> Int {
-        // Ranks that are replayed, not servers that replay: a set in Ceph.
+        // Like Ceph, count distinct replayed ranks, not standby-replay daemons.
         let replayed = Set(info.values.filter { $0.state == .standbyReplay }.map(\.rank)).count
         return max(0, Int(max(0, standbyCountWanted)) - replayed - standbys)
     }
 
-    /// Asks for one standby, once an active file system has one and nobody said how many it should have.
+    /// Sets the wanted standby count to one, once an active file system without an explicit count has a standby.
     /// - Returns: whether that changed anything.
     mutating func wantStandby(with standbys: Int) -> Bool {
         let available = count(in: .standbyReplay) > 0 || standbys > 0

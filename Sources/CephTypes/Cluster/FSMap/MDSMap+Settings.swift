@@ -1,9 +1,9 @@
 import CephEncoding
 
-// What `ceph fs set` may change (src/mds/MDSMap.h).
+// The settings of `ceph fs set` (src/mds/MDSMap.h).
 
 extension MDSMap.Flags {
-    /// What a new file system has.
+    /// The flags of a new file system.
     public static let defaults: MDSMap.Flags = [.allowSnaps, .allowMultiMDSSnaps]
 
     fileprivate var octet: UInt8 { UInt8(truncatingIfNeeded: rawValue) }
@@ -28,12 +28,13 @@ extension MDSMap {
 
     public func wasEverAllowed(_ feature: Flags) -> Bool { everAllowedFeatures & feature.octet != 0 }
 
-    /// Snapshots of before mimic, which several active ranks would not understand.
+    /// Whether the file system may have snapshots from before mimic, which are unsafe with several active ranks.
     public var mayHaveOldSnapshots: Bool {
         wasEverAllowed(.allowSnaps) && !flags.contains(.allowMultiMDSSnaps)
     }
 
-    /// Takes all ranks away and remembers how many there should be, or brings as many back. What is up keeps its ranks.
+    /// Sets `max_mds` to 0 and remembers the old value, or restores it. Does nothing if the file system is already in
+    /// that state.
     public mutating func setDown(_ isDown: Bool) {
         guard isDown == (maxMDS > 0) else { return }
         if isDown {
@@ -44,7 +45,7 @@ extension MDSMap {
         }
     }
 
-    /// Asks of clients what they needed to know at a release; the old form of features.
+    /// Requires the client features that a release implies. This is the old way to set them.
     public mutating func setMinCompatClient(_ release: CephRelease) {
         requiredClientFeatures = FSFeatures(release: release)
     }

@@ -48,10 +48,10 @@ extension MDSMap: CephDumpable {
 }
 
 extension MDSMap: CustomStringConvertible {
-    /// As `ceph fs dump` shows it: a name, a tab and a value a line, then the servers by rank.
+    /// The output of `ceph fs dump`: one tab-separated name and value per line, then the daemons by rank.
     public var description: String { text(at: .pacific) }
 
-    /// As a release's `ceph fs dump` shows it.
+    /// The output of `ceph fs dump` in the given release.
     public func text(at level: CephRelease) -> String {
         let map = completed
         let isNew = level >= .reef
@@ -81,7 +81,7 @@ extension MDSMap: CustomStringConvertible {
         return lines.joined()
     }
 
-    /// Ordered by rank and incarnation, where none (0) is last.
+    /// The daemons ordered by rank and incarnation, where none (0) is last.
     private var infoByRank: [MDSInfo] {
         info.values.enumerated().sorted { left, right in
             let first = (
@@ -95,7 +95,7 @@ extension MDSMap: CustomStringConvertible {
 }
 
 extension MDSMap.Flags {
-    /// What newer releases say of each, in their order.
+    /// The flags as newer releases list them, in their order.
     public var states: [(name: String, isSet: Bool)] {
         [
             ("joinable", !contains(.notJoinable)), ("allow_snaps", contains(.allowSnaps)),

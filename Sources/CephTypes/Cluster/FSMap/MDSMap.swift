@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// One file system: its settings, its ranks and the metadata servers that hold them (src/mds/MDSMap.h).
+/// One file system: its settings, its ranks and the MDS daemons that hold them (src/mds/MDSMap.h).
 public struct MDSMap: Hashable, Sendable {
     /// `CEPH_MDSMAP_*` (src/include/ceph_fs.h).
     public struct Flags: OptionSet, Hashable, Sendable {
         public let rawValue: UInt32
         public init(rawValue: UInt32) { self.rawValue = rawValue }
 
-        /// No server may become active.
+        /// No MDS may become active.
         public static let notJoinable = Flags(rawValue: 1 << 0)
         public static let allowSnaps = Flags(rawValue: 1 << 1)
         public static let allowMultiMDSSnaps = Flags(rawValue: 1 << 4)
@@ -21,14 +21,14 @@ public struct MDSMap: Hashable, Sendable {
     public var flags: Flags = []
     public var lastFailure: UInt32 = 0
     public var root: Int32 = 0
-    /// Seconds.
+    /// The session timeout in seconds.
     public var sessionTimeout: UInt32 = 60
-    /// Seconds.
+    /// The time in seconds after which a stale session is closed.
     public var sessionAutoclose: UInt32 = 300
-    /// Bytes.
+    /// The maximum file size in bytes.
     public var maxFileSize: UInt64 = 1 << 40
     public var maxMDS: Int32 = 1
-    /// By global id.
+    /// The daemons by global id.
     public var info: CephMap<UInt64, MDSInfo> = [:]
     public var dataPools: [Int64] = []
     public var casPool: Int64 = -1
@@ -39,7 +39,7 @@ public struct MDSMap: Hashable, Sendable {
     public var tableServer: Int32 = 0
     /// Ranks that the file system has.
     public var ranks: CephSet<Int32> = []
-    /// Ranks that a server holds, and its global id.
+    /// The global id of the MDS that holds each rank.
     public var up: CephMap<Int32, UInt64> = [:]
     public var failed: CephSet<Int32> = []
     public var stopped: CephSet<Int32> = []
@@ -52,26 +52,26 @@ public struct MDSMap: Hashable, Sendable {
     public var enabled = false
     public var fsName = "cephfs"
     public var balancer = ""
-    /// How many standbys are asked for; -1 where nobody said.
+    /// The number of standbys wanted; -1 if it was never set.
     public var standbyCountWanted: Int32 = -1
     public var oldMaxMDS: Int32 = 0
     public var requiredClientFeatures = FSFeatures()
-    /// What a map of before 16.2 has in place of `requiredClientFeatures`, which follow from it.
+    /// The release that a map from before 16.2 stores instead of `requiredClientFeatures`, which are derived from it.
     var minCompatClient = MDSMap.anyClient
     /// Which ranks the balancer moves load to: a hexadecimal mask, `-1` for all.
     public var balancerRankMask = "-1"
-    /// Bytes of a file's extended attributes.
+    /// The maximum size of a file's extended attributes in bytes.
     public var maxXattrSize: UInt64 = 65536
-    /// Who leads the servers that agree on pausing subvolumes, by global id.
+    /// The global id of the MDS that leads the quiesce cluster.
     public var quiesceLeader: UInt64 = 0
     public var quiesceMembers: CephSet<UInt64> = []
-    /// Of the fields after ``quiesceMembers``.
+    /// The unknown fields after ``quiesceMembers``.
     public var settingsTail = UnknownTail.none
     public var unknownTail = UnknownTail.none
 
     public init() {}
 
-    /// Ranks failed, damaged or being taken over.
+    /// Whether any rank is failed, damaged or recovering.
     public var isDegraded: Bool {
         !failed.isEmpty || !damaged.isEmpty || info.contains { $0.value.state.isDegraded }
     }
@@ -85,10 +85,10 @@ public struct MDSMap: Hashable, Sendable {
         enabled && (isDataPool(pool) || metadataPool == pool)
     }
 
-    /// Does what Ceph 16.2 does to every map it reads, so that what is written next is what it would write:
-    /// servers know inline data since nautilus, and one that did not say what it knows is taken to know
-    /// what the file system needs. ``dump(to:)`` and ``description`` show the map as it is then; it is no
-    /// part of decoding, so that a map that was only read keeps its own bytes.
+    /// Applies the fix-ups that Ceph 16.2 applies to every map it reads, so that the next encoding matches Ceph's:
+    /// inline data is supported since nautilus, and a daemon without a compat set gets the file system's. ``dump(to:)``
+    /// and ``description`` show the completed map. Decoding does not call this, so a map that is only read keeps its
+    /// bytes.
     public mutating func completeCompat() {
         compat.incompat.insert(.mdsInline)
         for gid in info.keys {

@@ -14,7 +14,7 @@ public struct MDSRole: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension FSMap {
-    /// Why a text names no rank, in Ceph's words.
+    /// The reason why a text names no rank, with Ceph's error text.
     public enum RoleError: Error, Equatable, CustomStringConvertible {
         case notFound(String)
         case malformed(String)
@@ -27,7 +27,7 @@ extension FSMap {
     }
 
     /// Reads `name:rank`, `id:rank`, or the `rank` of the default file system.
-    /// - Parameter names: the file systems that somebody may see; none for all.
+    /// - Parameter names: the file systems that the caller may see; empty for all.
     public func role(_ text: String, allowed names: [String] = []) throws(RoleError) -> MDSRole {
         let (filesystem, rankText) = try roleParts(text)
         guard let rank = try? StrictInteger.parse32(rankText), rank >= 0 else {
@@ -61,8 +61,8 @@ extension FSMap {
         return filesystem(named: String(text))
     }
 
-    /// The server that a command means: the holder of a rank, a global id, or a server's name.
-    /// - Throws: for a name that no server has. A number that none has is nobody (nil).
+    /// The MDS that a command argument names: by rank, by global id, or by name.
+    /// - Throws: for an unknown name. An unknown number yields nil.
     public func gid(meantBy text: String) throws(RoleError) -> UInt64? {
         if let role = try? role(text), let gid = filesystems[role.fscid]?.mdsMap.up[role.rank] {
             return gid

@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// `CEPH_MDS_STATE_*`: what a metadata server is doing (src/include/ceph_fs.h). Positive states hold a
-/// rank; on the wire i32.
+/// `CEPH_MDS_STATE_*`: the state of an MDS (src/include/ceph_fs.h). Positive states hold a rank; on the wire i32.
 public struct MDSState: RawRepresentable, Hashable, Sendable {
     public let rawValue: Int32
     public init(rawValue: Int32) { self.rawValue = rawValue }
@@ -35,7 +34,7 @@ public struct MDSState: RawRepresentable, Hashable, Sendable {
     /// `up:active`; `???` for a number that Ceph does not know.
     public var name: String { Self.names[self] ?? "???" }
 
-    /// Between taking a rank over and serving it.
+    /// Whether the daemon is recovering a rank that it does not serve yet.
     public var isDegraded: Bool {
         (Self.replay.rawValue...Self.clientReplay.rawValue).contains(rawValue)
     }

@@ -19,7 +19,7 @@ public struct MirrorInfo: Hashable, Sendable {
     }
 
     public var isMirrored = false
-    /// By their uuid.
+    /// The peers by UUID.
     public var peers: CephMap<String, Cluster> = [:]
 
     public init() {}

@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// `health_check_t`: one thing that is wrong (src/mon/health_check.h).
+/// `health_check_t`: one health check (src/mon/health_check.h).
 public struct HealthCheck: Hashable, Sendable {
     public var severity: HealthStatus
     public var summary: String
     public var detail: [String]
-    /// Of what there is how much; a mute ends when it grows.
+    /// The number of affected items. A mute ends when it grows.
     public var count: Int64
     public var unknownTail = UnknownTail.none
 
@@ -55,7 +55,7 @@ extension HealthCheck: CephRecord, TailKeeping {
     public func dump(to formatter: inout CephFormatter) { dump(to: &formatter, withDetail: true) }
 }
 
-/// `health_check_map_t`: what a service finds wrong, by code.
+/// `health_check_map_t`: a service's health checks, by code.
 public struct HealthCheckMap: Hashable, Sendable {
     public var checks: CephMap<String, HealthCheck>
     public var unknownTail = UnknownTail.none
@@ -76,7 +76,7 @@ public struct HealthCheckMap: Hashable, Sendable {
         checks[code] = check
     }
 
-    /// Adds another's checks; where both have one, its details and count.
+    /// Adds the checks of another map. For a code in both, the details and counts are combined.
     public mutating func merge(_ other: HealthCheckMap) {
         for (code, check) in other.checks {
             guard let present = checks[code] else {

@@ -1,10 +1,10 @@
 import CephEncoding
 
-/// What the cluster log says when checks come, change and go (`Monitor::log_health`).
+/// Builds the cluster log lines for checks that are raised, updated or cleared (`Monitor::log_health`).
 public struct HealthLog: Sendable {
     /// One line for the cluster log.
     public struct Line: Hashable, Sendable {
-        /// The level it has there: `ok` for information.
+        /// The log level; `ok` stands for info.
         public let severity: HealthStatus
         public let text: String
 
@@ -20,14 +20,14 @@ public struct HealthLog: Sendable {
         var time: UTime
     }
 
-    /// What was said last of each code.
+    /// The last logged state of each code.
     private var entries: CephMap<String, Entry> = [:]
 
     public init() {}
 
     /// The lines for a service's checks that change from `previous` to `updated`.
     /// - Parameters:
-    ///   - period: seconds in which a summary that changes is not said again (`mon_health_log_update_period`).
+    ///   - period: the minimum seconds between log lines for a changing summary (`mon_health_log_update_period`).
     ///   - othersAreHealthy: no other service has a check.
     public mutating func lines(
         from previous: HealthCheckMap, to updated: HealthCheckMap, now: UTime, period: UInt32,
@@ -54,7 +54,7 @@ public struct HealthLog: Sendable {
         return lines
     }
 
-    /// The lines for summaries that changed while it was too early to say so; for a periodical tick.
+    /// The lines for summary changes that were held back by the update period. Called from a periodic tick.
     public mutating func overdue(in checks: HealthCheckMap, now: UTime, period: UInt32) -> [Line] {
         var lines: [Line] = []
         for (code, check) in checks.checks {

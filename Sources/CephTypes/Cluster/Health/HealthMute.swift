@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// `health_mute_t`: a code that an operator does not want to hear of (src/mon/health_check.h).
+/// `health_mute_t`: a health check that an operator has muted (src/mon/health_check.h).
 public struct HealthMute: Hashable, Sendable {
     public var code: String
     /// When the mute ends; zero for never.
     public var expires: UTime
-    /// Stays though the problem went away or grew.
+    /// Whether the mute stays after the check clears or gets worse.
     public var isSticky: Bool
     /// The check's summary and count when it was muted.
     public var summary: String
@@ -54,7 +54,7 @@ extension HealthMutes: CephRecord {
     }
 }
 
-/// The value at `health/quorum`: what each monitor finds wrong with itself, by rank.
+/// The value at `health/quorum`: each monitor's own health checks, by rank.
 public struct QuorumHealth: Hashable, Sendable {
     public var checks: CephMap<Int32, HealthCheckMap>
     public init(_ checks: CephMap<Int32, HealthCheckMap> = [:]) { self.checks = checks }

@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// What `ceph health` says: everything that services find wrong, and what operators do not want to hear of
-/// (`HealthMonitor::get_health_status`).
+/// The contents of `ceph health`: the checks of all services, and the mutes (`HealthMonitor::get_health_status`).
 public struct HealthReport: Hashable, Sendable {
     public var checks: HealthCheckMap
     public var mutes: CephMap<String, HealthMute>
@@ -11,7 +10,7 @@ public struct HealthReport: Hashable, Sendable {
         self.mutes = mutes
     }
 
-    /// The worst of what is not muted.
+    /// The worst severity among the checks that are not muted.
     public var status: HealthStatus {
         checks.checks.filter { !mutes.contains($0.key) }.values.map(\.severity).min().map {
             min($0, .ok)
@@ -33,10 +32,10 @@ public struct HealthReport: Hashable, Sendable {
         formatter.dump("mutes", each: "mute", mutes.values)
     }
 
-    /// The status with everything that is not muted, and the mutes; without the line's end.
+    /// The status with all unmuted checks, and the mutes; without a final newline.
     /// - Parameters:
-    ///   - lead: what stands after the status.
-    ///   - separator: what stands between two checks.
+    ///   - lead: the text after the status.
+    ///   - separator: the text between two checks.
     public func summary(now: UTime, lead: String = " ", separator: String = "; ") -> String {
         var parts = checks.checks.filter { !mutes.contains($0.key) }.values.map(\.summary)
         if !mutes.isEmpty {
@@ -45,7 +44,7 @@ public struct HealthReport: Hashable, Sendable {
         return status.description + (parts.isEmpty ? "" : lead + parts.joined(separator: separator))
     }
 
-    /// A block a check, muted ones too; every line ends.
+    /// One block for each check, including muted checks, with a final newline.
     public func details(now: UTime) -> String {
         var text = ""
         for (code, check) in checks.checks {

@@ -9,7 +9,7 @@ public struct HealthStatus: RawRepresentable, Hashable, Sendable {
     public static let warning = HealthStatus(rawValue: 1)
     public static let ok = HealthStatus(rawValue: 2)
 
-    /// `[ERR]`'s three letters.
+    /// The three-letter name, such as `ERR`.
     public var shortName: String {
         switch self {
         case .error: "ERR"
@@ -33,7 +33,7 @@ extension HealthStatus: CephCodable, CustomStringConvertible, Comparable {
         }
     }
 
-    /// Worse is less.
+    /// A worse status compares as less.
     public static func < (left: HealthStatus, right: HealthStatus) -> Bool {
         left.rawValue < right.rawValue
     }

@@ -1,9 +1,9 @@
 import CephEncoding
 
 extension QuorumHealth {
-    /// The checks of all members in one map. What each says of itself has places for who says so, which are
+    /// The checks of all members in one map. Their summaries have placeholders for the monitors' names, which are
     /// filled in here: `mon%plurals% %names% %isorare% low on available space`.
-    /// - Parameter name: of a rank; members without one are called `?`.
+    /// - Parameter name: returns the name of a rank; members without one are called `?`.
     public func combined(name: (Int32) -> String?) -> HealthCheckMap {
         var all = HealthCheckMap()
         var names: CephMap<String, CephSet<String>> = [:]
@@ -30,7 +30,7 @@ extension QuorumHealth {
         var result = parts.first ?? ""
         var index = 1
         while index < parts.count {
-            // A place is a name between two percent signs; any other percent sign is itself.
+            // A placeholder is a name between two percent signs; any other percent sign is literal.
             if index + 1 < parts.count, let word = places[parts[index]] {
                 result += word + parts[index + 1]
                 index += 2

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `MonCommand`: the signature of a command that the manager answers, as it tells the monitors
+/// `MonCommand`: the signature of a command that the manager handles, as it reports it to the monitors
 /// (src/mon/MonCommand.h).
 public struct CommandDescription: Hashable, Sendable {
     /// `FLAG_*` bits.
@@ -11,12 +11,12 @@ public struct CommandDescription: Hashable, Sendable {
         public static let noForward = Flags(rawValue: 1 << 0)
         public static let obsolete = Flags(rawValue: 1 << 1)
         public static let deprecated = Flags(rawValue: 1 << 2)
-        /// The manager answers it.
+        /// The manager handles the command.
         public static let manager = Flags(rawValue: 1 << 3)
         /// Meant for polling, hence not logged.
         public static let poll = Flags(rawValue: 1 << 4)
         public static let hidden = Flags(rawValue: 1 << 5)
-        /// Goes to the daemon it names.
+        /// The command is sent directly to a daemon (`ceph tell`).
         public static let tell = Flags(rawValue: 1 << 6)
     }
 
@@ -25,9 +25,9 @@ public struct CommandDescription: Hashable, Sendable {
     public var help: String
     /// `pg`, `mgr`, …
     public var module: String
-    /// The capability it asks for: `r`, `rw`, `rwx`.
+    /// The required permissions: `r`, `rw`, `rwx`.
     public var requiredPermissions: String
-    /// Who may offer it, `cli,rest`; nothing reads it any more.
+    /// The interfaces that offer the command, such as `cli,rest`. No longer used.
     public var availability: String
     public var flags: Flags
     public var unknownTail = UnknownTail.none
@@ -93,7 +93,7 @@ extension CommandDescriptions: CephRecord {
     }
 }
 
-/// What a new leader tells its peons that it answers (`MonCommand::encode_vector`): the texts of all commands, then
+/// The commands that a new leader reports to its peons (`MonCommand::encode_vector`): the texts of all commands, then
 /// the flags of all.
 public struct LeaderCommands: Hashable, Sendable {
     public var commands: [CommandDescription]

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// What `ceph mgr …` and `ceph status` show of the map (src/mon/MgrMap.h, MgrMonitor.cc).
+// The map's output for `ceph mgr …` and `ceph status` (src/mon/MgrMap.h, MgrMonitor.cc).
 extension MgrMap {
     /// `x(active, since 2m), standbys: y`
     public func statusText(now: UTime) -> String {
@@ -25,7 +25,7 @@ extension MgrMap {
     }
 
     /// The fields of `ceph mgr module ls`.
-    /// - Parameter release: of the monitors: which modules are always on depends on it.
+    /// - Parameter release: the monitors' release, which determines the always-on modules.
     public func dumpModules(for release: CephRelease, to formatter: inout CephFormatter) {
         let alwaysOn = alwaysOnModules(for: release)
         formatter.strings("always_on_modules", each: "module", alwaysOn)

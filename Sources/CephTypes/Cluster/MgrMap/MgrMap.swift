@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Which manager is active, which ones wait, and what modules they run (src/mon/MgrMap.h).
+/// The active manager, its standbys and their modules (src/mon/MgrMap.h).
 public struct MgrMap: Hashable, Sendable {
     /// A client that a module of the active manager has opened; blocklisted when the manager fails.
     public struct Client: Hashable, Sendable {
@@ -15,7 +15,7 @@ public struct MgrMap: Hashable, Sendable {
 
     public var epoch: UInt32 = 0
     public var activeAddresses = EntityAddressVector()
-    /// 0 for none.
+    /// The global id of the active manager; 0 if there is none.
     public var activeGID: UInt64 = 0
     /// Whether the active manager has finished starting.
     public var isAvailable = false
@@ -23,7 +23,7 @@ public struct MgrMap: Hashable, Sendable {
     /// When the active manager became active, or was lost.
     public var activeChange: UTime = .zero
     public var activeFeatures: UInt64 = 0
-    /// By gid.
+    /// The standbys by global id.
     public var standbys: CephMap<UInt64, MgrStandby> = [:]
     /// Modules that an operator enabled.
     public var modules: CephSet<String> = []
@@ -33,16 +33,16 @@ public struct MgrMap: Hashable, Sendable {
     /// Module to URI.
     public var services: CephMap<String, String> = [:]
     public var lastFailureOSDEpoch: UInt32 = 0
-    /// In the order of their names.
+    /// The active manager's clients, sorted by name.
     public var clients: [Client] = []
     /// `FLAG_*` bits.
     public var flags: UInt64 = 0
-    /// No manager shall be active (`FLAG_DOWN`).
+    /// Whether no manager may become active (`FLAG_DOWN`).
     public var isDown: Bool {
         get { flags & 1 != 0 }
         set { flags = newValue ? flags | 1 : flags & ~1 }
     }
-    /// Modules that do not run though they always would.
+    /// Always-on modules that an operator has disabled by force.
     public var forceDisabledModules: CephSet<String> = []
     public var unknownTail = UnknownTail.none
 

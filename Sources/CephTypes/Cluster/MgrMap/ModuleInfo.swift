@@ -4,7 +4,7 @@ import CephEncoding
 public struct ModuleInfo: Hashable, Sendable {
     public var name: String
     public var canRun = true
-    /// Why it cannot run.
+    /// The reason why the module cannot run.
     public var errorText = ""
     public var options: CephMap<String, ModuleOption> = [:]
     public var unknownTail = UnknownTail.none
@@ -40,7 +40,7 @@ extension ModuleInfo: CephCodable, CephDumpable, TailKeeping {
     }
 }
 
-/// `MgrMap::StandbyInfo`: a manager that waits.
+/// `MgrMap::StandbyInfo`: a standby manager.
 public struct MgrStandby: Hashable, Sendable {
     public var gid: UInt64 = 0
     public var name = ""

@@ -52,7 +52,7 @@ extension ModuleOption: SimpleRecord {
         try list.list("see_also", each: "option", &seeAlso)
     }
 
-    /// With the names of type and level.
+    /// Dumps the option, with its type and level as names.
     public func dump(to formatter: inout CephFormatter) {
         formatter.string("name", name)
         formatter.string("type", typeName)

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension ServiceMap {
-    /// Daemons that have their own place in `ceph status` are not listed among the services.
+    /// Daemons that have their own line in `ceph status` are not listed among the services.
     public static func isOrdinaryDaemon(_ type: String) -> Bool {
         ["osd", "client", "mon", "mds", "mgr"].contains(type)
     }
@@ -17,7 +17,7 @@ extension ServiceMap {
 }
 
 extension ServiceMap.Service {
-    /// What the service says of itself, or its daemons counted: `3 gateways active (2 hosts, 1 zones)`.
+    /// The service's own summary, or else a count of its daemons: `3 gateways active (2 hosts, 1 zones)`.
     public var statusText: String {
         if !summary.isEmpty { return summary }
         if daemons.isEmpty { return "no daemons active" }
@@ -31,8 +31,8 @@ extension ServiceMap.Service {
         return groups.isEmpty ? text : text + " (\(groups.joined(separator: ", ")))"
     }
 
-    /// What its daemons are about, task by task; every line begins with a line feed.
-    /// - Parameter name: the service's, which the daemons' names begin with.
+    /// The task status of the service's daemons; every line begins with a line feed.
+    /// - Parameter name: the service's name, which the daemons' names begin with.
     public func taskText(service name: String) -> String {
         var tasks: CephMap<String, CephMap<String, String>> = [:]
         for (id, daemon) in daemons {

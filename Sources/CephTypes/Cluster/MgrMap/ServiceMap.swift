@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// The daemons that told the manager about themselves: gateways, mirrors, … (src/mgr/ServiceMap.h).
+/// The daemons that registered with the manager: gateways, mirrors, … (src/mgr/ServiceMap.h).
 public struct ServiceMap: Hashable, Sendable {
     public struct Daemon: Hashable, Sendable {
         public var gid: UInt64 = 0
         public var address = EntityAddress()
-        /// The service map's epoch when it started.
+        /// The service map's epoch when the daemon started.
         public var startEpoch: UInt32 = 0
         public var startStamp: UTime = .zero
         public var metadata: CephMap<String, String> = [:]
@@ -16,7 +16,7 @@ public struct ServiceMap: Hashable, Sendable {
     }
 
     public struct Service: Hashable, Sendable {
-        /// By name.
+        /// The daemons by name.
         public var daemons: CephMap<String, Daemon> = [:]
         public var summary = ""
         public var unknownTail = UnknownTail.none

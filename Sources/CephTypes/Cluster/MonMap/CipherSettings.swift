@@ -1,20 +1,20 @@
 import CephEncoding
 
-/// Which ciphers cephx uses in a cluster: since 19.2.6 and 20.2.4 the end of a ``MonMap``.
+/// The ciphers that cephx uses in a cluster. Stored at the end of a ``MonMap`` since 19.2.6 and 20.2.4.
 public struct CipherSettings: Hashable, Sendable {
-    /// Counts what ends all tickets: service keys are made anew when it rises.
+    /// The auth epoch. It rises when the service keys are regenerated, which invalidates all service tickets.
     public var epoch: UInt32 = 0
-    /// Of the keys that services rotate, and so of tickets.
+    /// The cipher of the rotating service keys, and therefore of tickets.
     public var service: CryptoKey.Kind = .aes
-    /// Of the keys that clients may prove themselves with.
+    /// The key types with which clients may authenticate.
     public var allowed: [CryptoKey.Kind] = [.aes, .aes256k]
-    /// Of keys that are made when nobody says which.
+    /// The default type of new keys.
     public var preferred: CryptoKey.Kind = .aes
 
-    /// Those of a cluster that comes from an older release.
+    /// The settings of a cluster that was upgraded from an older release.
     public init() {}
 
-    /// Those of a new cluster.
+    /// The settings of a new cluster.
     public static let strict: CipherSettings = {
         var settings = CipherSettings()
         (settings.service, settings.allowed, settings.preferred) = (.aes256k, [.aes256k], .aes256k)
@@ -95,7 +95,7 @@ extension CryptoKey.Kind: CephDumpable, CustomStringConvertible {
         formatter.int("value", rawValue)
     }
 
-    /// As commands take it and answers have it.
+    /// The name used in commands and their output.
     public var description: String {
         switch self {
         case .none: "none"

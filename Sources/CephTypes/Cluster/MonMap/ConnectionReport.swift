@@ -2,9 +2,9 @@ import CephEncoding
 
 /// How one monitor sees its connections to the others (src/mon/ConnectionTracker.h).
 public struct ConnectionReport: Hashable, Sendable {
-    /// Of the monitor that reports; -1 while it has none.
+    /// The rank of the reporting monitor; -1 while it has none.
     public var rank: Int32 = -1
-    /// By rank: connected now?
+    /// Whether each rank is currently connected.
     public var current: CephMap<Int32, Bool> = [:]
     /// By rank: how reliable the connection has been, 0 to 1.
     public var history: CephMap<Int32, Double> = [:]

@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension ConnectionTracker {
-    /// Pairs of monitors that do not reach each other, though others reach both (`get_netsplit`); the lower rank first.
-    /// - Parameter down: monitors that are not running. Nobody can miss these.
+    /// Pairs of monitors that cannot reach each other, though others reach both (`get_netsplit`); the lower rank first.
+    /// - Parameter down: monitors that are not running. They are left out of all pairs.
     public func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] {
         var links: Set<Link> = []
         var reached: CephSet<Int32> = []
@@ -17,7 +17,7 @@ extension ConnectionTracker {
         }
     }
 
-    /// Whoever of the two reports it.
+    /// An unordered pair of ranks; either of them may have reported it.
     private struct Link: Hashable {
         let low: Int32
         let high: Int32

@@ -3,13 +3,13 @@ import CephEncoding
 /// The scores of all connections between monitors, as one of them knows them: kept at
 /// `monitor/connectivity_scores`, exchanged in pings and elections (src/mon/ConnectionTracker.h).
 public struct ConnectionTracker: Hashable, Sendable {
-    /// Of this monitor; -1 while it has none.
+    /// This monitor's rank; -1 while it has none.
     public internal(set) var rank: Int32 = -1
     /// The election epoch.
     public internal(set) var epoch: UInt32 = 0
     /// Counts the changes of this monitor's own report within the epoch.
     public internal(set) var version: UInt64 = 0
-    /// Seconds in which a score's past loses half its weight.
+    /// The half-life of a score's history in seconds.
     public var halfLife: Double
     /// Own and others' reports by rank.
     public internal(set) var reports: CephMap<Int32, ConnectionReport> = [:]
@@ -26,14 +26,14 @@ public struct ConnectionTracker: Hashable, Sendable {
     /// This monitor's report. It is among ``reports`` only while the monitor has a rank.
     private var own: ConnectionReport
 
-    /// Takes over the reports of a peer that are newer than those known here, except about ourselves.
+    /// Adopts the reports of a peer that are newer than those known here, except this monitor's own.
     public mutating func receive(_ other: ConnectionTracker) {
         for (peer, report) in other.reports where peer != rank && peer >= 0 {
             if report.isNewer(than: reports[peer] ?? ConnectionReport()) { reports[peer] = report }
         }
     }
 
-    /// - Returns: false if the epoch is no newer than the present one, or we have no rank.
+    /// - Returns: false if the epoch is no newer than the present one, or this monitor has no rank.
     @discardableResult
     public mutating func advance(toEpoch newEpoch: UInt32) -> Bool {
         guard newEpoch > epoch, rank >= 0 else { return false }
@@ -45,7 +45,7 @@ public struct ConnectionTracker: Hashable, Sendable {
         return true
     }
 
-    /// Counts a change of our own report.
+    /// Counts a change of this monitor's own report.
     /// - Returns: whether the scores should be stored now.
     private mutating func advanceVersion() -> Bool {
         guard rank >= 0 else { return false }
@@ -77,7 +77,7 @@ public struct ConnectionTracker: Hashable, Sendable {
         return advanceVersion()
     }
 
-    /// The sum of what the others who see `peer` alive think of it, and how many those are.
+    /// The sum of the scores for `peer` from the other monitors that see it alive, and their number.
     public func totalScore(of peer: Int32) -> (score: Double, liveCount: Int) {
         var total = (score: 0.0, liveCount: 0)
         for (reporter, report) in reports where reporter != peer && report.current[peer] == true {
@@ -88,7 +88,7 @@ public struct ConnectionTracker: Hashable, Sendable {
         return total
     }
 
-    /// We have another rank now.
+    /// Updates the tracker after this monitor's rank has changed.
     /// - Returns: whether the scores should be stored now.
     public mutating func rankChanged(to newRank: Int32) -> Bool {
         guard newRank != rank else { return false }
@@ -99,19 +99,19 @@ public struct ConnectionTracker: Hashable, Sendable {
         return advanceVersion()
     }
 
-    /// A monitor was taken out of the map: the ranks after it move up, ours too.
+    /// Updates the tracker after a monitor was removed. Higher ranks shift down by one, including this monitor's.
     /// - Returns: whether the scores should be stored now.
     public mutating func rankRemoved(_ removed: Int32) -> Bool {
         own.current = own.current.closingGap(at: removed)
         own.history = own.history.closingGap(at: removed)
-        // What the others say of each other is theirs to correct.
+        // The other monitors correct their own reports.
         reports = reports.closingGap(at: removed)
         if removed < rank { rank -= 1 }
         own.rank = rank
         return advanceVersion()
     }
 
-    /// Whether our rank is the map's, and no report is about a rank that the map has not.
+    /// Whether this monitor's rank matches the monmap, and no report refers to a rank that the monmap lacks.
     public func isClean(rank mapRank: Int32, monitorCount: Int) -> Bool {
         guard rank == mapRank, own.rank == mapRank else { return false }
         return reports.last.map { Int($0.key) < monitorCount } ?? true
@@ -125,7 +125,7 @@ public struct ConnectionTracker: Hashable, Sendable {
 }
 
 extension CephMap where Key == Int32 {
-    /// Without `removed`, and with everything after it one lower.
+    /// The map without rank `removed`, with all higher ranks shifted down by one.
     fileprivate func closingGap(at removed: Int32) -> CephMap {
         CephMap(
             lazy.filter { $0.key != removed }.map { ($0.key > removed ? $0.key - 1 : $0.key, $0.value) })
@@ -157,7 +157,7 @@ extension ConnectionTracker: CephRecord {
         }
     }
 
-    /// As the admin socket's `connection scores dump` shows it.
+    /// The output of the admin socket's `connection scores dump`.
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("rank", rank)
         formatter.int("epoch", epoch)

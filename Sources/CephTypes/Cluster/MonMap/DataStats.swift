@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// How full a monitor's data folder is (src/mon/mon_types.h).
+/// The disk usage of a monitor's data directory (src/mon/mon_types.h).
 public struct DataStats: Hashable, Sendable {
     public var bytesTotal: UInt64 = 0
     public var bytesUsed: UInt64 = 0

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `mon_feature_t`: what all monitors of a quorum understand, kept in the monmap (src/mon/mon_types.h).
+/// `mon_feature_t`: the features that all monitors of a quorum support, kept in the monmap (src/mon/mon_types.h).
 public struct MonFeatures: OptionSet, Hashable, Sendable {
     public let rawValue: UInt64
     public init(rawValue: UInt64) { self.rawValue = rawValue }
@@ -17,17 +17,17 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     public static let reef = MonFeatures(rawValue: 1 << 9)
     public static let squid = MonFeatures(rawValue: 1 << 10)
     public static let tentacle = MonFeatures(rawValue: 1 << 11)
-    /// Keys of AES-256.
+    /// AES-256 keys for cephx.
     public static let cephxAES256K = MonFeatures(rawValue: 1 << 31)
-    /// NVMe-oF gateways tell what changed, not all they have.
+    /// NVMe-oF gateways send differential beacons.
     public static let nvmeofBeaconDiff = MonFeatures(rawValue: 1 << 32)
     public static let reserved = MonFeatures(rawValue: 1 << 63)
 
-    /// What 16.2's monitor supports.
+    /// The features that a 16.2 monitor supports.
     public static let supported: MonFeatures = [
         .kraken, .luminous, .mimic, .osdMapPrune, .nautilus, .octopus, .pacific, .electorPinging,
     ]
-    /// What a release's monitor supports, from 16.2 on.
+    /// The features that a release's monitor supports, from 16.2 on.
     public static func supported(by release: CephRelease) -> MonFeatures {
         let additions: [(CephRelease, MonFeatures)] = [
             (.quincy, .quincy), (.reef, .reef), (.squid, .squid),
@@ -35,9 +35,9 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         ]
         return additions.reduce(supported) { $1.0 <= release ? $0.union($1.1) : $0 }
     }
-    /// Those that stay once a whole quorum had them.
+    /// The features that become permanent once the whole quorum has them.
     public static let persistent = supported
-    /// Those that an operator may set and unset.
+    /// The features that an operator may set and unset.
     public static let optional: MonFeatures = [.osdMapPrune]
 
     private static let names: [(MonFeatures, String)] = [

@@ -5,13 +5,13 @@ public struct MonInfo: Hashable, Sendable {
     /// `a` for `mon.a`.
     public var name: String
     public var publicAddresses: EntityAddressVector
-    /// For clients: which monitors to try first, the lowest number first.
+    /// The priority for clients, which try the lowest number first.
     public var priority: UInt16
-    /// For clients: among equals of priority, how often this one is tried.
+    /// The weight by which clients choose among monitors of equal priority.
     public var weight: UInt16
-    /// Where it stands: `datacenter` to `dc1`.
+    /// The monitor's CRUSH location, such as `datacenter` to `dc1`.
     public var crushLocation: CephMap<String, String>
-    /// When it came into the map; zero for one that came before 20.2.
+    /// The time when the monitor was added; zero if it was added before 20.2.
     public var added: UTime = .zero
     public var unknownTail = UnknownTail.none
 
@@ -44,7 +44,7 @@ extension MonInfo: CephRecord, TailKeeping {
         }
     }
 
-    /// For readers from before nautilus version 2, with fields that they skip: Ceph does not leave them out.
+    /// Readers from before nautilus get version 2, including fields that they skip, because Ceph writes those too.
     public func encode(into encoder: inout CephEncoder) {
         let isModern = encoder.features.contains(.serverNautilus)
         encoder.versioned(isModern ? Self.versions[encoder.level] : 2, compatible: 1, tail: unknownTail) {

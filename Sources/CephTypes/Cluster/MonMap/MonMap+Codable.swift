@@ -66,7 +66,7 @@ extension MonMap: CephRecord, TailKeeping {
 
     private static let versions: RecordVersions = [.nautilus: 7, .pacific: 9, .tentacle: 10]
 
-    /// Readers without `MONNAMES`, `MONENC` or nautilus get older forms.
+    /// Readers without `MONNAMES`, `MONENC` or nautilus get older encodings.
     public func encode(into encoder: inout CephEncoder) {
         guard encoder.features.contains(.monNames) else { return encodeInstances(into: &encoder) }
         guard encoder.features.contains(.monEnc) else { return encodeAddresses(into: &encoder) }

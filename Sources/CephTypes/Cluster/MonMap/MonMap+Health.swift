@@ -1,5 +1,5 @@
 extension MonMap {
-    /// What is wrong with the map itself (`MonMap::check_health`).
+    /// The health checks for the map itself (`MonMap::check_health`).
     public var healthChecks: HealthCheckMap {
         var checks = HealthCheckMap()
         guard stretchModeEnabled else { return checks }

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension MonMap: CephDumpable {
-    /// As in `ceph mon dump`, whose body it is, before `quorum`.
+    /// Dumps the body of `ceph mon dump`, up to `quorum`.
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
         if showsCiphers(at: formatter.level) { ciphers.dump(to: &formatter) }
@@ -51,10 +51,10 @@ extension MonMap: CephDumpable {
 }
 
 extension MonMap: CustomStringConvertible {
-    /// As `ceph mon dump` and `monmaptool --print` show it; every line ends.
+    /// The output of `ceph mon dump` and `monmaptool --print`, with a final newline.
     public var description: String { text(at: .pacific) }
 
-    /// As a release's `ceph mon dump` shows it.
+    /// The output of `ceph mon dump` in the given release.
     public func text(at level: CephRelease) -> String {
         var lines = [
             "epoch \(epoch)", "fsid \(fsid)", "last_changed \(lastChanged)", "created \(created)",

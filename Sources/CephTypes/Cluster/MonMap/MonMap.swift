@@ -21,7 +21,7 @@ public struct MonMap: Hashable, Sendable {
     public var created: UTime = .zero
     public var persistentFeatures: MonFeatures = []
     public var optionalFeatures: MonFeatures = []
-    /// By name.
+    /// The monitors by name.
     public internal(set) var monitors: CephMap<String, MonInfo> = [:]
     /// Names in the order of their ranks.
     public internal(set) var ranks: [String] = []
@@ -41,10 +41,10 @@ public struct MonMap: Hashable, Sendable {
 
     public init() {}
 
-    /// What the whole quorum must support.
+    /// The features that the whole quorum must support.
     public var requiredFeatures: MonFeatures { persistentFeatures.union(optionalFeatures) }
 
-    /// The release in whose forms the cluster's monitors write.
+    /// The release whose encodings the cluster's monitors write.
     public var level: CephRelease { max(.pacific, minMonRelease) }
 
     public var count: Int { monitors.count }
@@ -77,7 +77,7 @@ public struct MonMap: Hashable, Sendable {
 
     public func rank(of name: String) -> Int? { ranks.firstIndex(of: name) }
 
-    /// The name of a rank; nil for one that there is not.
+    /// The name of a rank; nil if the rank does not exist.
     public func name(ofRank rank: Int) -> String? { ranks.indices.contains(rank) ? ranks[rank] : nil }
 
     public func info(ofRank rank: Int) -> MonInfo? { name(ofRank: rank).flatMap { monitors[$0] } }
@@ -96,7 +96,7 @@ public struct MonMap: Hashable, Sendable {
         return true
     }
 
-    /// Takes a monitor away; those after it move up a rank.
+    /// Removes a monitor; higher ranks shift down by one.
     /// - Returns: false if there is none of that name.
     @discardableResult
     public mutating func remove(_ name: String) -> Bool {
@@ -112,7 +112,7 @@ public struct MonMap: Hashable, Sendable {
     }
 
     /// Gives a monitor a new name at its old rank.
-    /// - Returns: false if there is none of that name, or one of the new.
+    /// - Returns: false if the old name does not exist or the new name is taken.
     @discardableResult
     public mutating func rename(_ old: String, to new: String) -> Bool {
         guard !contains(new), var info = monitors.removeValue(forKey: old) else { return false }
@@ -131,7 +131,7 @@ public struct MonMap: Hashable, Sendable {
         update(name) { $0.publicAddresses = addresses }
     }
 
-    /// Changes what is known of a monitor, except its name.
+    /// Changes a monitor's info, except its name.
     public mutating func update(_ name: String, _ change: (inout MonInfo) -> Void) {
         guard var info = monitors[name] else { return }
         change(&info)

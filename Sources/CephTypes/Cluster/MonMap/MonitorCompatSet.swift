@@ -1,6 +1,6 @@
 import CephEncoding
 
-// What a monitor's store may need of a monitor (`monitor/feature_set`; src/mon/Monitor.h).
+// The features that a store may require of its monitor (`monitor/feature_set`; src/mon/Monitor.h).
 
 extension CompatSet.Feature {
     public static let monInitial = Self(1, "initial feature set (~v.18)")
@@ -25,23 +25,23 @@ extension CompatSet.Feature {
 }
 
 extension CompatSet {
-    /// What a new store needs.
+    /// The features that a new store requires.
     public static let monitorInitial = CompatSet(incompat: [.monInitial, .monSinglePaxos])
 
-    /// What 16.2's monitor can open.
+    /// The store features that a 16.2 monitor supports.
     public static let monitorSupported = CompatSet(incompat: [
         .monInitial, .monSinglePaxos, .monErasureCodes, .monOSDMapEncoding, .monErasureCodePlugins2,
         .monErasureCodePlugins3, .monKraken, .monLuminous, .monMimic, .monNautilus, .monOctopus,
         .monPacific,
     ])
 
-    /// What releases after 16.2 added.
+    /// The features added by releases after 16.2.
     private static let additions: [(CephRelease, [Feature])] = [
         (.quincy, [.monQuincy]), (.reef, [.monReef]), (.squid, [.monSquid]),
         (.tentacle, [.monTentacle, .monCephXAES256K, .monNVMeofBeaconDiff]),
     ]
 
-    /// What a release's monitor can open, from 16.2 on.
+    /// The store features that a release's monitor supports, from 16.2 on.
     public static func monitorSupported(by release: CephRelease) -> CompatSet {
         var set = monitorSupported
         for feature in additions.filter({ $0.0 <= release }).flatMap(\.1) {

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// What one monitor found when it read part of its store: checksum and number of keys by prefix.
+/// One monitor's result of scrubbing part of its store: checksum and number of keys by prefix.
 public struct ScrubResult: Hashable, Sendable {
     /// CRC-32C over keys and values.
     public var prefixCRC: CephMap<String, UInt32>

@@ -14,18 +14,18 @@ public struct NVMeofGateway: Hashable, Sendable {
         public static let deleting = Availability(rawValue: 3)
     }
 
-    /// What a gateway is to an ANA group.
+    /// A gateway's state for one ANA group.
     public struct GroupState: RawRepresentable, Hashable, Sendable {
         public let rawValue: UInt32
         public init(rawValue: UInt32) { self.rawValue = rawValue }
 
         public static let standby = GroupState(rawValue: 1)
         public static let active = GroupState(rawValue: 2)
-        /// The group is its own, and another gateway is about to give it back.
+        /// The gateway owns the group and is waiting for its failback.
         public static let awaitsReturn = GroupState(rawValue: 3)
-        /// It has taken the group over, and gives it back in a moment.
+        /// The gateway has taken over the group and is about to fail it back.
         public static let returns = GroupState(rawValue: 4)
-        /// It takes the group over as soon as it knows that the clients of the old gateway are blocklisted.
+        /// The gateway takes the group over as soon as it knows that the clients of the old gateway are blocklisted.
         public static let awaitsBlocklist = GroupState(rawValue: 5)
     }
 
@@ -40,18 +40,18 @@ public struct NVMeofGateway: Hashable, Sendable {
         }
     }
 
-    /// What operators say of a gateway, since 20.2.
+    /// The operator's settings for a gateway, since 20.2.
     public struct Administration: Hashable, Sendable {
         public var isDisabled = false
         /// A site or rack.
         public var location = ""
-        /// What the gateway last said of each of its ``NVMeofGateway/subsystems``: one for each, in their order.
+        /// The last reported change of each of the gateway's ``NVMeofGateway/subsystems``, in the same order.
         public var subsystemChanges = NVMeofSubsystemChanges()
 
         public init() {}
     }
 
-    /// Counts from 0; answers count from 1.
+    /// The gateway's own ANA group, counted from 0. Command output counts from 1.
     public var groupID: UInt32 = 0
     public var states: CephMap<UInt32, GroupState> = [:]
     public var availability: Availability = .created

@@ -9,8 +9,8 @@ extension NVMeofMap: CephDumpable {
         }
     }
 
-    /// As `ceph nvme-gw show POOL GROUP` shows a group.
-    /// - Parameter rebalanced: the ANA group that the leader looks at next; it is in no store.
+    /// Dumps a group as `ceph nvme-gw show POOL GROUP` does.
+    /// - Parameter rebalanced: the ANA group that is rebalanced next, which is not stored.
     public func dump(_ key: GroupKey, rebalanced: UInt32?, to formatter: inout CephFormatter) {
         let gateways = groups[key]?.gateways ?? [:]
         formatter.int("epoch", epoch)

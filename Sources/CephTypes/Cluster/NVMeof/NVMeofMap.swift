@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// The NVMe-oF gateways of a cluster, which since 19.2 its monitors keep alive in turn (src/mon/NVMeofGwMap.h): the
-/// value at `nvmeofgw/VERSION`.
+/// The NVMe-oF gateways of a cluster, whose failover the monitors manage since 19.2 (src/mon/NVMeofGwMap.h): the value
+/// at `nvmeofgw/VERSION`.
 public struct NVMeofMap: Hashable, Sendable {
     /// Gateways that serve the same namespaces: a pool's name and a name of their own.
     public typealias GroupKey = Pair<String, String>
 
     public var epoch: UInt32 = 0
-    /// By name.
+    /// The gateway groups by pool and name.
     public var groups: CephMap<GroupKey, NVMeofGroup> = [:]
     /// Running timers by gateway.
     public var timers: CephMap<GroupKey, NVMeofTimers> = [:]
@@ -17,7 +17,7 @@ public struct NVMeofMap: Hashable, Sendable {
     public var disasters: CephMap<GroupKey, CephMap<String, Bool>> = [:]
     /// Whether monitors decided about ``tellsDifferences`` yet, which happens once.
     public var decidedOnDifferences: UInt64 = 0
-    /// 1 where gateways tell what changed, not all they have.
+    /// 1 if gateways send differential beacons.
     public var tellsDifferences: UInt64 = 0
     public var unknownTail = UnknownTail.none
 
@@ -43,7 +43,7 @@ extension NVMeofMap: CephRecord, TailKeeping {
         }
     }
 
-    /// What gateways have of it is written without their names, in their order.
+    /// Decodes the administration section. Per-gateway entries are stored in gateway order, without names.
     private mutating func decodeAdministration(_ body: inout CephDecoder) throws {
         try body.versioned(upTo: 1, named: "NVMeofGwMap administration") { _, list in
             for key in groups.keys {

@@ -1,8 +1,8 @@
 import CephEncoding
 
-/// What a gateway offers under one name (`BeaconSubsystem`).
+/// An NVMe subsystem that a gateway exports (`BeaconSubsystem`).
 public struct NVMeofSubsystem: Hashable, Sendable {
-    /// Where it listens.
+    /// An address at which the subsystem listens.
     public struct Listener: Hashable, Sendable {
         public var family = ""
         public var address = ""
@@ -11,11 +11,11 @@ public struct NVMeofSubsystem: Hashable, Sendable {
         public init() {}
     }
 
-    /// A disk.
+    /// A block device of the subsystem.
     public struct Namespace: Hashable, Sendable {
         /// The ANA group that it is in, from 1.
         public var groupID: UInt32 = 0
-        /// By which the gateway's own client is known to OSDs.
+        /// The address and nonce by which OSDs know the gateway's RADOS client.
         public var nonce = ""
         public var unknownTail = UnknownTail.none
         public init() {}
@@ -58,7 +58,7 @@ extension NVMeofSubsystem.Namespace: SimpleRecord {
     }
 }
 
-/// What beacons say of each subsystem of a list beside it, since 20.2.
+/// The change that a beacon reports for each subsystem in the accompanying list, since 20.2.
 public struct NVMeofSubsystemChanges: Hashable, Sendable {
     public struct Kind: RawRepresentable, Hashable, Sendable {
         public let rawValue: UInt32
@@ -74,7 +74,7 @@ public struct NVMeofSubsystemChanges: Hashable, Sendable {
 }
 
 extension NVMeofSubsystemChanges: CephCodable {
-    /// There is no count: the list before it has as many.
+    /// No count is encoded; it equals that of the preceding list.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1, named: "subsystem changes") { _, body in
             var kinds: [Kind] = []

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// The timers of a group's gateways by their names, which end while a gateway takes over from another.
+/// The failover and failback timers of a group's gateways, by gateway name.
 public struct NVMeofTimers: Hashable, Sendable {
     public struct Timer: Hashable, Sendable {
-        /// 0 for one that does not run.
+        /// 0 if the timer is not running.
         public var started: UInt32
         public var seconds: UInt8
-        /// Milliseconds since 1970.
+        /// The expiry time in milliseconds since 1970.
         public var end: UInt64
 
         public init(started: UInt32 = 0, seconds: UInt8 = 0, end: UInt64 = 0) {
@@ -14,7 +14,7 @@ public struct NVMeofTimers: Hashable, Sendable {
         }
     }
 
-    /// By ANA group.
+    /// One gateway's timers, by ANA group.
     public struct Gateway: Hashable, Sendable {
         public var timers: CephMap<UInt32, Timer> = [:]
         public var unknownTail = UnknownTail.none

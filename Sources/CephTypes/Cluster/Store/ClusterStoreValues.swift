@@ -3,7 +3,7 @@ import CephEncoding
 /// Which record a monitor's store keeps at which key, for the prefixes that belong to the monmap, the
 /// file systems, the managers, health and the monitor itself.
 public enum ClusterStoreValues {
-    /// The record at `prefix`/`key`; nil where another family's is, or none.
+    /// The record at `prefix`/`key`; nil if the key has none or belongs to another family of records.
     public static func type(prefix: String, key: String) -> (any CephRecord.Type)? {
         switch prefix {
         case "monmap": key == "latest" ? LatestMonMap.self : versioned(key, MonMap.self)
@@ -23,7 +23,7 @@ public enum ClusterStoreValues {
         }
     }
 
-    /// A Paxos service keeps a value a version, and between which versions they are.
+    /// A Paxos service stores one value per version, and the bounds of its versions.
     private static func versioned(_ key: String, _ record: any CephRecord.Type) -> (
         any CephRecord.Type
     )? {
@@ -61,7 +61,7 @@ public enum ClusterStoreValues {
         }
     }
 
-    /// What `ceph-mon --mkfs` leaves for the first start, and a synchronization for its end.
+    /// The records that `ceph-mon --mkfs` leaves for the first start, and that a synchronization keeps until it ends.
     private static func bootstrap(_ key: String) -> (any CephRecord.Type)? {
         switch key {
         case "monmap", "latest_monmap", "temp_newer_monmap": MonMap.self

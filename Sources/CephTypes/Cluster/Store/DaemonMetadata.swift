@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// `Metadata`: what a daemon says of itself and its host. The value at `osd_metadata/ID` and
-/// `mgr_metadata/NAME`.
+/// `Metadata`: a daemon's description of itself and its host. The value at `osd_metadata/ID` and `mgr_metadata/NAME`.
 public struct DaemonMetadata: Hashable, Sendable {
     public var values: CephMap<String, String>
     public init(_ values: CephMap<String, String> = [:]) { self.values = values }
@@ -35,7 +34,7 @@ extension MonitorMetadata: CephRecord {
     }
 }
 
-/// The value at `mds_metadata/last_metadata`: by a metadata server's global id.
+/// The value at `mds_metadata/last_metadata`: by an MDS's global id.
 public struct MDSMetadata: Hashable, Sendable {
     public var servers: CephMap<UInt64, DaemonMetadata>
     public init(_ servers: CephMap<UInt64, DaemonMetadata> = [:]) { self.servers = servers }

@@ -17,14 +17,14 @@ extension StoredNumber: CephRecord {
 
 /// Text without a length before it: `monitor/magic`, `monitor/cluster_uuid`. It fills its value.
 public struct StoredText: Hashable, Sendable {
-    /// What `monitor/magic` of every store since bobtail is.
+    /// The value of `monitor/magic` in every store since bobtail.
     public static let monitorMagic = StoredText("ceph mon volume v012\n")
 
-    /// With the newline at its end.
+    /// The text, including its final newline.
     public var text: String
     public init(_ text: String) { self.text = text }
 
-    /// Without the newline at its end.
+    /// The text without its final newline.
     public var line: String { text.hasSuffix("\n") ? String(text.dropLast()) : text }
 }
 
