@@ -79,7 +79,7 @@ extension ErasureCode {
                 guard w > 2, isPrime(w) else {
                     throw fields.error("w=\(w) must be greater than two and be prime")
                 }
-                // Once accepted by mistake, and so for ever.
+                // Ceph once accepted w=7 by mistake, so it stays valid.
             } else if w != 7 {
                 guard w > 2, w < .max, isPrime(w + 1) else {
                     throw fields.error("w=\(w) must be greater than two and w+1 must be prime")

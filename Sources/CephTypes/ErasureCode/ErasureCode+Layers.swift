@@ -47,7 +47,7 @@ extension ErasureCode {
             ruleSteps: steps)
     }
 
-    /// What a layer's own code is made of: `D` is data to it, `c` what it computes.
+    /// The profile of one layer's code: `D` marks a data chunk, and `c` a coding chunk.
     private static func layerProfile(
         _ places: String, _ options: LayerText?, _ level: CephRelease, _ text: String
     ) throws(ErasureCodeError) -> CephMap<String, String> {

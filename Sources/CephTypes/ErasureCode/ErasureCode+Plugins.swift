@@ -39,7 +39,7 @@ extension ErasureCode {
             padding: ChunkPadding(alignment: 32, isPerChunk: true))
     }
 
-    /// Shingled erasure code: `c` is how many failures it bears. It says no more than that a profile is wrong.
+    /// Shingled erasure code: `c` is the number of failures that it tolerates. Its errors give no details.
     static func shec(_ fields: inout ProfileFields) throws(ErasureCodeError) -> ErasureCode {
         let technique = fields["technique"] ?? "multiple"
         guard technique == "single" || technique == "multiple" else {

@@ -1,16 +1,15 @@
 import CephEncoding
 
-/// What a monitor must know of an erasure code: how many chunks there are and how large they are. The chunks
-/// themselves OSDs make.
+/// The parameters of an erasure code that a monitor needs: the number and size of the chunks. Only OSDs compute chunks.
 ///
-/// A profile is a map of texts; making the code of it fills in what is missing, as Ceph's plug-ins do
+/// A profile is a map of texts; building its code fills in the missing fields, as Ceph's plug-ins do
 /// (src/erasure-code).
 public struct ErasureCode: Hashable, Sendable {
     public var dataChunks: Int
     public var codingChunks: Int
-    /// As the plug-in completed it.
+    /// The profile with the plug-in's defaults filled in.
     public var profile: CephMap<String, String>
-    /// Steps that choose the places, after `take`; empty: one chunk a failure domain.
+    /// The rule's steps after `take`; empty for one chunk per failure domain.
     public var ruleSteps: [RuleStep] = []
     /// How many failure domains the chunks go to, and how many go to each; 0 if the profile leaves it to CRUSH.
     public private(set) var domains = Domains()
@@ -56,12 +55,12 @@ public struct ErasureCode: Hashable, Sendable {
 
     public var chunks: Int { dataChunks + codingChunks }
 
-    /// How large a chunk of a stripe is, padded as the code needs it. Bytes.
+    /// The size in bytes of one chunk of a stripe, including the code's padding.
     public func chunkSize(stripeWidth: Int) -> Int {
         padding.chunkSize(stripeWidth: stripeWidth, dataChunks: stripeChunks)
     }
 
-    /// Whether OSDs of 20.2 can store it in their newer way (`allow_ec_optimizations`).
+    /// Whether OSDs of 20.2 can use their optimized layout for this code (`allow_ec_optimizations`).
     public var allowsOptimizations: Bool {
         switch profile["plugin"] {
         case "isa": true
@@ -70,7 +69,7 @@ public struct ErasureCode: Hashable, Sendable {
         }
     }
 
-    /// Where the rule of a pool starts, what keeps chunks apart, and on which devices.
+    /// The CRUSH root, failure domain and device class for a pool's rule.
     public var crushRoot: String { profile["crush-root"] ?? "default" }
     public var crushFailureDomain: String { profile["crush-failure-domain"] ?? "host" }
     public var crushDeviceClass: String { profile["crush-device-class"] ?? "" }
@@ -78,9 +77,9 @@ public struct ErasureCode: Hashable, Sendable {
 
 /// How chunks are padded.
 struct ChunkPadding: Hashable, Sendable {
-    /// What the padded thing is a multiple of. Bytes.
+    /// The alignment in bytes.
     var alignment: Int
-    /// Each chunk by itself; else the whole stripe.
+    /// Whether each chunk is padded separately, rather than the whole stripe.
     var isPerChunk: Bool
 
     func chunkSize(stripeWidth: Int, dataChunks: Int) -> Int {
@@ -95,7 +94,7 @@ struct ChunkPadding: Hashable, Sendable {
     }
 }
 
-/// Why a profile makes no code: the error number (positive) and the plug-in's words.
+/// The reason why a profile is invalid: a positive errno and the plug-in's message.
 public struct ErasureCodeError: Error, Hashable, Sendable, CustomStringConvertible {
     public var errno: Int32
     public var description: String
@@ -127,7 +126,7 @@ extension ErasureCode {
         case "clay": self = try .clay(&fields)
         case "lrc":
             self = try .locallyRepairable(&fields, level: level) { layer throws(ErasureCodeError) in
-                // A layer of layers would have no end.
+                // Nested lrc layers would recurse forever.
                 guard layer["plugin"] != "lrc" else {
                     throw ErasureCodeError(ErasureCodeError.invalid, "a layer of lrc can't be lrc itself")
                 }

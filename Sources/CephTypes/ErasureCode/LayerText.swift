@@ -10,7 +10,7 @@ enum LayerText: Hashable {
 
     struct Failure: Error {
         var reason: String
-        /// Of the first character that was not understood, from 1 on.
+        /// The column of the first invalid character, starting at 1.
         var column: Int
     }
 

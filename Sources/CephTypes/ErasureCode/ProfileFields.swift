@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A profile while a plug-in reads it: what is missing gets its default value, and is then part of it.
+/// A profile while a plug-in reads it: missing fields get their default values, which are added to the profile.
 struct ProfileFields {
     private(set) var profile: CephMap<String, String>
     /// The release whose plug-ins read the profile.
@@ -8,7 +8,7 @@ struct ProfileFields {
     /// Since squid a profile says how many failure domains there are, and how many chunks go into each.
     private var countsDomains: Bool { level >= .squid }
 
-    /// Of jerasure. Up to 18 the default profile names one, and any other has to as well.
+    /// The default jerasure technique. Up to 18 there is none, so every profile must name one.
     var standardTechnique: String { countsDomains ? "reed_sol_van" : "" }
 
     init(_ profile: CephMap<String, String>, level: CephRelease) {
@@ -44,7 +44,7 @@ struct ProfileFields {
         return text == "yes" || text == "true"
     }
 
-    /// What all codes have: where chunks go.
+    /// Reads the CRUSH placement fields that all codes have.
     mutating func readPlacement() throws(ErasureCodeError) {
         _ = string("crush-root", default: "default")
         _ = string("crush-failure-domain", default: "host")
@@ -58,11 +58,11 @@ struct ProfileFields {
 
     func error(_ text: String) -> ErasureCodeError { ErasureCodeError(ErasureCodeError.invalid, text) }
 
-    /// Numbers of chunks that any code can have.
+    /// Checks the chunk counts against the limits common to all codes.
     func check(dataChunks k: Int, codingChunks m: Int) throws(ErasureCodeError) {
         guard k >= 2 else { throw error("k=\(k) must be >= 2") }
         guard m >= 1 else { throw error("m=\(m) must be >= 1") }
-        // More no pool can have (its size is a byte), and sizes must not overflow.
+        // No pool can have more, because its size is a byte; the limit also prevents overflow.
         guard k <= 1024, m <= 1024 else { throw error("k=\(k) m=\(m): there can be 1024 of each") }
         // OSDs of 20.2 keep shards in a set of fixed size.
         guard level < .tentacle || k + m <= Int8.max else {
@@ -70,8 +70,8 @@ struct ProfileFields {
         }
     }
 
-    /// The order of chunks that a profile may give. Ceph reads it twice before a profile is accepted and
-    /// counts its places twice then, so that every order is refused.
+    /// Checks the chunk order that a profile may give. Ceph reads it twice before a profile is accepted and counts its
+    /// positions twice then, so that every order is refused.
     func checkMapping(chunks: Int) throws(ErasureCodeError) {
         guard let mapping = profile["mapping"], !mapping.isEmpty else { return }
         let places = mapping.utf8.count
