@@ -39,7 +39,7 @@ public struct AddressTable: Sendable {
 
     public func contains(_ address: EntityAddress) -> Bool { find(address, Self.hash(address)) != nil }
 
-    /// Adds an address that is not there yet; the time of one that is stays (`std::unordered_map::insert`).
+    /// Adds an address that is not there yet; an existing entry keeps its time (`std::unordered_map::insert`).
     /// - Parameter expected: how many elements are about to come with it.
     public mutating func insert(_ address: EntityAddress, _ time: UTime, expecting expected: Int = 1) {
         let hash = Self.hash(address)
@@ -58,7 +58,7 @@ public struct AddressTable: Sendable {
         count += 1
     }
 
-    /// Adds those that are not there yet, as `insert` of a range does.
+    /// Adds the addresses that are not present yet, as `insert` of a range does.
     public mutating func insert(contentsOf pairs: CephMap<EntityAddress, UTime>) {
         var expected = pairs.count
         for (address, time) in pairs {
@@ -181,7 +181,7 @@ public struct AddressTable: Sendable {
 }
 
 extension AddressTable: Sequence {
-    /// In the order of Ceph's table.
+    /// Iterates in the order of Ceph's table.
     public func makeIterator() -> AnyIterator<(address: EntityAddress, time: UTime)> {
         var index = first
         let nodes = nodes
@@ -195,7 +195,7 @@ extension AddressTable: Sequence {
 
     public var underestimatedCount: Int { count }
 
-    /// In the order of the addresses, as maps are written.
+    /// The entries sorted by address, as maps are written.
     public var sorted: [(address: EntityAddress, time: UTime)] {
         sorted { EntityAddress.precedes($0.address, $1.address) }
     }

@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// `creating_pgs_t`: the placement groups that monitors still have to get created (src/mon/CreatingPGs.h),
-/// in the store under `osd_pg_creating` / `creating`.
+/// `creating_pgs_t`: the PGs that are waiting to be created (src/mon/CreatingPGs.h), in the store under
+/// `osd_pg_creating` / `creating`.
 public struct CreatingPGs: Hashable, Sendable {
-    /// One group that OSDs have been told to create.
+    /// One PG that OSDs have been told to create.
     public struct PG: Hashable, Sendable {
         public var createEpoch: UInt32 = 0
         public var createStamp = UTime.zero
-        /// What follows is known since octopus.
+        /// The following fields exist since octopus.
         public var up: [Int32] = []
         public var upPrimary: Int32 = -1
         public var acting: [Int32] = []
@@ -19,11 +19,11 @@ public struct CreatingPGs: Hashable, Sendable {
         public init() {}
     }
 
-    /// A pool of which some groups have not even begun.
+    /// A pool with PGs whose creation has not started.
     public struct Pool: Hashable, Sendable {
         public var created: UInt32 = 0
         public var modified = UTime.zero
-        /// The seeds of the groups that are left: first, and one more than the last.
+        /// The seeds of the PGs that are left: first, and one more than the last.
         public var start: UInt64 = 0
         public var end: UInt64 = 0
 
@@ -36,7 +36,7 @@ public struct CreatingPGs: Hashable, Sendable {
     public var lastScanEpoch: UInt32 = 0
     public var pgs: CephMap<PGID, PG> = [:]
     public var queue: CephMap<Int64, Pool> = [:]
-    /// Pools of which at least one group has been created.
+    /// Pools of which at least one PG has been created.
     public var createdPools: CephSet<Int64> = []
     public var unknownTail = UnknownTail.none
 
@@ -141,7 +141,7 @@ extension CreatingPGs.PG: CephCodable, CephDumpable, TailKeeping {
         formatter.ints("up", each: "osd", up.lazy.map { UInt32(bitPattern: $0) })
         formatter.int("up_primary", upPrimary)
         formatter.ints("acting", each: "osd", acting.lazy.map { UInt32(bitPattern: $0) })
-        // Ceph shows the primary of the set before in this place.
+        // Ceph prints the up primary in this field.
         formatter.int("acting_primary", upPrimary)
         formatter.dump("pg_history", history)
         formatter.dump("past_intervals", pastIntervals)

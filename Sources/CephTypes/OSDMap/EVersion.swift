@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `eversion_t`: a position in a placement group's log, by epoch and version (src/osd/osd_types.h).
-/// On the wire: version u64, epoch u32.
+/// `eversion_t`: a position in a PG's log, by epoch and version (src/osd/osd_types.h). On the wire: version u64, epoch
+/// u32.
 public struct EVersion: Hashable, Sendable {
     public var version: UInt64
     public var epoch: UInt32

@@ -8,7 +8,7 @@ public enum HitSetParams: Hashable, Sendable {
     case bloom(Bloom)
 
     public struct Bloom: Hashable, Sendable {
-        /// Millionths.
+        /// The false positive probability in millionths.
         public var falsePositiveMicro: UInt32
         public var targetSize: UInt64
         public var seed: UInt64

@@ -6,13 +6,13 @@ public struct OSDInfo: Hashable, Sendable {
     /// The last interval that ended with a clean shutdown.
     public var lastCleanBegin: UInt32 = 0
     public var lastCleanEnd: UInt32 = 0
-    /// The epoch that marked it up.
+    /// The epoch that marked the OSD up.
     public var upFrom: UInt32 = 0
-    /// The last epoch in which it is known to have been alive.
+    /// The last epoch in which the OSD is known to have been alive.
     public var upThru: UInt32 = 0
-    /// The epoch that marked it down.
+    /// The epoch that marked the OSD down.
     public var downAt: UInt32 = 0
-    /// The last epoch in which its data was given up.
+    /// The last epoch in which the OSD was marked lost.
     public var lostAt: UInt32 = 0
 
     public init() {}
@@ -47,7 +47,7 @@ extension OSDInfo: CephRecord {
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        // In one piece: a large map has thousands.
+        // Write the record in one piece, because a large map has thousands.
         encoder.buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.encodedSize) { bytes in
             func put(_ value: UInt32, _ number: Int) {
                 bytes.storeBytes(of: value.littleEndian, toByteOffset: 1 + 4 * number, as: UInt32.self)

@@ -4,16 +4,16 @@ import CephEncoding
 public enum OSDMapApplyError: Error, Equatable, Sendable {
     case otherCluster(CephUUID)
     case notNext(epoch: UInt32, after: UInt32)
-    /// It speaks of an OSD beyond ``OSDMap/maxOSD``, which would bring Ceph down.
+    /// The incremental refers to an OSD beyond ``OSDMap/maxOSD``, which would crash Ceph.
     case noSuchOSD(Int32)
-    /// It asks for more than ``OSDMap/osdLimit``.
+    /// The incremental sets a maximum above ``OSDMap/osdLimit``.
     case tooManyOSDs(Int32)
     case badFullMap(CephDecodingError)
     case badCrushMap(CephDecodingError)
 }
 
 extension OSDMap {
-    /// Makes the next epoch's map of this one (`OSDMap::apply_incremental`).
+    /// Advances this map to the next epoch (`OSDMap::apply_incremental`).
     /// - Throws: ``OSDMapApplyError``; the map is then as it was.
     public mutating func apply(_ incremental: Incremental) throws(OSDMapApplyError) {
         if incremental.epoch != 1 && incremental.fsid != fsid {
@@ -51,7 +51,7 @@ extension OSDMap {
         applyStretchMode(incremental)
     }
 
-    /// That all OSDs that it speaks of have a place in the arrays.
+    /// Checks that every OSD in the incremental is within the map's arrays.
     private func checkOSDs(of incremental: Incremental) throws(OSDMapApplyError) {
         guard incremental.newMaxOSD <= Self.osdLimit else { throw .tooManyOSDs(incremental.newMaxOSD) }
         let limit = incremental.newMaxOSD >= 0 ? incremental.newMaxOSD : osdNumbers.upperBound
@@ -62,7 +62,7 @@ extension OSDMap {
             incremental.newPrimaryAffinity.keys,
         ]
         for osds in lists {
-            // They are in order: the ends say it.
+            // The ids are sorted, so checking the first and last is enough.
             for osd in [osds.first, osds.last].compactMap(\.self) where osd < 0 || osd >= limit {
                 throw .noSuchOSD(osd)
             }
@@ -78,7 +78,7 @@ extension OSDMap {
                 requireOSDRelease = max(requireOSDRelease, .jewel)
             }
         }
-        // Also where it does not change: old maps may lack arrays.
+        // Resize even if the maximum is unchanged, because old maps may lack arrays.
         setMaxOSD(incremental.newMaxOSD >= 0 ? incremental.newMaxOSD : osdNumbers.upperBound)
         if incremental.newPoolMax != -1 { poolMax = Int32(truncatingIfNeeded: incremental.newPoolMax) }
         if !incremental.newLastUpChange.isZero { lastUpChange = incremental.newLastUpChange }
@@ -113,8 +113,8 @@ extension OSDMap {
         for (osd, weight) in incremental.newWeight {
             osdWeights[Int(osd)] = weight
             guard weight != OSDWeight.out else { continue }
-            // An OSD with a weight exists (this is how `ceph osd new` makes one), and to be marked in ends
-            // what the monitors did on their own.
+            // An OSD with a weight exists (this is how `ceph osd new` makes one), and marking it in clears `autoout`
+            // and `new`.
             osdStates[Int(osd)].insert(.exists)
             osdStates[Int(osd)].subtract([.autoOut, .new])
             osdXInfos[Int(osd)].oldWeight = 0
@@ -139,7 +139,7 @@ extension OSDMap {
         }
     }
 
-    /// Forgets all of an OSD.
+    /// Clears all state of an OSD.
     private mutating func destroy(_ osd: Int32) {
         let index = Int(osd)
         osdStates[index] = []
@@ -213,7 +213,7 @@ extension OSDMap {
 
     private mutating func replaceCrush(_ newCrush: CrushMap) {
         crush = newCrush
-        // Older OSDs do not count, and the map must be the same for them.
+        // Older OSDs do not increment the CRUSH version, and the map must match theirs.
         if requireOSDRelease >= .luminous { crushVersion &+= 1 }
         deviceClassFlags.removeAll { !newCrush.classNames.contains($0.key) }
     }

@@ -1,7 +1,7 @@
 import CephEncoding
 
-// The forms of the OSD map before firefly (`decode_classic`, `encode_classic`, `encode_client_old`), which
-// 16.2 still writes for peers without OSDMAP_ENC: a u16 version, then the fields without any envelope.
+// The encodings of the OSD map before firefly (`decode_classic`, `encode_classic`, `encode_client_old`), which 16.2
+// still writes for peers without OSDMAP_ENC: a u16 version, then the fields without any envelope.
 
 extension OSDMap {
     init(classicFrom decoder: inout CephDecoder) throws {
@@ -55,12 +55,12 @@ extension OSDMap {
         fillUp()
     }
 
-    /// Gives every OSD what the old forms lack.
+    /// Fills in the per-OSD arrays that the old encodings lack.
     private mutating func fillUp() {
         func pad<T>(_ array: inout [T], _ filler: T, to count: Int) {
             array.append(contentsOf: repeatElement(filler, count: max(0, count - array.count)))
         }
-        // As many as there are states: maxOSD itself is only a claim.
+        // Size the arrays by the decoded data, because maxOSD is untrusted.
         pad(&clusterAddresses, EntityAddressVector(), to: clientAddresses.count)
         pad(&osdUUIDs, .zero, to: osdNumbers.count)
         pad(&osdXInfos, OSDXInfo(), to: osdNumbers.count)
@@ -70,7 +70,7 @@ extension OSDMap {
     func encodeClassic(into encoder: inout CephEncoder) {
         let features = encoder.features
         let isOldClient = !features.contains(.pgID64)
-        // What the oldest clients get has no feature at all.
+        // The oldest clients get an encoding without any features.
         if isOldClient { encoder.features = [] }
         encodeClassicBase(isOldClient, into: &encoder)
         encoder.features = []
@@ -123,7 +123,7 @@ extension CephDecoder {
         return CephMap(inAnyOrder: pairs)
     }
 
-    /// Sets of OSDs by placement group in the form before `PGID64`.
+    /// Sets of OSDs by PG in the encoding before `PGID64`.
     mutating func legacyOSDSets() throws -> CephMap<PGID, [Int32]> {
         var sets: [(key: PGID, value: [Int32])] = []
         for _ in 0..<(try count(minimumSize: 12)) {

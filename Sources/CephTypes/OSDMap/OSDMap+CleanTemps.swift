@@ -1,9 +1,8 @@
 import CephEncoding
 
 extension OSDMap.Incremental {
-    /// Takes back temporary placements that mean nothing in the map that this incremental makes
-    /// (`OSDMap::clean_temps`): of pools that are gone, of OSDs that are all down, too long ones, and those
-    /// that CRUSH would give as well.
+    /// Removes the pg_temp and primary_temp entries that are useless in the next map (`OSDMap::clean_temps`): those of
+    /// deleted pools, those whose OSDs are all down, oversized ones, and those that equal the CRUSH mapping.
     public mutating func cleanTemporaries(old: OSDMap, next: OSDMap) {
         guard !next.pgTemp.isEmpty || !next.primaryTemp.isEmpty else { return }
         let mapper = PGMapper(next)
@@ -24,7 +23,7 @@ extension OSDMap.Incremental {
         mapper.locate(pg)
         guard mapper.placement.up == pool.inShardOrder(osds) else { return false }
         guard pool.allowsECOptimizations else { return true }
-        // Such a set may be there to change who leads.
+        // Such a pg_temp may exist only to change the primary.
         guard let leader = mapper.placement.up.firstIndex(of: mapper.placement.upPrimary) else {
             return false
         }

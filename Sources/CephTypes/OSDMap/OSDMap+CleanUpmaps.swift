@@ -1,10 +1,10 @@
 import CephEncoding
 
-// Exceptions from CRUSH (`pg_upmap`, `pg_upmap_items`, `pg_upmap_primaries`) outlive the hierarchy they were made for. Each commit
-// takes back those that the map no longer bears out (`OSDMap::check_pg_upmaps`, `clean_pg_upmaps`).
+// Upmaps (`pg_upmap`, `pg_upmap_items`, `pg_upmap_primaries`) outlive the hierarchy they were made for. Each commit
+// removes those that are no longer valid (`OSDMap::check_pg_upmaps`, `clean_pg_upmaps`).
 
 extension OSDMap.Incremental {
-    /// Whether exceptions that `map` bears out stay so in the next one: nothing changes on which they depend.
+    /// Whether the valid upmaps of `map` stay valid in the next map, because nothing that they depend on changes.
     public func keepsUpmaps(of map: OSDMap) -> Bool {
         crush.readableBytes == 0 && fullMap.readableBytes == 0 && newMaxOSD < 0 && newWeight.isEmpty
             && newPools.isEmpty && oldPools.isEmpty && newPGUpmap.isEmpty && newPGUpmapItems.isEmpty
@@ -44,7 +44,7 @@ extension OSDMap.Incremental {
             if next.pgUpmapPrimaries.contains(pg) { oldPGUpmapPrimary.insert(pg) }
         }
         if check.isGoing(pg) {
-            // With another number of groups, reads are balanced anew.
+            // A change in the number of PGs invalidates the pool's read balancing.
             for other in next.pgUpmapPrimaries.keys where other.pool == pg.pool { cancel(other) }
         } else if case .cancel = verdict {
             cancel(pg)
@@ -54,7 +54,7 @@ extension OSDMap.Incremental {
     }
 }
 
-/// Decides on exceptions of one map.
+/// Validates the upmaps of one map.
 private struct UpmapCheck {
     enum Verdict {
         case keep
@@ -73,13 +73,13 @@ private struct UpmapCheck {
         rules = UpmapRules(map.crush)
     }
 
-    /// Whether a group is gone, or about to be merged.
+    /// Whether a PG is gone, or about to be merged.
     func isGoing(_ pg: PGID) -> Bool {
         guard let pool = map.pools[pg.pool] else { return true }
         return pg.seed >= pool.pgNumPending || pool.isMerging(pg)
     }
 
-    /// Whether an OSD has the group, and is not its first one anyway.
+    /// Whether an OSD holds the PG and is not already its first OSD.
     func isUseful(primary: Int32, of pg: PGID) -> Bool {
         let raw = mapper.rawSets(of: pg).raw
         return raw.first != primary && raw.contains(primary)
@@ -94,7 +94,7 @@ private struct UpmapCheck {
             return .cancel
         }
         guard let shares = shares(ofRule: number) else { return .keep }
-        // Each must be in the rule's tree and in.
+        // Each OSD must be in the rule's tree and marked in.
         let isUsable = upmapped.allSatisfy { osd in
             guard let share = shares[osd] else { return false }
             return OSDWeight.float(map.weight(of: osd)) * Double(share) != 0
@@ -124,17 +124,17 @@ private struct UpmapCheck {
 }
 
 extension PGPool {
-    /// Whether a group is about to be merged, as source or as target (`pg_pool_t::is_pending_merge`).
+    /// Whether a PG is about to be merged, as source or as target (`pg_pool_t::is_pending_merge`).
     func isMerging(_ pg: PGID) -> Bool {
         guard pgNumPending < pgNum else { return false }
         if pg.seed >= pgNumPending { return true }
-        // The parent of each group that goes.
+        // The targets are the parents of the PGs that disappear.
         return (pgNumPending..<pgNum).contains { seed in
             Self.parent(ofSeed: seed, oldCount: pgNumPending) == pg.seed
         }
     }
 
-    /// The group that a seed falls into when there are only `oldCount`.
+    /// The PG that a seed falls into when there are only `oldCount`.
     private static func parent(ofSeed seed: UInt32, oldCount: UInt32) -> UInt32 {
         guard oldCount > 1 else { return 0 }
         return stableMod(seed, oldCount, UInt32.max >> UInt32((oldCount - 1).leadingZeroBitCount))

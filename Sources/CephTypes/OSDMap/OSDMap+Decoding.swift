@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-// Reading an OSD map, `OSDMap::decode` in src/osd/OSDMap.cc. An envelope around two: what clients need, and
-// what OSDs need besides; then the checksum of all that is before and after it.
+// Reading an OSD map, `OSDMap::decode` in src/osd/OSDMap.cc. An outer envelope holds one section for clients, one for
+// OSDs, and a checksum of all bytes before and after it.
 
 extension OSDMap: CephDecodable {
     public init(from decoder: inout CephDecoder) throws {
@@ -112,7 +112,7 @@ extension OSDMap: CephDecodable {
     }
 }
 
-/// What newer releases have at the ends of the three envelopes of a map or an incremental.
+/// The unknown fields that newer releases append to each of the three envelopes of a map or an incremental.
 struct OSDMapTails: Hashable, Sendable {
     var whole = UnknownTail.none
     var client = UnknownTail.none
@@ -123,7 +123,7 @@ struct OSDMapTails: Hashable, Sendable {
 private struct PartEnd: TailKeeping { var unknownTail = UnknownTail.none }
 
 extension CephDecoder {
-    /// Reads an envelope within a map, and gives what a newer writer has at its end.
+    /// Reads an envelope within a map, and returns the unknown fields at its end.
     mutating func part(
         upTo known: UInt8, named name: String, _ body: (UInt8, inout CephDecoder) throws -> Void
     ) throws -> UnknownTail {
@@ -135,7 +135,7 @@ extension CephDecoder {
 }
 
 extension OSDMapFlags {
-    /// What follows from the release that the OSDs must have, since the release is kept as such.
+    /// Sets the flags implied by the required OSD release.
     mutating func setRequirements(of release: CephRelease) {
         if release >= .nautilus { insert(.pgLogHardLimit) }
         if release >= .luminous {
@@ -144,7 +144,7 @@ extension OSDMapFlags {
         }
     }
 
-    /// The release that the flags of old ask for; luminous's gives way to what it stands for.
+    /// The release that the legacy flags require. The luminous flag is replaced by the flags that it implies.
     mutating func takeLegacyRequirement() -> CephRelease {
         if contains(.requireLuminous) {
             subtract(.legacyRequire)
@@ -176,7 +176,7 @@ extension CephDecoder {
         }
     }
 
-    /// Sets of OSDs by placement group.
+    /// Sets of OSDs by PG.
     mutating func osdSets() throws -> CephMap<PGID, [Int32]> {
         var sets: [(key: PGID, value: [Int32])] = []
         for _ in 0..<(try count(minimumSize: PGID.encodedSize + 4)) {

@@ -1,11 +1,11 @@
 import CephEncoding
 
-// Which OSDs are down that should be up, and where whole hosts, racks and so on are down with all they have.
+// Health checks for OSDs that are down but in, and for hosts, racks and other buckets that are entirely down.
 
 extension OSDMap {
-    /// Adds `OSD_DOWN`, `OSD_HOST_DOWN` and its kin, and `OSD_ORPHAN`.
+    /// Adds `OSD_DOWN`, `OSD_HOST_DOWN` and similar checks, and `OSD_ORPHAN`.
     func addDownChecks(to checks: inout HealthCheckMap) {
-        // Whoever was never up is not missed.
+        // An OSD that has never been up is not reported.
         let down = osdNumbers.filter {
             exists($0) && isIn($0) && !isUp($0) && !state(of: $0).contains(.new)
         }
@@ -28,7 +28,7 @@ extension OSDMap {
 
     /// Whether no OSD below an item is up (`OSDMap::subtree_is_down`); a bucket with nothing below it is down.
     public func isSubtreeDown(_ item: Int32) -> Bool {
-        // A hostile hierarchy may go in circles: each item is looked at once.
+        // A hostile hierarchy may have cycles, so each item is visited once.
         crush.subtree(of: item).allSatisfy { $0 < 0 || isDown($0) }
     }
 }
@@ -63,7 +63,7 @@ public struct DownSubtrees {
         return false
     }
 
-    /// Goes up from an OSD that is down, as far as everything is.
+    /// Walks up from a down OSD for as long as the whole bucket is down.
     fileprivate mutating func climb(from osd: Int32) {
         var current = osd
         for _ in 0...map.crush.buckets.count {
@@ -109,7 +109,7 @@ public struct DownSubtrees {
         }
     }
 
-    /// Buckets that hold each other in several ways count their OSDs again and again.
+    /// Adds without overflow: buckets that are linked in several ways count their OSDs repeatedly.
     private static func sum(_ left: Int, _ right: Int) -> Int {
         let (sum, overflow) = left.addingReportingOverflow(right)
         return overflow ? .max : sum

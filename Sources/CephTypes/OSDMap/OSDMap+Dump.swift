@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension OSDMap: CephDumpable {
-    /// As `OSDMap::dump`: what `osdmaptool --dump json` and `ceph osd dump` show.
+    /// The output of `osdmaptool --dump json` and `ceph osd dump` (`OSDMap::dump`).
     public func dump(to formatter: inout CephFormatter) {
         dumpHead(to: &formatter)
         dumpPools(to: &formatter)

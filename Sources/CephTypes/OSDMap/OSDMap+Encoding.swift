@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 
 extension OSDMap: CephEncodable {
-    /// Writes the map for a peer with `encoder.features`. Monitors write with no more than
-    /// ``encodingFeatures``, so that all programs come to the same bytes and checksum.
+    /// Writes the map for a peer with `encoder.features`. Monitors write with no more than ``encodingFeatures``, so
+    /// that all programs produce the same bytes and checksum.
     public func encode(into encoder: inout CephEncoder) {
         let given = encoder.features
-        // No other feature changes a map: its CRUSH map has the form that all of its readers know.
+        // No other feature changes a map: its CRUSH map uses the encoding that all of its readers know.
         encoder.features.formIntersection(Self.significantFeatures)
         var writer = OSDMapWriter()
         _ = encodeWithCRC(into: &encoder, &writer)
         encoder.features = given
     }
 
-    /// The map's bytes for these features, and the checksum that they carry (nil for the oldest forms).
+    /// The map's bytes for these features, and the checksum that they carry (nil for the oldest encodings).
     /// - Parameter features: some of ``encodingFeatures``.
     public func encodedWithCRC(features: CephFeatures) -> (bytes: ByteBuffer, crc: UInt32?) {
         var writer = OSDMapWriter()
@@ -93,7 +93,7 @@ extension OSDMap: CephEncodable {
     }
 
     func osdPartVersion(for features: CephFeatures) -> UInt8 {
-        // The latest fields are written for everyone, but only where there is something to say.
+        // The newest fields are written for every reader, but only if they are set.
         if allowCrimson || tails.osd.version(after: 12) > 12 { return 12 }
         if !rangeBlocklist.isEmpty { return 11 }
         if stretchModeEnabled { return 10 }
@@ -148,7 +148,7 @@ extension OSDMap: CephRecord {
 }
 
 extension CephEncoder {
-    /// Whether the reader knows which OSDs lead by decree. At the level of 16.2 the feature means something else.
+    /// Whether the reader supports `pg_upmap_primaries`. In 16.2 the feature bit means something else.
     var writesUpmapPrimaries: Bool { features.contains(.serverReef) && level >= .reef }
 
     /// Writes version 8 of the outer envelope of OSD maps and incrementals: `front`, the checksum of all

@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension OSDMap {
-    /// What a program of that type must understand to use this map (`OSDMap::get_features`), and the mask
-    /// of all features that the answer can have.
+    /// The features that a program of this type needs in order to use the map (`OSDMap::get_features`), and the mask of
+    /// all features that the result can have.
     public func requiredFeatures(of type: EntityType) -> (features: CephFeatures, mask: CephFeatures) {
         var features = crush.requiredFeatures
         var mask = CephFeatures.crush
@@ -32,7 +32,7 @@ extension OSDMap {
                 mask.formUnion(.stretchMode)
             }
         }
-        // Signatures of the second form: from everyone, or at least from OSDs of which we know that they can.
+        // Require cephx v2 signatures from all peers, or at least from OSDs that are known to support them.
         if requireMinCompatClient >= .nautilus || (requireOSDRelease >= .nautilus && type == .osd) {
             features.formUnion(.cephxV2)
         }
@@ -60,8 +60,8 @@ extension OSDMap {
         .serverTentacle,
     ]
 
-    /// What the monitors write this map with, by the release that its OSDs must have: every program that
-    /// holds the map writes the same bytes then (`get_encoding_features`).
+    /// The features with which monitors encode this map. They follow from the required OSD release, so that every
+    /// program produces the same bytes (`get_encoding_features`).
     public var encodingFeatures: CephFeatures {
         // Features share bits, of which only the first says which release it is.
         func bit(_ number: UInt64) -> CephFeatures { CephFeatures(rawValue: 1 << number) }
@@ -77,15 +77,15 @@ extension OSDMap {
         return features
     }
 
-    /// The rule that places a pool's groups: the one with its number. Before quincy it is the first with that set,
-    /// the pool's type, and sizes that include the pool's.
+    /// The rule that places a pool's PGs: the one with its number. Before quincy it is the first with that set, the
+    /// pool's type, and sizes that include the pool's.
     public func ruleNumber(of pool: PGPool) -> Int? {
         let number = Int(pool.crushRule)
         guard requireOSDRelease < .quincy else { return crush.rule(number) == nil ? nil : number }
         return crush.findRule(ruleset: number, type: pool.type, size: Int(pool.size))
     }
 
-    /// The features that all OSDs have that are up; none where no OSD is.
+    /// The features common to all OSDs that are up; empty if no OSD is up.
     public var upOSDFeatures: CephFeatures {
         let all = osdNumbers.lazy.filter(isUp).map { osdXInfos.element($0, default: OSDXInfo()).features }
             .filter { $0 != 0 }

@@ -1,7 +1,8 @@
 import CephEncoding
 
 extension OSDMap {
-    /// Pools of which an OSD is too full (`OSDMap::get_full_pools`): each pool of the worst kind only.
+    /// The pools with a full, backfillfull or nearfull OSD (`OSDMap::get_full_pools`). Each pool is listed only under
+    /// its worst state.
     public func fullPools() -> (full: Set<Int64>, backfillFull: Set<Int64>, nearFull: Set<Int64>) {
         let states: OSDState = [.full, .backfillFull, .nearFull]
         let bad = osdNumbers.filter { exists($0) && !state(of: $0).isDisjoint(with: states) }
@@ -30,7 +31,7 @@ extension OSDMap {
         return []
     }
 
-    /// OSDs that are up and in and too full, by the worst of it (`OSDMap::get_full_osd_counts`).
+    /// OSDs that are up and in and too full, by their worst state (`OSDMap::get_full_osd_counts`).
     public var fullOSDs: (full: [Int32], backfillFull: [Int32], nearFull: [Int32]) {
         let used = osdNumbers.filter { exists($0) && isUp($0) && isIn($0) }
         func of(_ kind: OSDState) -> [Int32] { used.filter { worst(state(of: $0)) == kind } }
@@ -39,8 +40,7 @@ extension OSDMap {
 }
 
 extension OSDMap.Incremental {
-    /// Gives pools the flags that their OSDs call for, and takes back those that they no longer do. A pool
-    /// that is out of its quota stays full.
+    /// Sets and clears the pools' fullness flags according to their OSDs. A pool that has reached its quota stays full.
     /// - Parameter next: the map that this incremental makes as it is now.
     public mutating func updateFullFlags(next: OSDMap) {
         let kinds: PGPool.Flags = [.full, .backfillFull, .nearFull]

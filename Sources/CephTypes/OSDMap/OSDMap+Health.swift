@@ -30,7 +30,7 @@ extension OSDMap {
         public init() {}
     }
 
-    /// What is wrong with the map, as the monitors report it (`OSDMap::check_health`).
+    /// The map's health checks, as the monitors report it (`OSDMap::check_health`).
     public func healthChecks(_ options: HealthOptions = HealthOptions()) -> HealthCheckMap {
         var checks = HealthCheckMap()
         addDownChecks(to: &checks)
@@ -48,7 +48,7 @@ extension OSDMap {
 
     private func name(of pool: Int64) -> String { poolNames[pool] ?? "<unknown>" }
 
-    /// `[noscrub]` flags of single pools: told, but nothing to be worried by.
+    /// Reports the scrub flags of single pools, as information only.
     private func addScrubFlagChecks(to checks: inout HealthCheckMap) {
         var detail: [String] = []
         var flagNames: Set<String> = []
@@ -65,7 +65,7 @@ extension OSDMap {
             "POOL_SCRUB_FLAGS", .ok, "Some pool(s) have the \(list) flag(s) set", count: 0, detail: detail)
     }
 
-    /// The ratios must rise; what is out of order OSDs raise themselves.
+    /// Checks that the full ratios ascend. OSDs raise a ratio that is out of order themselves.
     private func addRatioChecks(_ options: HealthOptions, to checks: inout HealthCheckMap) {
         func text(_ ratio: Float) -> String { CephNumber.general(Double(ratio)) }
         let failsafe =
@@ -105,7 +105,7 @@ extension OSDMap {
         }
     }
 
-    /// Flags of the map that keep it from healing.
+    /// The map flags that raise a health warning.
     private static let worrying: OSDMapFlags = [
         .pauseRead, .pauseWrite, .pauseRecovery, .noUp, .noDown, .noIn, .noOut, .noBackfill,
         .noRecover, .noScrub, .noDeepScrub, .noTierAgent, .noSnapTrim, .noRebalance,
@@ -114,7 +114,7 @@ extension OSDMap {
     private func addFlagChecks(to checks: inout HealthCheckMap) {
         let names = flags.intersection(Self.worrying).names
         if !names.isEmpty {
-            // Ceph counts letters, so that a mute ends when flags come.
+            // Ceph uses the text's length as the count, so that a mute ends when flags are added.
             checks.add(
                 "OSDMAP_FLAGS", .warning, "\(names) flag(s) set", count: Int64(names.utf8.count))
         }
@@ -174,8 +174,8 @@ extension OSDMap {
         checks.add("OSD_UPGRADE_FINISHED", .warning, text, count: 0, detail: [text])
     }
 
-    /// The newest release that all OSDs have which are up, if the map does not require it yet. One of 16.2 has reef's bit
-    /// too: a release is reached with all before it.
+    /// The newest release that all up OSDs support, if the map does not require it yet. A 16.2 OSD has reef's bit too,
+    /// so a release counts only together with all earlier ones.
     private func releaseToRequire(upTo level: CephRelease) -> CephRelease? {
         let features = upOSDFeatures
         let releases: [(bit: CephFeatures, release: CephRelease)] = [
@@ -189,7 +189,8 @@ extension OSDMap {
         return requireOSDRelease < newest ? newest : nil
     }
 
-    /// OSDs of 18 and later can't start on FileStore: who reads this makes them anew before the upgrade.
+    /// Warns of FileStore OSDs, which must be redeployed before an upgrade because releases from 18 cannot start on
+    /// them.
     private func addFileStoreCheck(_ options: HealthOptions, to checks: inout HealthCheckMap) {
         let count = options.fileStoreOSDs.count
         guard count > 0 else { return }
@@ -202,11 +203,11 @@ extension OSDMap {
             ])
     }
 
-    /// OSDs that clients may not reach, because they listen outside of the network that was named for them.
+    /// Warns of OSDs whose addresses are outside `public_network`, which clients may be unable to reach.
     private func addNetworkCheck(_ options: HealthOptions, to checks: inout HealthCheckMap) {
         let words = options.publicNetwork.split { ", ;\t\n".contains($0) }
         let networks = words.compactMap { NetworkRange($0) }
-        // Of a network that can't be read nobody knows who is in it.
+        // Skip the check if any network cannot be parsed.
         guard options.level >= .reef, !words.isEmpty, networks.count == words.count else { return }
         let unreachable = osdNumbers.filter { osd in
             let addresses = clientAddresses.element(osd, default: EntityAddressVector()).addresses
@@ -285,7 +286,7 @@ extension OSDMap {
 }
 
 extension PGPool {
-    /// Whether its cache mode goes by hit sets.
+    /// Whether the pool's cache mode uses hit sets.
     var needsHitSet: Bool {
         switch CacheMode(rawValue: cacheMode) {
         case .writeback, .readforward, .readproxy: true

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension OSDMap {
-    /// The map as text, as a release's `OSDMap::print` has it (`osdmaptool --print`). The monitor's answer to
+    /// The map as text, as a release's `OSDMap::print` has it (`osdmaptool --print`). The monitor's reply to
     /// `ceph osd dump` is the same without the empty lines.
     public func printed(at level: CephRelease = .pacific) -> String {
         var lines = ["epoch \(epoch)", "fsid \(fsid)", "created \(created)", "modified \(modified)"]
@@ -34,7 +34,7 @@ extension OSDMap {
         return lines.joined(separator: "\n")
     }
 
-    /// A line a pool, and one each for its snapshots and what is being removed of them.
+    /// One line per pool, plus lines for its snapshots and its snapshot removal queue.
     public func printedPools(at level: CephRelease = .pacific) -> [String] {
         let mapper = level >= .reef ? PGMapper(self) : nil
         var lines: [String] = []

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension OSDMap {
-    /// How many groups are not where CRUSH puts them, as `ceph osd stat` counts them.
+    /// The number of remapped PGs, as `ceph osd stat` counts them.
     public var remappedPGCount: Int { pgTemp.count }
 
     /// The fields of `ceph osd stat -f json` (`OSDMap::print_summary`).
@@ -17,7 +17,7 @@ extension OSDMap {
 
     /// `4 osds: 1 up (since 27m), 2 in (since 31m); epoch: e70; 24 remapped pgs` and a line of flags, as
     /// `ceph osd stat` and, without the epoch, `ceph status` show it.
-    /// - Parameter prefix: stands before the line of flags.
+    /// - Parameter prefix: the text before the line of flags.
     public func summaryText(at now: UTime, prefix: String = "", withEpoch: Bool) -> String {
         func since(_ time: UTime) -> String {
             time.isZero ? "" : " (since \(now.minus(time).roughly))"

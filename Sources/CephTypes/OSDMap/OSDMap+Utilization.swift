@@ -1,23 +1,23 @@
 import CephEncoding
 
 extension OSDMap {
-    /// How evenly groups lie on the OSDs that are up and in (`OSDMap::summarize_mapping_stats`).
+    /// How evenly PGs are distributed over the OSDs that are up and in (`OSDMap::summarize_mapping_stats`).
     public struct Utilization: Sendable, Equatable {
         public struct Extreme: Sendable, Equatable {
             public var osd: Int32
             public var pgs: UInt32
         }
 
-        /// Places of groups for each OSD.
+        /// The average number of PG replicas per OSD.
         public var average: Float
         public var deviation: Float
-        /// What chance would give.
+        /// The deviation expected from a random distribution.
         public var expectedDeviation: Float
         public var least: Extreme
         public var most: Extreme
     }
 
-    /// Nil where no OSD is up and in.
+    /// The PG distribution; nil if no OSD is up and in.
     public var utilization: Utilization? {
         let used = osdNumbers.filter { isUp($0) && isIn($0) }
         guard let first = used.first else { return nil }
@@ -39,7 +39,7 @@ extension OSDMap {
             least: least, most: most)
     }
 
-    /// Groups by OSD, and how many places the groups of all pools have.
+    /// The number of PGs on each OSD, and the total number of PG replicas in all pools.
     private var pgPlaces: (counts: [UInt32], places: UInt64) {
         var counts = [UInt32](repeating: 0, count: osdNumbers.count)
         var places: UInt64 = 0
@@ -68,7 +68,7 @@ extension OSDMap.Utilization: CephDumpable {
         formatter.int("max_osd_pgs", most.pgs)
     }
 
-    /// As `ceph osd utilization` prints it.
+    /// The output of `ceph osd utilization`.
     public var text: String {
         func number(_ value: Float) -> String { CephNumber.general(Double(value)) }
         func extreme(_ name: String, _ extreme: Extreme) -> String {

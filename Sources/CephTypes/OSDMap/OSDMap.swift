@@ -1,9 +1,8 @@
 import CephEncoding
 
-/// The OSD map (src/osd/OSDMap.h): which OSDs there are and how they do, the pools, and all that decides
-/// which OSDs have which placement group.
+/// The OSD map (src/osd/OSDMap.h): the OSDs and their states, the pools, and everything that maps PGs to OSDs.
 ///
-/// What there is of each OSD stands in arrays with ``maxOSD`` elements, by its number.
+/// Per-OSD data is kept in arrays of ``maxOSD`` elements, indexed by OSD id.
 public struct OSDMap: Equatable, Sendable {
     public var fsid = CephUUID.zero
     public var epoch: UInt32 = 0
@@ -22,9 +21,9 @@ public struct OSDMap: Equatable, Sendable {
     /// One more than the highest number that an OSD may have.
     public internal(set) var maxOSD: Int32 = 0
     public var osdStates: [OSDState] = []
-    /// 16.16 fixed point.
+    /// The OSDs' weights in 16.16 fixed point.
     public var osdWeights: [UInt32] = []
-    /// 16.16 fixed point; empty where all have the default.
+    /// The primary affinities in 16.16 fixed point; empty if all have the default.
     public var osdPrimaryAffinities: [UInt32] = []
     public var osdInfos: [OSDInfo] = []
     public var osdXInfos: [OSDXInfo] = []
@@ -40,13 +39,13 @@ public struct OSDMap: Equatable, Sendable {
     public var crushNodeFlags: CephMap<Int32, OSDState> = [:]
     public var deviceClassFlags: CephMap<Int32, OSDState> = [:]
 
-    /// Where groups are while they should be elsewhere.
+    /// The temporary acting sets and primaries of PGs.
     public var pgTemp: CephMap<PGID, [Int32]> = [:]
     public var primaryTemp: CephMap<PGID, Int32> = [:]
-    /// Where groups shall be other than CRUSH puts them: whole sets, and single replacements (from, to).
+    /// The upmaps, which override CRUSH: whole sets, and single replacements (from, to).
     public var pgUpmap: CephMap<PGID, [Int32]> = [:]
     public var pgUpmapItems: CephMap<PGID, [Pair<Int32, Int32>]> = [:]
-    /// What reef added: which OSD of its set leads a group.
+    /// The primary chosen for a PG from among its OSDs. Added in reef.
     public var pgUpmapPrimaries: CephMap<PGID, Int32> = [:]
 
     public var blocklist = AddressTable()
@@ -71,33 +70,32 @@ public struct OSDMap: Equatable, Sendable {
     public var degradedStretchMode: UInt32 = 0
     public var recoveringStretchMode: UInt32 = 0
     public var stretchModeBucket: Int32 = 0
-    /// What reef added.
+    /// Whether crimson OSDs may boot. Added in reef.
     public var allowCrimson = false
 
-    /// Its incrementals are of 18.2.0 or a little later, which wrote ``pgUpmapPrimaries`` for every reader, before
-    /// there was a feature for it.
+    /// Whether the incrementals come from 18.2.0 or a little later, which wrote ``pgUpmapPrimaries`` for every reader,
+    /// before there was a feature for it.
     var writesPrimariesForAll = false
-    /// What newer releases have after the fields known here.
+    /// The unknown fields that newer releases append.
     var tails = OSDMapTails()
 
     /// The checksum that the encoding carried, or nil: encodings before hammer have none.
     public var crc: UInt32?
-    /// Whether the encoding's own checksum was right; nil where it had none. Ceph refuses a map of which
-    /// it is wrong.
+    /// Whether the encoding's own checksum was right; nil where it had none. Ceph refuses a map with a wrong checksum.
     public internal(set) var verifiedCRC: Bool?
 
     public init() {}
 }
 
 extension OSDMap {
-    /// The numbers that have a place in the arrays.
+    /// The OSD ids that the arrays cover.
     public var osdNumbers: Range<Int32> { 0..<Int32(clamping: min(Int(max(maxOSD, 0)), osdStates.count)) }
 
-    /// More OSDs than this an incremental may not ask for: room is made for all of them at once. Monitors
-    /// let no one ask for more than 10,000 unless `mon_max_osd` says otherwise.
+    /// The highest ``maxOSD`` that an incremental may set, because memory is allocated for all ids at once. Monitors
+    /// allow at most 10,000 unless `mon_max_osd` is raised.
     public static let osdLimit: Int32 = 1 << 18
 
-    /// Makes room for OSDs below `count`, and forgets those from it on; at most ``osdLimit``.
+    /// Resizes the per-OSD arrays to `count` entries, at most ``osdLimit``.
     public mutating func setMaxOSD(_ count: Int32) {
         let count = min(max(count, 0), Self.osdLimit)
         func resize<T>(_ array: inout [T], _ filler: T) {
@@ -129,12 +127,12 @@ extension OSDMap {
     public func isIn(_ osd: Int32) -> Bool { !isOut(osd) }
     public func isDestroyed(_ osd: Int32) -> Bool { state(of: osd).isSuperset(of: [.exists, .destroyed]) }
 
-    /// 16.16 fixed point.
+    /// An OSD's weight in 16.16 fixed point.
     public func weight(of osd: Int32) -> UInt32 {
         osd >= 0 && osd < osdWeights.count ? osdWeights[Int(osd)] : OSDWeight.out
     }
 
-    /// 16.16 fixed point.
+    /// An OSD's primary affinity in 16.16 fixed point.
     public func primaryAffinity(of osd: Int32) -> UInt32 {
         osd >= 0 && osd < osdPrimaryAffinities.count
             ? osdPrimaryAffinities[Int(osd)] : OSDWeight.defaultPrimaryAffinity
@@ -152,12 +150,12 @@ extension OSDMap {
     public var upOSDCount: Int { osdNumbers.count(where: isUp) }
     public var inOSDCount: Int { osdNumbers.count(where: isIn) }
 
-    /// The name of the snapshot that this very epoch is, or nothing.
+    /// The name of the cluster snapshot taken in this epoch; empty if there is none.
     public var currentClusterSnapshot: String { clusterSnapshotEpoch == epoch ? clusterSnapshot : "" }
 
     /// The pool with that name.
     public func pool(named name: String) -> Int64? {
-        // Where two have it, Ceph's index has the later one.
+        // If two pools share a name, Ceph's index keeps the later one.
         poolNames.elements.last { $0.value == name }?.key
     }
 }

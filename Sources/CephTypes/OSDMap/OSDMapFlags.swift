@@ -31,9 +31,9 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
     public static let pgLogHardLimit = OSDMapFlags(rawValue: 1 << 22)
     public static let noAutoscale = OSDMapFlags(rawValue: 1 << 23)
 
-    /// What said before luminous which release the OSDs must have.
+    /// The flags that expressed the required OSD release before luminous.
     public static let legacyRequire: OSDMapFlags = [.requireJewel, .requireKraken, .requireLuminous]
-    /// What `ceph status` does not show.
+    /// The flags that `ceph status` does not show.
     public static let semiHidden: OSDMapFlags = [
         .requireJewel, .requireKraken, .requireLuminous, .recoveryDeletes, .sortBitwise, .purgedSnapDirs,
         .pgLogHardLimit,

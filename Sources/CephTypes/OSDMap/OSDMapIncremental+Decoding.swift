@@ -69,7 +69,7 @@ extension OSDMap.Incremental: CephDecodable {
         if version >= 9 {
             newPGUpmapPrimary = try body.decode("new_pg_upmap_primary")
             oldPGUpmapPrimary = try body.decode("old_pg_upmap_primary")
-            // Until the features are known, which come later.
+            // This is provisional until the features, which come later, are decoded.
             writesPrimariesForAll = true
         }
     }
@@ -179,7 +179,7 @@ extension OSDMap.Incremental: CephDecodable {
         newPGTemp = try decoder.field("new_pg_temp") {
             version < 6 ? try $0.legacyOSDSets() : try $0.osdSets()
         }
-        // Clients got no more than this.
+        // The encoding for clients ends here.
         if version == 5 && decoder.remaining == 0 { return }
         try decodeClassicExtension(version, &decoder)
     }

@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 
 extension OSDMap.Incremental: CephDumpable {
-    /// As `OSDMap::Incremental::dump`.
+    /// The output of `OSDMap::Incremental::dump`.
     public func dump(to formatter: inout CephFormatter) {
         dumpHead(to: &formatter)
         dumpBuffers(to: &formatter)
@@ -169,7 +169,7 @@ extension OSDMap.Incremental: CephDumpable {
     }
 }
 
-// What maps and incrementals show alike.
+// Dump helpers shared by maps and incrementals.
 extension CephFormatter {
     mutating func dumpProfiles(_ profiles: CephMap<String, CephMap<String, String>>) {
         object("erasure_code_profiles") { all in
@@ -232,7 +232,7 @@ extension CephFormatter {
         }
     }
 
-    /// Ceph forgot the section of each element: group and OSD take turns.
+    /// Ceph omits the section around each element, so PGs and OSDs alternate.
     mutating func dumpPrimaryTemp(_ primaries: CephMap<PGID, Int32>) {
         array("primary_temp") { list in
             for (pg, osd) in primaries {

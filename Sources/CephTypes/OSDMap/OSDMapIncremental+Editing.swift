@@ -13,14 +13,14 @@ extension OSDMap.Incremental {
         newPools[number] = pool
     }
 
-    /// What is known of an OSD, with pending changes, to be changed further.
+    /// Changes an OSD's extended info on top of the pending changes.
     public mutating func withXInfo(of osd: Int32, in map: OSDMap, _ body: (inout OSDXInfo) -> Void) {
         var info = newXInfo[osd] ?? map.osdXInfos.element(osd, default: OSDXInfo())
         body(&info)
         newXInfo[osd] = info
     }
 
-    /// Turns bits over that are not to be turned over yet (`pending_osd_state_set`).
+    /// Marks state bits to be toggled, unless they are already pending (`pending_osd_state_set`).
     /// - Returns: whether that changed something.
     @discardableResult
     public mutating func setPendingState(_ osd: Int32, _ bits: OSDState) -> Bool {
@@ -52,7 +52,7 @@ extension OSDMap.Incremental {
     /// The OSD that will get a UUID.
     public func osd(withUUID uuid: CephUUID) -> Int32? { newUUID.first { $0.value == uuid }?.key }
 
-    /// Whether a profile will come, so that who needs it has to wait.
+    /// Whether a profile is pending, so that commands that need it must wait.
     public func addsProfile(_ name: String) -> Bool { newErasureCodeProfiles.contains(name) }
 
     /// Sets a profile, and takes back its removal.
@@ -60,8 +60,8 @@ extension OSDMap.Incremental {
         newErasureCodeProfiles[name] = profile
     }
 
-    /// What tiers take over from changed pools that they are tiers of: snapshots and applications
-    /// (`propagate_base_properties_to_tiers`). A pool that no longer exists has no tiers.
+    /// Copies snapshots and applications from changed base pools to their tiers (`propagate_base_properties_to_tiers`).
+    /// A pool that no longer exists has no tiers.
     public mutating func propagateToTiers(of map: OSDMap) {
         for (number, base) in newPools {
             for tier in base.tiers {
@@ -95,6 +95,6 @@ extension OSDMap {
         osdNumbers.first { exists($0) && osdUUIDs.element($0, default: .zero) == uuid }
     }
 
-    /// Whether a group is one that its pool has.
+    /// Whether a PG exists in its pool.
     public func pgExists(_ pg: PGID) -> Bool { pools[pg.pool].map { pg.seed < $0.pgNum } ?? false }
 }

@@ -11,8 +11,8 @@ extension OSDMap.Incremental: CephEncodable {
         encoder.features = given
     }
 
-    /// The incremental's bytes for exactly these features, which they name, and the checksum that they
-    /// carry (nil for the oldest forms).
+    /// The incremental's bytes for exactly these features, which they name, and the checksum that they carry (nil for
+    /// the oldest encodings).
     public func encodedWithCRC(features: CephFeatures) -> (bytes: ByteBuffer, crc: UInt32?) {
         var encoder = CephEncoder(features: features, level: .newest)
         let crc = encodeWithCRC(into: &encoder)
@@ -83,7 +83,7 @@ extension OSDMap.Incremental: CephEncodable {
     }
 
     private func osdPartVersion(for features: CephFeatures) -> UInt8 {
-        // The latest fields are written for everyone, but only where there is something to say.
+        // The newest fields are written for every reader, but only if they are set.
         if mutateAllowCrimson != 0 || tails.osd.version(after: 12) > 12 { return 12 }
         if !newRangeBlocklist.isEmpty || !oldRangeBlocklist.isEmpty { return 11 }
         if changeStretchMode { return 10 }
@@ -189,7 +189,8 @@ extension OSDMap.Incremental: CephRecord {
 }
 
 extension CephEncoder {
-    /// States as u8; OSDs of which only bits beyond those change are left out, for no bits mean ``OSDState/up``.
+    /// Encodes states as u8. OSDs with changes only in higher bits are omitted, because an empty state means
+    /// ``OSDState/up``.
     fileprivate mutating func narrowStates(_ states: CephMap<Int32, OSDState>) {
         let narrow = states.compactMap { osd, state in
             let bits = UInt8(truncatingIfNeeded: state.rawValue)

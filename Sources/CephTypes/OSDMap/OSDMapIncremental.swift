@@ -2,13 +2,12 @@ import CephEncoding
 import NIOCore
 
 extension OSDMap {
-    /// `OSDMap::Incremental`: what turns one epoch's map into the next one's (src/osd/OSDMap.h).
+    /// `OSDMap::Incremental`: the changes from one epoch's map to the next (src/osd/OSDMap.h).
     public struct Incremental: Equatable, Sendable {
-        /// The features that it was written with, and that the map which it makes is written with. None
-        /// where nobody has written it yet.
+        /// The features with which the incremental and its resulting map are encoded; empty until it is first encoded.
         public var encodeFeatures: CephFeatures = []
         public var fsid = CephUUID.zero
-        /// The epoch that it makes.
+        /// The epoch of the resulting map.
         public var epoch: UInt32 = 0
         public var modified = UTime.zero
         /// -1 for no change, as in the next two.
@@ -16,9 +15,9 @@ extension OSDMap {
         public var newFlags: Int32 = -1
         public var newMaxOSD: Int32 = -1
 
-        /// A whole map in place of all that follows; rare.
+        /// A full map that replaces all following fields. Rarely used.
         public var fullMap = ByteBuffer()
-        /// A new CRUSH map, as it is written.
+        /// A new CRUSH map, encoded.
         public var crush = ByteBuffer()
 
         public var newPools: CephMap<Int64, PGPool> = [:]
@@ -32,7 +31,7 @@ extension OSDMap {
         public var newUpCluster: CephMap<Int32, EntityAddressVector> = [:]
         public var newHeartbeatBackUp: CephMap<Int32, EntityAddressVector> = [:]
         public var newHeartbeatFrontUp: CephMap<Int32, EntityAddressVector> = [:]
-        /// Bits to turn over; no bits at all mean ``OSDState/up``.
+        /// The state bits to toggle; an empty value means ``OSDState/up``.
         public var newState: CephMap<Int32, OSDState> = [:]
         public var newWeight: CephMap<Int32, UInt32> = [:]
         public var newPrimaryAffinity: CephMap<Int32, UInt32> = [:]
@@ -50,7 +49,7 @@ extension OSDMap {
         public var oldPGUpmap: CephSet<PGID> = []
         public var newPGUpmapItems: CephMap<PGID, [Pair<Int32, Int32>]> = [:]
         public var oldPGUpmapItems: CephSet<PGID> = []
-        /// What reef added.
+        /// Changes to `pg_upmap_primaries`. Added in reef.
         public var newPGUpmapPrimary: CephMap<PGID, Int32> = [:]
         public var oldPGUpmapPrimary: CephSet<PGID> = []
 
@@ -71,23 +70,23 @@ extension OSDMap {
         public var newBackfillFullRatio: Float = -1
         public var newRequireMinCompatClient = CephRelease.unchanged
         public var newRequireOSDRelease = CephRelease.unchanged
-        /// No bits take the flags away.
+        /// New flags for CRUSH nodes and device classes; an empty value clears them.
         public var newCrushNodeFlags: CephMap<Int32, OSDState> = [:]
         public var newDeviceClassFlags: CephMap<Int32, OSDState> = [:]
 
-        /// Whether the five that follow mean something.
+        /// Whether the five stretch mode fields that follow are valid.
         public var changeStretchMode = false
         public var newStretchBucketCount: UInt32 = 0
         public var newDegradedStretchMode: UInt32 = 0
         public var newRecoveringStretchMode: UInt32 = 0
         public var newStretchModeBucket: Int32 = 0
         public var stretchModeEnabled = false
-        /// What reef added: 0 leaves as it is, 1 sets, 2 clears.
+        /// The change to `allow_crimson`, added in reef: 0 keeps it, 1 sets it, 2 clears it.
         public var mutateAllowCrimson: UInt8 = 0
 
         /// See ``OSDMap/writesPrimariesForAll``.
         var writesPrimariesForAll = false
-        /// What newer releases have after the fields known here.
+        /// The unknown fields that newer releases append.
         var tails = OSDMapTails()
 
         /// The checksum that the encoding carried, and that of the full map that this one makes; nil where

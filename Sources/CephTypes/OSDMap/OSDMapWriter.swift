@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// Writes one epoch's map after the other. In a large cluster a map has megabytes, and an epoch changes few of them: what is
-/// as it was in the last map is copied from there.
+/// Encodes the maps of successive epochs. A large cluster's map has megabytes and an epoch changes little, so unchanged
+/// parts are copied from the previous encoding.
 public struct OSDMapWriter {
     private struct Form: Equatable {
         var features: CephFeatures
@@ -12,7 +12,7 @@ public struct OSDMapWriter {
     private var last: OSDMap?
     private var form: Form?
     private var bytes = ByteBuffer()
-    /// Where the large parts are.
+    /// The byte ranges of the large parts.
     private var places: [PartialKeyPath<OSDMap>: Range<Int>] = [:]
 
     public init() {}
@@ -46,7 +46,8 @@ public struct OSDMapWriter {
 }
 
 extension OSDMap {
-    /// This map without the large parts that `other` has as well. Where `other` can be read, and this, the whole map can.
+    /// This map without the large parts that it shares with `other`. If both `other` and the result can be decoded, so
+    /// can the whole map.
     public func withoutParts(of other: OSDMap) -> OSDMap {
         var rest = self
         func drop<Part: Equatable>(_ part: WritableKeyPath<OSDMap, Part>, _ nothing: Part) {

@@ -5,9 +5,9 @@ public struct OSDState: OptionSet, Hashable, Sendable {
 
     public static let exists = OSDState(rawValue: 1 << 0)
     public static let up = OSDState(rawValue: 1 << 1)
-    /// It was marked out by the monitors themselves.
+    /// The monitors marked the OSD out automatically.
     public static let autoOut = OSDState(rawValue: 1 << 2)
-    /// It never was in.
+    /// The OSD has never been in.
     public static let new = OSDState(rawValue: 1 << 3)
     public static let full = OSDState(rawValue: 1 << 4)
     public static let nearFull = OSDState(rawValue: 1 << 5)

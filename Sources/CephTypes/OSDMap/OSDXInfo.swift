@@ -1,19 +1,19 @@
 import CephEncoding
 
-/// `osd_xinfo_t`: more of an OSD (src/osd/OSDMap.h).
+/// `osd_xinfo_t`: extended information about an OSD (src/osd/OSDMap.h).
 public struct OSDXInfo: Hashable, Sendable {
-    /// When it was last marked down.
+    /// When the OSD was last marked down.
     public var downStamp = UTime.zero
-    /// 0 to 1; on the wire a u32 of which all bits set mean 1.
+    /// The probability that the OSD is laggy, from 0 to 1. On the wire a u32 in which all bits set mean 1.
     public var laggyProbability: Float = 0
-    /// Seconds.
+    /// The average laggy interval in seconds.
     public var laggyInterval: UInt32 = 0
-    /// What the OSD said it can.
+    /// The feature bits that the OSD reported.
     public var features: UInt64 = 0
-    /// The weight it had before it was marked out on its own.
+    /// The OSD's weight before it was automatically marked out.
     public var oldWeight: UInt32 = 0
     public var lastPurgedSnapsScrub = UTime.zero
-    /// The epoch since which it surely is dead.
+    /// The epoch since which the OSD is known to be dead.
     public var deadEpoch: UInt32 = 0
     public var unknownTail = UnknownTail.none
 
@@ -34,7 +34,7 @@ extension OSDXInfo: CephRecord, TailKeeping {
     /// Bytes of version 4 with its envelope.
     private static let currentSize = 46
 
-    /// Version 4 in one piece, if it is that.
+    /// A fast path that decodes version 4 in one piece; nil for any other version.
     private static func current(_ bytes: UnsafeRawBufferPointer) -> (value: OSDXInfo, size: Int)? {
         func word(_ at: Int) -> UInt32 {
             UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: at, as: UInt32.self))
@@ -65,14 +65,14 @@ extension OSDXInfo: CephRecord, TailKeeping {
         }
     }
 
-    /// All bits of a u32, as a float has it.
+    /// `UInt32.max` as a float.
     private static let wholeProbability = Float(UInt32.max)
 
     public func encode(into encoder: inout CephEncoder) {
         let version: UInt8 = encoder.features.contains(.serverOctopus) ? 4 : 3
         guard unknownTail.isEmpty || version < 4 else { return encodeWithTail(into: &encoder) }
         let size = version >= 4 ? Self.currentSize : Self.currentSize - 12
-        // In one piece: a large map has thousands.
+        // Write the record in one piece, because a large map has thousands.
         encoder.buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { bytes in
             func put(_ value: UInt32, _ at: Int) {
                 bytes.storeBytes(of: value.littleEndian, toByteOffset: at, as: UInt32.self)
@@ -99,7 +99,7 @@ extension OSDXInfo: CephRecord, TailKeeping {
         var known = self
         known.unknownTail = .none
         var bytes = CephEncoder.encode(known, features: encoder.features)
-        // The envelope's head: another one is written.
+        // Skip the envelope's header, because a new one is written.
         bytes.moveReaderIndex(forwardBy: 6)
         encoder.versioned(4, compatible: 1, tail: unknownTail) { $0.raw(bytes) }
     }

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `pg_history_t`: the epochs that mattered to a placement group (src/osd/osd_types.h).
+/// `pg_history_t`: the significant epochs in a PG's history (src/osd/osd_types.h).
 public struct PGHistory: Hashable, Sendable {
     public var epochCreated: UInt32 = 0
     public var epochPoolCreated: UInt32 = 0

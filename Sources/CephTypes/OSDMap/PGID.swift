@@ -39,7 +39,7 @@ extension PGID: CephRecord {
         formatter.int("seed", seed)
     }
 
-    /// Reads the form before `PGID64`: preferred OSD i16, seed u16, pool u32.
+    /// Reads the encoding before `PGID64`: preferred OSD i16, seed u16, pool u32.
     init(legacyFrom decoder: inout CephDecoder) throws {
         try decoder.skip(2)
         seed = UInt32(try decoder.integer(UInt16.self))

@@ -1,14 +1,14 @@
 import CephEncoding
 
-/// Where a placement group is. -1 stands for no primary, ``CrushMapper/none`` for a place without an OSD.
+/// The OSDs of a PG. -1 stands for no primary, and ``CrushMapper/none`` for a position without an OSD.
 public struct PGPlacement: Hashable, Sendable {
-    /// What CRUSH says, of OSDs that exist.
+    /// The result of CRUSH, restricted to OSDs that exist.
     public var raw: [Int32] = []
     public var rawPrimary: Int32 = -1
-    /// Where the group shall be: with exceptions, without OSDs that are down.
+    /// The up set: the raw set with upmaps applied and without OSDs that are down.
     public var up: [Int32] = []
     public var upPrimary: Int32 = -1
-    /// Which OSDs serve it now.
+    /// The acting set: the OSDs that currently serve the PG.
     public var acting: [Int32] = []
     public var actingPrimary: Int32 = -1
 
@@ -25,20 +25,20 @@ extension PGPlacement: CustomStringConvertible {
     }
 }
 
-/// Finds the OSDs of placement groups (`OSDMap::pg_to_up_acting_osds` in src/osd/OSDMap.cc).
+/// Finds the OSDs of PGs (`OSDMap::pg_to_up_acting_osds` in src/osd/OSDMap.cc).
 ///
-/// What the map says is laid out once, so that a group costs no allocation. A mapper is for one thread; the
-/// map may change meanwhile, the mapper stays with what it was made of.
+/// The map is laid out once, so that mapping a PG allocates nothing. A mapper belongs to one thread, and keeps using
+/// the map from which it was made.
 public final class PGMapper {
     let map: OSDMap
     private let crush: CrushMapper
     private let workspace = CrushWorkspace()
     private let weights: [UInt32]
     private var current: PoolContext?
-    /// The last group's placement; its arrays are used again for the next group.
+    /// The last PG's placement; its arrays are reused for the next PG.
     public private(set) var placement = PGPlacement()
 
-    /// What all groups of a pool have in common.
+    /// The values shared by all PGs of a pool.
     private struct PoolContext {
         let number: Int64
         let pool: PGPool
@@ -58,13 +58,13 @@ public final class PGMapper {
         weights = map.osdWeights
     }
 
-    /// The group's placement, or one without OSDs where its pool does not exist.
+    /// The PG's placement, or one without OSDs where its pool does not exist.
     public func placement(of pg: PGID) -> PGPlacement {
         locate(pg)
         return placement
     }
 
-    /// Puts the group's placement into ``placement``. A seed beyond the pool's groups falls into one of them.
+    /// Stores the PG's placement in ``placement``. A seed beyond the pool's pg_num is folded onto an existing PG.
     public func locate(_ pg: PGID) {
         clear()
         guard let context = context(of: pg.pool) else { return }
@@ -122,7 +122,7 @@ public final class PGMapper {
         placement.rawPrimary = Self.first(of: placement.raw)
     }
 
-    /// Adds an OSD that may be used, or for one that may not a gap, where places have a meaning.
+    /// Appends a usable OSD. An unusable OSD leaves a gap in pools where positions matter.
     private func append(
         _ osd: Int32, if usable: Bool, _ context: PoolContext, to set: WritableKeyPath<PGPlacement, [Int32]>
     ) {
@@ -149,7 +149,7 @@ public final class PGMapper {
         if !map.osdPrimaryAffinities.isEmpty { applyPrimaryAffinity(seed, context) }
     }
 
-    /// What CRUSH says for a group, and that with the map's exceptions, OSDs that are down among them
+    /// A PG's raw CRUSH set, and that set with upmaps applied, including OSDs that are down
     /// (`OSDMap::pg_to_raw_upmap`).
     public func rawSets(of pg: PGID) -> (raw: [Int32], upmapped: [Int32]) {
         locate(pg)
@@ -157,7 +157,7 @@ public final class PGMapper {
         return (placement.raw, upmapped(pool.actualPG(pg)))
     }
 
-    /// The raw set with the map's exceptions; one that leads to an OSD which is out does not count.
+    /// The raw set with upmaps applied. An upmap to an OSD that is out is ignored.
     private func upmapped(_ pg: PGID) -> [Int32] {
         var osds = placement.raw
         if let whole = map.pgUpmap[pg] {
@@ -182,8 +182,8 @@ public final class PGMapper {
         osd != CrushMapper.none && osd >= 0 && osd < map.maxOSD && map.weight(of: osd) == OSDWeight.out
     }
 
-    /// Lets an OSD be primary of only as many of its groups as its affinity says: each pair of group and
-    /// OSD has a number that must be below it. If all refuse, the first is it.
+    /// Applies primary affinity: an OSD accepts the primary role if a hash of the PG and OSD is below its affinity. If
+    /// all OSDs decline, the first one is used.
     private func applyPrimaryAffinity(_ seed: UInt32, _ context: PoolContext) {
         func affinity(_ osd: Int32) -> UInt32 { map.primaryAffinity(of: osd) }
         let candidates = placement.up.lazy.filter { $0 != CrushMapper.none }
@@ -213,7 +213,7 @@ public final class PGMapper {
         if !map.pgTemp.isEmpty, let temporary = map.pgTemp[pg] {
             for osd in temporary { append(osd, if: map.isUp(osd), context, to: \.acting) }
         }
-        // The first in the order in which it was stored, even if that is not the shards'.
+        // Take the first OSD in stored order, even if that differs from shard order.
         let first = Self.first(of: placement.acting)
         if context.pool.allowsECOptimizations && !placement.acting.isEmpty {
             placement.acting = context.pool.inShardOrder(placement.acting)
@@ -230,11 +230,11 @@ public final class PGMapper {
 }
 
 extension OSDMap {
-    /// The placement of one group. For many use a ``PGMapper``.
+    /// The placement of one PG. For many PGs, use a ``PGMapper``.
     public func placement(of pg: PGID) -> PGPlacement { PGMapper(self).placement(of: pg) }
 
-    /// The placement group of an object, with a 32-bit seed; ``PGPool/actualPG(_:)`` gives the one it falls
-    /// into. Nil where the pool does not exist.
+    /// The PG of an object, with a 32-bit seed; ``PGPool/actualPG(_:)`` gives the one it falls into. Nil where the pool
+    /// does not exist.
     /// - Parameters:
     ///   - key: hashed in place of the name (object locators have it), unless empty.
     ///   - hash: taken as the seed, if it is there.

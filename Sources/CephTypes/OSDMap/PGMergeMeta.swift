@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `pg_merge_meta_t`: what the last merge of two placement groups left to know (src/osd/osd_types.h).
+/// `pg_merge_meta_t`: the metadata of the last PG merge (src/osd/osd_types.h).
 public struct PGMergeMeta: Hashable, Sendable {
     public var sourcePGID = PGID()
     public var readyEpoch: UInt32 = 0

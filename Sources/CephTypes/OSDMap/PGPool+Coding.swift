@@ -1,7 +1,6 @@
 import CephEncoding
 
-// The wire form of pg_pool_t, `pg_pool_t::encode` and `decode` in src/osd/osd_types.cc. Version 5 brought
-// the envelope.
+// The encoding of pg_pool_t, `pg_pool_t::encode` and `decode` in src/osd/osd_types.cc. Version 5 brought the envelope.
 
 extension PGPool: CephRecord, TailKeeping {
     public static let cephTypeName = "pg_pool_t"
@@ -159,7 +158,7 @@ extension PGPool: CephRecord, TailKeeping {
             body.encode(snaps)
             body.encode(removedSnaps)
             body.integer(auid)
-            // The 14 of hammer kept all flags; what mimic added is hidden from 15 to 26.
+            // Hammer's version 14 keeps all flags; versions 15 to 26 hide the flags that mimic added.
             let hidden: Flags =
                 version == 14 || version >= 27 ? [] : [.selfManagedSnaps, .poolSnaps, .creating]
             body.integer(flags.subtracting(hidden).rawValue)

@@ -86,7 +86,7 @@ extension PGPool {
 
     /// How much a hit counts, newest hit set first: a million, less by the decay rate for each older one.
     public var gradeTable: [UInt32] {
-        // A count that no pool can have must not fill the memory: a map may hold thousands of pools.
+        // Cap the count, so that an invalid map with thousands of pools cannot exhaust memory.
         let count = min(hitSetCount, 1 << 12)
         let factor = 1 - Double(hitSetGradeDecayRate) / 100
         return sequence(first: 1_000_000 * factor) { $0.rounded(.towardZero) * factor }

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension PGPool {
-    /// All bits that a placement group's number can have, for `stableMod`.
+    /// All bits that a PG's number can have, for `stableMod`.
     public var pgNumMask: UInt32 { Self.mask(pgNum) }
     public var pgpNumMask: UInt32 { Self.mask(pgpNum) }
 
@@ -32,13 +32,13 @@ extension PGPool {
         }
     }
 
-    /// The placement group that a full 32-bit seed falls into.
+    /// The PG that a full 32-bit seed falls into.
     public func actualPG(_ raw: PGID) -> PGID {
         PGID(pool: raw.pool, seed: Self.stableMod(raw.seed, pgNum, pgNumMask))
     }
 
-    /// CRUSH's input for a placement group (`raw_pg_to_pps`). Where the flag `hashpspool` is not set,
-    /// group 1 of pool 1 lies where group 0 of pool 2 does.
+    /// CRUSH's input for a PG (`raw_pg_to_pps`). Where the flag `hashpspool` is not set, PG 1.1 maps to the same OSDs
+    /// as PG 2.0.
     public func placementSeed(_ raw: PGID) -> UInt32 {
         let seed = Self.stableMod(raw.seed, pgpNum, pgpNumMask)
         let pool = UInt32(truncatingIfNeeded: raw.pool)

@@ -17,14 +17,14 @@ extension PGPool {
         snaps[snapSeq] = PoolSnapInfo(snapID: snapSeq, stamp: stamp, name: name)
     }
 
-    /// Removes a snapshot of the pool, which takes a number too.
+    /// Removes a snapshot of the pool, which also consumes a snapshot id.
     /// - Parameter takesNumber: up to 19.2 a removal used up a number of its own.
     public mutating func removeSnapshot(_ number: UInt64, takesNumber: Bool = true) {
         snaps[number] = nil
         if takesNumber { snapSeq &+= 1 }
     }
 
-    /// A number for a client's own snapshot.
+    /// Allocates an id for a self-managed snapshot.
     /// - Parameter isLegacy: before octopus the mode showed by snapshot 1 being removed.
     public mutating func addUnmanagedSnapshot(isLegacy: Bool) -> UInt64 {
         if snapSeq == 0 {
@@ -36,7 +36,7 @@ extension PGPool {
         return snapSeq
     }
 
-    /// Removes a client's snapshot, which takes a number too, so that clients see the pool change.
+    /// Removes a self-managed snapshot. This also consumes an id, so that clients see the pool change.
     public mutating func removeUnmanagedSnapshot(
         _ number: UInt64, isLegacy: Bool, takesNumber: Bool = true
     ) {

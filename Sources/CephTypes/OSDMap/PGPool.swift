@@ -6,7 +6,7 @@ public struct PGPool: Hashable, Sendable {
     public var flags: Flags = []
     /// A ``Kind``.
     public var type: UInt8 = 0
-    /// How many OSDs a placement group has, and how many it needs to serve.
+    /// The number of OSDs per PG, and the minimum needed to serve I/O.
     public var size: UInt8 = 0
     public var minSize: UInt8 = 0
     public var crushRule: UInt8 = 0
@@ -16,11 +16,11 @@ public struct PGPool: Hashable, Sendable {
     public var autoscaleMode: UInt8 = 255
 
     public var pgNum: UInt32 = 0
-    /// How many different placements the groups have.
+    /// The number of distinct placements of the pool's PGs.
     public var pgpNum: UInt32 = 0
     public var pgNumTarget: UInt32 = 0
     public var pgpNumTarget: UInt32 = 0
-    /// What ``pgNum`` is about to be merged down to.
+    /// The value to which ``pgNum`` is about to be reduced by merging.
     public var pgNumPending: UInt32 = 0
     public var lastPGMergeMeta = PGMergeMeta()
 
@@ -48,27 +48,27 @@ public struct PGPool: Hashable, Sendable {
     public var cacheMode: UInt8 = 0
     public var targetMaxBytes: UInt64 = 0
     public var targetMaxObjects: UInt64 = 0
-    /// Millionths.
+    /// The cache target ratios in millionths.
     public var cacheTargetDirtyRatioMicro: UInt32 = 0
     public var cacheTargetDirtyHighRatioMicro: UInt32 = 0
     public var cacheTargetFullRatioMicro: UInt32 = 0
-    /// Seconds.
+    /// The minimum ages for flushing and eviction, in seconds.
     public var cacheMinFlushAge: UInt32 = 0
     public var cacheMinEvictAge: UInt32 = 0
 
     public var hitSetParams = HitSetParams.none
-    /// Seconds.
+    /// The period of a hit set in seconds.
     public var hitSetPeriod: UInt32 = 0
     public var hitSetCount: UInt32 = 0
     public var useGMTHitSet = true
     public var minReadRecencyForPromote: UInt32 = 0
     public var minWriteRecencyForPromote: UInt32 = 0
-    /// Per cent.
+    /// The decay rate in percent.
     public var hitSetGradeDecayRate: UInt32 = 0
     public var hitSetSearchLastN: UInt32 = 0
 
     public var erasureCodeProfile = ""
-    /// Bytes.
+    /// The stripe width in bytes.
     public var stripeWidth: UInt32 = 0
     public var expectedNumObjects: UInt64 = 0
     public var fastRead = false
@@ -77,14 +77,14 @@ public struct PGPool: Hashable, Sendable {
     public var options = PoolOptions()
     public var applicationMetadata: CephMap<String, CephMap<String, String>> = [:]
 
-    /// Of a stretched cluster: how many buckets a peering set must span, how many it should, of which type,
-    /// and one that must be among them.
+    /// For a stretch cluster: how many buckets a peering set must span, how many it should, of which type, and one that
+    /// must be among them.
     public var peeringCrushBucketCount: UInt32 = 0
     public var peeringCrushBucketTarget: UInt32 = 0
     public var peeringCrushBucketBarrier: UInt32 = 0
     public var peeringCrushMandatoryMember: Int32 = PGPool.noItem
-    /// What tentacle added: shards that writes may leave out, so that their OSD cannot lead the group. Only
-    /// pools with ``Flags/ecOptimizations`` have some.
+    /// The shards that partial writes may skip, and whose OSDs therefore cannot be primary. Added in tentacle, for
+    /// pools with ``Flags/ecOptimizations``.
     public var nonprimaryShards = ShardSet()
 
     public var unknownTail = UnknownTail.none
@@ -118,7 +118,8 @@ extension PGPool {
 
     public var isReplicated: Bool { type == Kind.replicated.rawValue }
     public var isErasure: Bool { type == Kind.erasure.rawValue }
-    /// In an erasure coded pool an OSD's place in the set says which shard it has, so places stay.
+    /// Whether OSDs may shift within a set. In an erasure coded pool they may not, because the position identifies the
+    /// shard.
     public var canShiftOSDs: Bool { !isErasure }
     public var isTier: Bool { tierOf >= 0 }
     public var isStretchPool: Bool { peeringCrushBucketCount != 0 }
@@ -166,7 +167,7 @@ extension PGPool {
         public static let ecOptimizations = Flags(rawValue: 1 << 19)
 
         private static let unknownName = "???"
-        /// By bit, with the release that named it.
+        /// The flag names by bit, with the release that named it.
         private static let table: [(name: String, since: CephRelease)] =
             [
                 "hashpspool", "full", "ec_overwrites", "incomplete_clones", "nodelete", "nopgchange",

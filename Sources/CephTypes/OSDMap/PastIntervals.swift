@@ -1,8 +1,7 @@
 import CephEncoding
 
-/// `PastIntervals`: which OSDs may have written to a placement group since it was last known to be clean
-/// (src/osd/osd_types.h). The number in front says which form follows: 0 none, 2 the compact one (1, the
-/// whole one, was never released).
+/// `PastIntervals`: which OSDs may have written to a PG since it was last known to be clean (src/osd/osd_types.h). The
+/// number in front says which encoding follows: 0 none, 2 the compact one (1, the full one, was never released).
 public struct PastIntervals: Hashable, Sendable {
     public struct Interval: Hashable, Sendable {
         public var first: UInt32
@@ -16,7 +15,7 @@ public struct PastIntervals: Hashable, Sendable {
         }
     }
 
-    /// The compact form's content.
+    /// The compact encoding's content.
     public struct Compact: Hashable, Sendable {
         public var first: UInt32 = 0
         public var last: UInt32 = 0

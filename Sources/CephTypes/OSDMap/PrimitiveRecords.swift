@@ -48,7 +48,7 @@ extension EntityAddress: CephRecord {
         }
     }
 
-    /// The socket address as 16.2 prints it, which has a text even for none.
+    /// Writes the socket address as 16.2 prints it, even if it is blank.
     private func writeSocket(to text: inout [UInt8]) {
         guard socket.family == 0 else { return socket.write(to: &text) }
         text.append(text: "(unrecognized address family 0)")

@@ -1,9 +1,9 @@
 import CephEncoding
 
-/// How evenly reads of a replicated pool fall on its OSDs, which is to say: its groups' primaries
-/// (`OSDMap::calc_read_balance_score` in src/osd/OSDMap.cc, since reef). 1 is the best that there can be.
+/// How evenly reads of a replicated pool fall on its OSDs, that is, how evenly its primaries are distributed
+/// (`OSDMap::calc_read_balance_score` in src/osd/OSDMap.cc, since reef). 1 is the best score.
 struct ReadBalance {
-    /// By how much the fullest OSD has more than its share: as groups are now, and as they will be.
+    /// The ratio of the busiest OSD's load to its fair share, for the acting sets and for the up sets.
     var actingScore: Float = 0
     var stableScore: Float = 0
     /// Why there is no score, or a doubtful one.
@@ -13,9 +13,9 @@ struct ReadBalance {
 
     enum Details {
         case none
-        /// Each OSD should lead as many groups as any other, as far as its affinity lets it.
+        /// Each OSD should be primary for as many PGs as any other, as far as its affinity lets it.
         case fair(Fair)
-        /// By size: who has more groups should lead fewer of them.
+        /// By size: an OSD with more PGs should be primary for fewer of them.
         case bySize(Load)
     }
 
@@ -40,11 +40,11 @@ struct ReadBalance {
         var acting = Most()
     }
 
-    /// Pools with more groups than this have no score: each group is looked at, and a hostile map may claim any
-    /// number. Ceph's monitors allow 65,536.
+    /// Pools with more PGs than this have no score: every PG must be mapped, and a hostile map may claim any number.
+    /// Ceph's monitors allow 65,536.
     static let groupLimit: UInt32 = 1 << 20
 
-    /// To two digits.
+    /// Rounds to two decimal places.
     static func rounded(_ value: Float) -> Float {
         let hundredfold = Double(value * 100)
         return Float(
@@ -53,7 +53,7 @@ struct ReadBalance {
 }
 
 extension OSDMap {
-    /// Nil for pools that are not replicated, and those of which no OSD has a group.
+    /// A pool's read balance; nil if the pool is not replicated or no OSD holds any of its PGs.
     func readBalance(ofPool number: Int64, _ mapper: PGMapper) -> ReadBalance? {
         guard let pool = pools[number], pool.isReplicated, pool.pgNum <= ReadBalance.groupLimit else {
             return nil
@@ -116,7 +116,7 @@ extension OSDMap {
         _ pool: PGPool, _ number: Int64, _ census: PoolCensus, readRatio: Int64
     ) -> ReadBalance {
         var result = ReadBalance()
-        // Like Ceph, this takes the OSDs for numbered without gaps.
+        // Like Ceph, assume that OSD ids have no gaps.
         let first = (0..<Int32(clamping: census.groups.count))
         if first.contains(where: { primaryAffinity(of: $0) != OSDWeight.defaultPrimaryAffinity }) {
             result.message =
@@ -153,12 +153,12 @@ extension OSDMap {
     }
 }
 
-/// How many of a pool's groups each OSD has, and leads.
+/// How many of a pool's PGs each OSD holds, and for how many it is primary.
 private struct PoolCensus {
     var groups: CephMap<Int32, Int> = [:]
     var primaries: CephMap<Int32, Int> = [:]
     var actingPrimaries: CephMap<Int32, Int> = [:]
-    /// The first group of which no OSD may be primary.
+    /// The first PG of which no OSD may be primary.
     var groupWithoutLeader: UInt32?
 
     init(pool: PGPool, number: Int64, _ mapper: PGMapper) {

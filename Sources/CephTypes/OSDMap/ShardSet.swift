@@ -21,7 +21,7 @@ public struct ShardSet: Hashable, Sendable {
         }
     }
 
-    /// Numbers that have no place are left out.
+    /// Adds a shard. Numbers outside 0 to 127 are ignored.
     public mutating func insert(_ shard: Int) {
         if (0..<64).contains(shard) { low |= 1 << UInt64(shard) }
         if (64..<128).contains(shard) { high |= 1 << UInt64(shard - 64) }
@@ -72,11 +72,11 @@ extension CephEncoder {
     }
 }
 
-// A temporary set of a pool with optimizations is stored with the shards first that may lead: clients take the
+// In a pool with EC optimizations, a pg_temp is stored with the primary-capable shards first, because clients take the
 // first OSD for the primary (`OSDMap::pgtemp_primaryfirst`, `pgtemp_undo_primaryfirst`).
 
 extension PGPool {
-    /// The order in which a temporary set is stored, from that of the shards.
+    /// Converts a pg_temp from shard order to stored order.
     public func leadersFirst(_ osds: [Int32]) -> [Int32] {
         guard allowsECOptimizations else { return osds }
         let shards = osds.indices
@@ -84,7 +84,7 @@ extension PGPool {
             + shards.filter(nonprimaryShards.contains).map { osds[$0] }
     }
 
-    /// The order of the shards, from that in which a temporary set is stored.
+    /// Converts a pg_temp from stored order to shard order.
     public func inShardOrder(_ osds: [Int32]) -> [Int32] {
         guard allowsECOptimizations, osds.count == Int(size) else { return osds }
         var leader = 0

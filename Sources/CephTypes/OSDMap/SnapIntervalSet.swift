@@ -13,7 +13,7 @@ public struct SnapIntervalSet: Hashable, Sendable {
             self.length = length
         }
 
-        /// The first number after it.
+        /// The first number after the interval.
         public var end: UInt64 { start &+ length }
     }
 
@@ -44,7 +44,7 @@ public struct SnapIntervalSet: Hashable, Sendable {
         guard length > 0 else { return }
         let (sum, overflow) = start.addingReportingOverflow(length)
         var merged = (start: start, end: overflow ? .max : sum)
-        // All intervals that touch the new one melt into it.
+        // All intervals that touch the new one are merged with it.
         let first = start == 0 ? 0 : index(endingBehind: start - 1)
         var last = first
         while last < intervals.count, intervals[last].start <= merged.end {
@@ -60,7 +60,7 @@ public struct SnapIntervalSet: Hashable, Sendable {
         for interval in other.intervals { insert(interval.start, length: interval.length) }
     }
 
-    /// Takes away what `other` holds; what is not there needs no taking.
+    /// Removes the snapshots in `other`, ignoring those that are absent.
     public mutating func subtract(_ other: SnapIntervalSet) {
         for gone in other.intervals { remove(gone) }
     }

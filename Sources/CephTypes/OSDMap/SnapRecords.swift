@@ -62,7 +62,7 @@ public struct SnapRange: Hashable, Sendable, CephRecord {
     public static let cephTypeName = "purged snap"
 
     public var begin: UInt64
-    /// One after the last.
+    /// The id after the last snapshot of the range.
     public var end: UInt64
     public var epoch: UInt32
 
