@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// A version of the `mgrstat` service (src/mon/MgrStatMonitor.cc): what the manager last reported. Its health
-/// checks are stored beside it, under `health` / `mgrstat`.
+/// A version of the `mgrstat` service (src/mon/MgrStatMonitor.cc): the manager's last report. Its health checks are
+/// stored separately, under `health` / `mgrstat`.
 ///
 /// On disk: the digest, the service map, the progress events by id and, since tentacle, how available the pools were,
 /// one after the other without an envelope.
@@ -10,11 +10,11 @@ public struct MgrStat: Equatable, Sendable {
     public var digest: PGMapDigest
     /// An encoded `ServiceMap`; empty where nothing has been stored yet.
     public var serviceMap: ByteBuffer
-    /// Nil in stores from before progress events.
+    /// The progress events; nil in stores that predate them.
     public var progressEvents: CephMap<String, ProgressEvent>?
-    /// By pool; empty unless somebody asked for it.
+    /// The availability of each pool; empty unless tracking is enabled.
     public var poolAvailability: CephMap<UInt64, PoolAvailability> = [:]
-    /// What newer releases have at the end.
+    /// The trailing bytes written by newer releases.
     public var rest = ByteBuffer()
 
     public init(
@@ -33,7 +33,7 @@ extension MgrStat: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
         digest = try decoder.decode("digest")
         serviceMap = try decoder.field("service_map") { try $0.envelope() }
-        // Not an Optional's own encoding: what is there or not is the rest of the value.
+        // This is not encoded as an Optional: the field is present if any bytes remain.
         if decoder.remaining > 0 {
             progressEvents = try decoder.decode("progress_events", as: CephMap<String, ProgressEvent>.self)
         }

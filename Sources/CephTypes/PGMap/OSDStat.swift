@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `osd_stat_t` (src/osd/osd_types.h): what an OSD reports of itself, or the sum over OSDs.
+/// `osd_stat_t` (src/osd/osd_types.h): the statistics that an OSD reports, or the sum over OSDs.
 public struct OSDStat: Equatable, Sendable {
     public var statfs = StoreStatFS()
     /// OSDs that it exchanges heartbeats with.
@@ -17,7 +17,7 @@ public struct OSDStat: Equatable, Sendable {
     /// Number of the report; its upper half is ``upFrom``.
     public var seq: UInt64 = 0
     public var numPGs: UInt32 = 0
-    // One or none in an OSD's own report; a sum counts with them how many it holds.
+    // 1 or 0 in an OSD's own report, so that a sum counts its OSDs.
     public var numOSDs: UInt32 = 0
     public var numPerPoolOSDs: UInt32 = 0
     public var numPerPoolOmapOSDs: UInt32 = 0
@@ -28,7 +28,7 @@ public struct OSDStat: Equatable, Sendable {
 
     public init() {}
 
-    /// Adds another OSD's numbers; who it is, its peers and its pings don't add up and are left.
+    /// Adds another OSD's statistics. Its identity, peers and ping times cannot be summed and are ignored.
     public mutating func add(_ other: OSDStat) {
         statfs.add(other.statfs)
         snapTrimQueueLength &+= other.snapTrimQueueLength
@@ -144,7 +144,7 @@ extension OSDStat: CephRecord, TailKeeping {
 }
 
 extension StoreStatFS {
-    /// The sizes of a report in KiB; what is neither available nor used is the store's own.
+    /// Converts a report with sizes in KiB. Space that is neither available nor used counts as internally reserved.
     fileprivate init(kb: Int64, available kbAvailable: Int64, used kbUsed: Int64) {
         self.init()
         total = UInt64(bitPattern: kb << 10)

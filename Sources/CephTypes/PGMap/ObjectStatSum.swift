@@ -1,9 +1,9 @@
 import CephEncoding
 
-/// `object_stat_sum_t` (src/osd/osd_types.h): what is counted of objects, summed over a placement group, a pool
-/// or all. Sizes in bytes unless the name says KiB; reads and writes are counts of operations.
+/// `object_stat_sum_t` (src/osd/osd_types.h): object counters, summed over a PG, a pool or the cluster. Sizes in bytes
+/// unless the name says KiB; reads and writes are counts of operations.
 public struct ObjectStatSum: Hashable, Sendable {
-    // In the order of the wire; all but ``modes`` are alike, which `withCounters` relies upon.
+    // The counters are in wire order. All but ``modes`` have the same type, which `withCounters` relies on.
     public var numBytes: Int64 = 0
     public var numObjects: Int64 = 0
     public var numObjectClones: Int64 = 0
@@ -40,8 +40,8 @@ public struct ObjectStatSum: Hashable, Sendable {
     public var numOmapBytes: Int64 = 0
     public var numOmapKeys: Int64 = 0
     public var numObjectsRepaired: Int64 = 0
-    /// How many placement groups of a cache tier are flushing (high, low) and evicting (some, full). On the
-    /// wire between `num_promote` and `num_objects_pinned`.
+    /// How many PGs of a cache tier are flushing (high, low) and evicting (some, full). On the wire between
+    /// `num_promote` and `num_objects_pinned`.
     private var modes: SIMD4<Int32> = .zero
 
     public init() {}
@@ -101,7 +101,7 @@ extension ObjectStatSum {
         modes &-= other.modes
     }
 
-    /// Raises what is below `least` to it. Differences can be negative: OSDs may report and then go back.
+    /// Clamps every counter to at least `least`. Differences can be negative, because reported counters can decrease.
     public mutating func floor(at least: Int64) {
         withCounters { for index in $0.indices { $0[index] = max($0[index], least) } }
         let small = Int32(clamping: least)

@@ -104,7 +104,7 @@ extension PGMap {
         }
     }
 
-    /// All sums' change since `old`.
+    /// Updates the rates of the overall sums from their change since `old`.
     private mutating func updateDelta(from old: PoolStat, span: UTime, smoothing: Int) {
         var change = digest.pgSum
         change.stats.subtract(old.stats)

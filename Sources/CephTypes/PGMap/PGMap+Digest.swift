@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension PGMap {
-    /// What the manager tells the monitors (`encode_digest`): the sums, with those that need an OSD map, in the
-    /// order in which Ceph would write them.
+    /// The digest that the manager reports to the monitors (`encode_digest`): the sums, with those that need an OSD
+    /// map, in the order in which Ceph would write them.
     public func makeDigest(for map: OSDMapFacts) -> PGMapDigest {
         var result = digest
         result.availableByRule = [:]
@@ -40,7 +40,7 @@ extension PGMap {
         return least
     }
 
-    /// By pool the snapshots that all its placement groups have purged; pools with unknown groups are left out.
+    /// For each pool, the snapshots that all its PGs have purged; pools with unknown PGs are left out.
     private var purgedSnaps: CephMap<Int64, SnapIntervalSet> {
         var purged: CephMap<Int64, SnapIntervalSet> = [:]
         var unknown: Set<Int64> = []

@@ -1,10 +1,10 @@
 import CephEncoding
 
 extension PGMap {
-    /// `PGMap::Incremental`: what changes from one version of the map to the next.
+    /// `PGMap::Incremental`: the changes from one version of the map to the next.
     ///
-    /// Ceph has encoded none since kraken; what is written here is jewel's form, with reports as they are
-    /// written today.
+    /// Ceph has encoded none since kraken; what is written here is jewel's encoding, with reports as they are written
+    /// today.
     public struct Incremental: Equatable, Sendable {
         public var version: UInt64 = 0
         public var pgUpdates: CephMap<PGID, PGStat> = [:]
@@ -12,12 +12,12 @@ extension PGMap {
         public var osdUpdates: CephMap<Int32, OSDStat> = [:]
         public var osdRemovals: CephSet<Int32> = []
         public var poolStatFSUpdates: CephMap<Pair<Int64, Int32>, StoreStatFS> = [:]
-        /// Zero leaves the map's as it is.
+        /// The OSD map epoch; zero keeps the map's value.
         public var osdMapEpoch: UInt32 = 0
         public var pgScan: UInt32 = 0
         public var stamp = UTime.zero
 
-        // Before luminous only. A ratio of -1 leaves the map's as it is.
+        // Before luminous only. A ratio of -1 keeps the map's value.
         public var fullRatio: Float = 0
         public var nearfullRatio: Float = 0
         public var osdEpochs: CephMap<Int32, UInt32> = [:]
@@ -30,17 +30,17 @@ extension PGMap {
             osdEpochs[osd] = epoch
         }
 
-        /// An OSD is out: it has nothing any more.
+        /// Zeroes the statistics of an OSD that is out.
         public mutating func markOut(_ osd: Int32) { osdUpdates[osd] = OSDStat() }
 
-        /// An OSD went down or came up: the operations it had waiting are gone.
+        /// Clears the queued operations of an OSD that went down or came up.
         public mutating func forgetOperations(of osd: Int32, in map: PGMap) {
             guard var stat = osdUpdates[osd] ?? map.osdStats[osd] else { return }
             stat.opQueueAges.removeAll()
             osdUpdates[osd] = stat
         }
 
-        /// An OSD does not exist any more.
+        /// Removes an OSD that no longer exists.
         public mutating func remove(osd: Int32) {
             osdRemovals.insert(osd)
             osdUpdates[osd] = nil

@@ -1,12 +1,12 @@
 import CephEncoding
 
-/// Which placement groups `ceph pg ls` and its kin list.
+/// A filter for the PGs that `ceph pg ls` and related commands list.
 public struct PGSelection: Hashable, Sendable {
-    /// Nil for all; otherwise any group with one of these bits, or, if there is none, those without any.
+    /// Nil selects all PGs. Otherwise a PG needs one of these bits; an empty set selects PGs without any state.
     public var states: PGState?
-    /// Negative for all.
+    /// The pool to select; negative for all.
     public var pool: Int64
-    /// Only those that this OSD has, as primary or at all; negative for all.
+    /// Selects only the PGs on this OSD; negative for all.
     public var osd: Int32
     public var asPrimary: Bool
 
@@ -25,7 +25,7 @@ public struct PGSelection: Hashable, Sendable {
     }
 }
 
-/// What `ceph pg dump_stuck` looks for.
+/// The states that `ceph pg dump_stuck` looks for.
 public struct StuckStates: OptionSet, Hashable, Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }
@@ -48,7 +48,7 @@ public struct StuckStates: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Since when a group is in any of these states; nil if it is in none.
+    /// Since when a PG has been in any of these states; nil if it is in none.
     func since(_ stat: PGStat) -> UTime? {
         var times: [UTime] = []
         if contains(.inactive) && !stat.state.contains(.active) { times.append(stat.lastActive) }
@@ -61,18 +61,18 @@ public struct StuckStates: OptionSet, Hashable, Sendable {
 }
 
 extension PGMap {
-    /// Stands below every table with columns for omap.
+    /// The note printed below every table with omap columns.
     public static let omapNote =
         "\n* NOTE: Omap statistics are gathered during deep scrub and may be inaccurate soon afterwards"
         + " depending on utilization. See"
         + " http://docs.ceph.com/en/latest/dev/placement-group/#omap-statistics for further details.\n"
 
-    /// The groups of a selection, in their order.
+    /// The PGs of a selection, in their order.
     public func pgs(in selection: PGSelection) -> [(key: PGID, value: PGStat)] {
         pgStats.elements.filter { selection.contains($0.key, $0.value) }.sorted { $0.key < $1.key }
     }
 
-    /// Groups that have been in one of the states since before `cutoff`, in the order of Ceph's hash table.
+    /// PGs that have been in one of the states since before `cutoff`, in the order of Ceph's hash table.
     public func stuckPGs(_ states: StuckStates, since cutoff: UTime) -> [(key: PGID, value: PGStat)] {
         var found: UnorderedMap<PGID, PGStat> = [:]
         for (id, stat) in pgStats.hashOrder {
@@ -81,7 +81,7 @@ extension PGMap {
         return found.hashOrder
     }
 
-    /// An array of groups with their reports.
+    /// An array of PGs with their reports.
     public static func dump(
         _ stats: [(key: PGID, value: PGStat)], named name: String, to formatter: inout CephFormatter
     ) {

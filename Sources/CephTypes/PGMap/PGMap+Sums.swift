@@ -2,7 +2,7 @@ import CephEncoding
 
 // Keeping the sums of a PGMap (src/mon/PGMap.cc). Counters wrap around: reports are not to be trusted.
 extension PGMap {
-    /// Computes all sums anew from the reports (`calc_stats`).
+    /// Recomputes all sums from the reports (`calc_stats`).
     mutating func computeSums() {
         var fresh = PGMapDigest()
         fresh.poolDelta = digest.poolDelta
@@ -25,7 +25,7 @@ extension PGMap {
         for (osd, stat) in osdStats.hashOrder { add(osd: osd, stat) }
     }
 
-    /// Counts a placement group's report in (`stat_pg_add`), all but its pool's sum.
+    /// Adds a PG's report to all sums except its pool's (`stat_pg_add`).
     mutating func add(_ id: PGID, _ stat: PGStat) {
         digest.pgSum.add(stat)
         digest.numPG &+= 1
@@ -53,8 +53,8 @@ extension PGMap {
         if stat.upPrimary >= 0 { digest.numPGByOSD[stat.upPrimary, default: .init()].primary &+= 1 }
     }
 
-    /// Counts a report out again (`stat_pg_sub`).
-    /// - Returns: whether it was the last one of its pool.
+    /// Subtracts a PG's report from the sums (`stat_pg_sub`).
+    /// - Returns: whether it was the last PG of its pool.
     mutating func remove(_ id: PGID, _ stat: PGStat) -> Bool {
         digest.pgSum.subtract(stat)
         digest.numPG &-= 1
@@ -100,10 +100,10 @@ extension PGMap {
         creatingByOSDEpoch[osd] = epochs.isEmpty ? nil : epochs
     }
 
-    /// No OSD with a higher number can be in an OSD map that is any use; a report of one is not counted.
+    /// The limit on OSD ids. No usable OSD map has higher ids, so reports from them are not counted.
     private static let osdLimit: Int32 = 1 << 20
 
-    /// Counts an OSD's report in (`stat_osd_add`).
+    /// Adds an OSD's report to the sums (`stat_osd_add`).
     mutating func add(osd: Int32, _ stat: OSDStat) {
         digest.numOSD &+= 1
         digest.osdSum.add(stat)
@@ -113,7 +113,7 @@ extension PGMap {
         digest.osdLastSeq[Int(osd)] = stat.seq
     }
 
-    /// Counts it out again (`stat_osd_sub`).
+    /// Subtracts an OSD's report from the sums (`stat_osd_sub`).
     mutating func remove(osd: Int32, _ stat: OSDStat) {
         digest.numOSD &-= 1
         digest.osdSum.subtract(stat)
@@ -127,12 +127,12 @@ extension PGID {
 }
 
 extension PGStat {
-    /// Whether an OSD must be told to create it: splitting creates the others.
+    /// Whether an OSD must be told to create the PG. Other PGs are created by splitting.
     fileprivate var awaitsCreation: Bool { state.contains(.creating) && parentSplitBits == 0 }
 }
 
 extension UnorderedMap where Value == Int32 {
-    /// One less; at zero the key goes.
+    /// Decrements a count, and removes its key at zero.
     fileprivate mutating func decrement(_ key: Key) {
         guard let count = self[key] else { return }
         self[key] = count <= 1 ? nil : count - 1
@@ -140,7 +140,7 @@ extension UnorderedMap where Value == Int32 {
 }
 
 extension UnorderedMap where Key == Int32, Value == PGMapDigest.PGCount {
-    /// One less, not below zero; the key stays.
+    /// Decrements a counter, but not below zero, and keeps its key.
     fileprivate mutating func lower(_ osd: Int32, _ counter: WritableKeyPath<PGMapDigest.PGCount, Int32>) {
         guard let count = self[osd]?[keyPath: counter], count > 0 else { return }
         self[osd, default: .init()][keyPath: counter] = count - 1

@@ -1,22 +1,22 @@
 import CephEncoding
 
-// The tables of `ceph pg dump` and its neighbours (src/mon/PGMap.cc).
+// The tables of `ceph pg dump` and related commands (src/mon/PGMap.cc).
 extension PGMap {
-    /// What `ceph pg dump` shows without arguments, but for the note about omap; every line ends.
+    /// The output of `ceph pg dump` without arguments, minus the omap note, with a final newline.
     public var fullText: String {
         basicText + pgTable(pgStats.hashOrder) + poolTable(withHeadings: false)
             + sumTable(withHeadings: false) + osdTable
     }
 
-    /// What `ceph pg dump summary` shows, but for the note about omap.
+    /// The output of `ceph pg dump summary`, minus the omap note.
     public var summaryText: String { basicText + sumTable(withHeadings: true) + osdSumTable }
 
-    /// Versions, a line each.
+    /// The versions and the timestamp, one per line.
     public var basicText: String {
         "version \(version)\nstamp \(stamp)\nlast_osdmap_epoch \(lastOSDMapEpoch)\nlast_pg_scan \(lastPGScan)\n"
     }
 
-    /// A line a placement group.
+    /// A table with one line per PG.
     public func pgTable(_ stats: [(key: PGID, value: PGStat)], brief: Bool = false) -> String {
         let places = ["UP", "UP_PRIMARY", "ACTING", "ACTING_PRIMARY"]
         let scrubs = ["LAST_SCRUB", "SCRUB_STAMP", "LAST_DEEP_SCRUB", "DEEP_SCRUB_STAMP", "SNAPTRIMQ_LEN"]
@@ -52,7 +52,7 @@ extension PGMap {
         "OMAP_KEYS*", "LOG", "DISK_LOG",
     ]
 
-    /// Sums go below the placement groups' table, without headings of their own, or stand alone.
+    /// Sums go below the PG table, without headings of their own, or stand alone.
     private func sums(_ first: String, withHeadings: Bool, _ rows: [(name: String, sum: PoolStat)]) -> String
     {
         var table = TextTable(
@@ -64,17 +64,17 @@ extension PGMap {
         return table.description
     }
 
-    /// A line a pool.
+    /// A table with one line per pool.
     public func poolTable(withHeadings: Bool) -> String {
         sums("POOLID", withHeadings: withHeadings, digest.poolSum.hashOrder.map { ("\($0.key)", $0.value) })
     }
 
-    /// One line: the sum over all placement groups.
+    /// One line: the sum over all PGs.
     public func sumTable(withHeadings: Bool) -> String {
         sums("PG_STAT", withHeadings: withHeadings, [("sum", digest.pgSum)])
     }
 
-    /// A line an OSD, and their sum.
+    /// A table with one line per OSD, and their sum.
     public var osdTable: String {
         var table = TextTable(
             first: "OSD_STAT", ["USED", "AVAIL", "USED_RAW", "TOTAL", "HB_PEERS", "PG_SUM", "PRIMARY_PG_SUM"])
@@ -111,7 +111,7 @@ extension PGMap {
 }
 
 extension TextTable {
-    /// A first column to the left, all others to the right, all headings to the left.
+    /// Creates a table with a left-aligned first column and headings, and right-aligned other columns.
     init(first: String, _ headings: [String]) {
         self.init()
         column(first, .left, .left)

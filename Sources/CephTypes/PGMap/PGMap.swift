@@ -1,15 +1,15 @@
 import CephEncoding
 
-/// `PGMap` (src/mon/PGMap.h): every placement group's and OSD's last report, and the sums over them.
+/// `PGMap` (src/mon/PGMap.h): every PG's and OSD's last report, and the sums over them.
 ///
-/// What ``digest`` and the properties below it hold follows from the reports; it is kept up by
+/// ``digest`` and the properties after it are derived from the reports. They are maintained by
 /// ``apply(_:smoothing:deltaReset:)`` and computed when a map is read.
 public struct PGMap: Equatable, Sendable {
     public var version: UInt64 = 0
     public var pgStats: UnorderedMap<PGID, PGStat> = [:]
     public var osdStats: UnorderedMap<Int32, OSDStat> = [:]
     public var lastOSDMapEpoch: UInt32 = 0
-    /// Epoch of the OSD map whose pools were last scanned for new placement groups.
+    /// Epoch of the OSD map whose pools were last scanned for new PGs.
     public var lastPGScan: UInt32 = 0
     public var stamp = UTime.zero
     /// Space by pool and OSD, from OSDs that report it so.
@@ -23,9 +23,9 @@ public struct PGMap: Equatable, Sendable {
 
     /// The sums; those that need an OSD map are filled in by ``makeDigest(for:)``.
     public internal(set) var digest = PGMapDigest()
-    /// Placement groups by OSD that is or should be responsible.
+    /// The PGs of each OSD in their acting or up set.
     public internal(set) var pgByOSD: [Int32: CephSet<PGID>] = [:]
-    /// How many placement groups wait for an OSD.
+    /// The number of PGs that each OSD blocks.
     public internal(set) var blockedBy: UnorderedMap<Int32, Int32> = [:]
     public internal(set) var numPGByPoolState: UnorderedMap<Int64, UnorderedMap<UInt64, Int32>> = [:]
     public internal(set) var creatingPGs: CephSet<PGID> = []
@@ -36,8 +36,8 @@ public struct PGMap: Equatable, Sendable {
 
     public init() {}
 
-    /// The OSD map's epoch up to which all placement groups were clean and all OSDs knew the map, 0 without any:
-    /// older maps can be trimmed (jewel).
+    /// The OSD map's epoch up to which all PGs were clean and all OSDs knew the map, 0 without any: older maps can be
+    /// trimmed (jewel).
     public var minLastEpochClean: UInt32 {
         guard !pgStats.isEmpty else { return 0 }
         let clean = pgStats.elements.lazy.map(\.value.effectiveLastEpochClean).min() ?? 0
@@ -69,7 +69,7 @@ extension PGMap: CephRecord {
         if version == 6 {
             osdEpochs = try decoder.decode("osd_epochs")
         } else if version < 6 {
-            // Not what the OSDs had, but no later map than that is trimmed then.
+            // The OSDs' real epochs are unknown; this value keeps later maps from being trimmed.
             osdEpochs = UnorderedMap(osdStats.map { ($0.key, lastOSDMapEpoch) })
         }
         if version >= 8 { poolStatFS = try decoder.decode("pool_statfs") }
@@ -89,7 +89,7 @@ extension PGMap: CephRecord {
 }
 
 extension CephDecoder {
-    /// A map whose keys are placement groups in their form before 0.48.
+    /// A map whose keys are PGs in their encoding before 0.48.
     fileprivate mutating func legacyPGStats() throws -> UnorderedMap<PGID, PGStat> {
         var stats: UnorderedMap<PGID, PGStat> = [:]
         for _ in 0..<(try count()) {

@@ -35,8 +35,8 @@ extension PGMapDigest {
 
     /// `pools` of `ceph df -f json`, in the section that is open.
     /// - Parameters:
-    ///   - pools: of the OSD map; those without a sum here are left out.
-    ///   - detailed: as `ceph df detail` has them.
+    ///   - pools: the OSD map's pools; those without a sum here are left out.
+    ///   - detailed: whether to add the fields of `ceph df detail`.
     public func dumpPoolUsage(_ pools: [PoolFacts], detailed: Bool, to formatter: inout CephFormatter) {
         formatter.array("pools") { list in
             for usage in usage(of: pools) {
@@ -74,7 +74,7 @@ extension PGMapDigest {
     }
 }
 
-/// What a pool stores and takes, in bytes. Ceph computes with rates in single precision, and so do we: it shows.
+/// A pool's stored and used bytes. Rates use single precision, as in Ceph, because the rounding shows in the output.
 private struct PoolUsage {
     let pool: PoolFacts
     let sum: ObjectStatSum
@@ -84,7 +84,7 @@ private struct PoolUsage {
     let storedOmap: UInt64
     let usedData: UInt64
     let usedOmap: UInt64
-    /// Raw bytes that a stored byte takes now.
+    /// The current ratio of raw bytes to stored bytes.
     let rate: Float
     /// Raw bytes that the pool's rule can still place.
     let rawAvailable: UInt64
@@ -93,7 +93,7 @@ private struct PoolUsage {
         self.pool = pool
         self.rawAvailable = rawAvailable
         sum = stat.stats.sum
-        // What is degraded is not stored as often as it should be.
+        // Degraded objects have fewer copies, which lowers the rate.
         var rate = pool.rawUsedRate
         if sum.numObjectCopies > 0 {
             rate *= Float(sum.numObjectCopies &- sum.numObjectsDegraded) / Float(sum.numObjectCopies)

@@ -2,7 +2,7 @@ import CephEncoding
 
 // Recovery, and rates of recovery, clients and cache tiers: lines of text for people, fields for programs.
 extension PGMapDigest {
-    /// A part of all that is not as it should be: `184/236 objects misplaced (77.966%)`.
+    /// The share of objects in an unhealthy state: `184/236 objects misplaced (77.966%)`.
     struct Share {
         let name: String
         let part: Int64
@@ -20,7 +20,7 @@ extension PGMapDigest {
         }
     }
 
-    /// What is degraded, misplaced and unfound of a sum.
+    /// The degraded, misplaced and unfound shares of a sum.
     static func shares(of sum: ObjectStatSum) -> [Share] {
         [
             Share(name: "degraded", part: sum.numObjectsDegraded, whole: sum.numObjectCopies),
@@ -29,7 +29,7 @@ extension PGMapDigest {
         ].filter { $0.part != 0 && ($0.name == "unfound" ? $0.whole != 0 : $0.whole > 0) }
     }
 
-    /// A sum's change over a span, as numbers a second.
+    /// A sum's change over a span, as rates per second.
     struct Rates {
         let sum: ObjectStatSum
         private let seconds: Double
@@ -40,11 +40,11 @@ extension PGMapDigest {
             seconds = span.asSeconds
         }
 
-        /// A count a second; without a fraction.
+        /// A count per second, rounded down.
         func perSecond(_ count: Int64) -> Int64 {
             Int64(clamping: UInt64(saturating: Double(count) / seconds))
         }
-        /// Bytes a second of a count in KiB.
+        /// Bytes per second from a count in KiB.
         func bytesPerSecond(_ kb: Int64) -> Int64 { perSecond(kb << 10) }
 
         func size(_ bytes: Int64) -> String { CephUnits.bytes(UInt64(bitPattern: bytes)) }
@@ -106,7 +106,7 @@ extension PGMapDigest.Rates {
         formatter.int("write_op_per_sec", perSecond(sum.numWr))
     }
 
-    /// The same in one number of operations, as `pg stat` has it.
+    /// The client I/O rates with a single operation count, as `pg stat` prints them.
     var briefClientText: String {
         guard sum.numRd != 0 || sum.numWr != 0 else { return "" }
         var text = ""

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// What `df` on a mounted file system shows. Space in KiB.
+/// The space that `df` shows on a mounted file system, in KiB.
 public struct ClusterSpace: Hashable, Sendable {
     public var total: UInt64
     public var used: UInt64
@@ -9,7 +9,7 @@ public struct ClusterSpace: Hashable, Sendable {
 }
 
 extension PGMapDigest {
-    /// Of one pool, or of everything (`PGMapDigest::get_statfs`).
+    /// The space of one pool, or of the whole cluster (`PGMapDigest::get_statfs`).
     public func space(forPool pool: PoolFacts?) -> ClusterSpace {
         guard let pool, let sum = poolSum[Int32(truncatingIfNeeded: pool.id)]?.stats.sum else {
             return ClusterSpace(
@@ -26,7 +26,7 @@ extension PGMapDigest {
 }
 
 extension OSDMap {
-    /// What sums over placement groups need to know of the pools, in their order.
+    /// The pool properties that PG statistics need, in pool order.
     public var poolFacts: [PoolFacts] {
         pools.map { number, pool in
             var facts = PoolFacts(id: number, name: poolNames[number] ?? "<unknown>")
@@ -49,7 +49,7 @@ extension OSDMap {
         }
     }
 
-    /// What a map of placement groups needs to know of this one.
+    /// The properties of this map that a PG map needs.
     public var pgMapFacts: OSDMapFacts {
         var facts = OSDMapFacts()
         facts.pools = poolFacts
@@ -68,7 +68,7 @@ extension OSDMap {
         return facts
     }
 
-    /// Raw bytes that a stored byte takes (`OSDMap::pool_raw_used_rate`).
+    /// The ratio of raw bytes to stored bytes (`OSDMap::pool_raw_used_rate`).
     private func rawUsedRate(of pool: PGPool) -> Float {
         guard pool.isErasure else { return Float(pool.size) }
         let profile = erasureCodeProfiles[pool.erasureCodeProfile] ?? [:]

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// What `ceph -s`, `ceph pg stat` and `ceph osd pool stats` say of placement groups (src/mon/PGMap.cc).
+// The PG summaries of `ceph -s`, `ceph pg stat` and `ceph osd pool stats` (src/mon/PGMap.cc).
 extension PGMapDigest {
     /// States, most frequent first; of equally frequent ones the last in Ceph's hash table first.
     private var statesByCount: [(state: PGState, count: Int32)] {

@@ -1,9 +1,9 @@
 import CephEncoding
 
-/// `PGMapDigest` (src/mon/PGMap.h): sums over all placement groups and OSDs, as the manager tells them to the
-/// monitors, which store them (`mgrstat`).
+/// `PGMapDigest` (src/mon/PGMap.h): sums over all PGs and OSDs, as the manager reports them to the monitors, which
+/// store them (`mgrstat`).
 public struct PGMapDigest: Equatable, Sendable {
-    /// How many placement groups an OSD is in.
+    /// How many PGs an OSD is in.
     public struct PGCount: Hashable, Sendable {
         public var acting: Int32 = 0
         public var upNotActing: Int32 = 0
@@ -27,18 +27,18 @@ public struct PGMapDigest: Equatable, Sendable {
     public var numPGByPool: CephMap<Int64, Int64> = [:]
     /// Number of each OSD's last report; 0 for one that is gone.
     public var osdLastSeq: [UInt64] = []
-    /// By pool: what changed in the last reports, and when it was last computed; and over which span.
+    /// For each pool: the change over the last reports with the time it was computed, and the span that it covers.
     public var poolDelta: UnorderedMap<Int64, Pair<PoolStat, UTime>> = [:]
     public var poolDeltaSpan: UnorderedMap<Int64, UTime> = [:]
-    /// What changed in the last reports over all, and over which span.
+    /// The overall change over the last reports, and the span that it covers.
     public var pgSumDelta = PoolStat()
     public var deltaSpan = UTime.zero
     /// Raw bytes that a CRUSH rule can still place before its first OSD is full; negative for a rule that does
     /// not exist.
     public var availableByRule: CephMap<Int32, Int64> = [:]
-    /// By pool: deleted snapshots that all its placement groups have purged.
+    /// By pool: deleted snapshots that all its PGs have purged.
     public var purgedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
-    /// By pool the placement groups that serve nobody; since tentacle.
+    /// The unavailable PGs of each pool, since tentacle.
     public var unavailablePGs: CephMap<UInt64, [PGID]> = [:]
 
     public var unknownTail = UnknownTail.none
@@ -63,7 +63,7 @@ public struct PGMapDigest: Equatable, Sendable {
         return osdLastSeq[Int(osd)]
     }
 
-    /// How many placement groups are neither active nor unknown.
+    /// How many PGs are neither active nor unknown.
     var numPGInactive: Int64 { numPG &- numPGActive &- numPGUnknown }
 
     /// The digest as Ceph writes it after reading this one: its hash tables have an order of their own.

@@ -28,7 +28,7 @@ extension PGMapHealth {
 
     /// A heartbeat that takes too long.
     private struct SlowPing {
-        /// Microseconds.
+        /// The ping time in microseconds.
         let time: UInt32
         let from: Int32
         let to: Int32
@@ -53,7 +53,7 @@ extension PGMapHealth {
         var front: [SlowPing] = []
         var repaired: [String] = []
         for (osd, stat) in map.osdStats.hashOrder {
-            // What was measured long ago says nothing.
+            // Ignore stale measurements.
             for (peer, times) in stat.pingTimes
             where Int64(now.seconds &- times.lastUpdate) <= options.heartbeatGrace * 60 {
                 let (b, f) = (times.back.average, times.front.average)
@@ -104,7 +104,7 @@ extension PGMapHealth {
         return "osd.\(osd) [\(parents)]" + (osdMap.downOSDs.contains(osd) ? " (down)" : "")
     }
 
-    /// What each of the object store's alerts says of the OSDs that raise it; others have their code alone.
+    /// The summary text for each object store alert. Other alerts show only their code.
     private static let alertTexts = [
         "BLUEFS_SPILLOVER": " experiencing BlueFS spillover",
         "BLUESTORE_NO_COMPRESSION": " have broken BlueStore compression",

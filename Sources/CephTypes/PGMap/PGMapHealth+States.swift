@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension PGMapHealth {
-    /// What a placement group's state means for its pool; in Ceph's order.
+    /// The consequence of a PG's state for its pool, in Ceph's order.
     private enum Consequence: Int, CaseIterable {
         /// Clients may have to wait.
         case unavailable
@@ -40,7 +40,7 @@ extension PGMapHealth {
     private struct Rule {
         let state: PGState
         let consequence: Consequence
-        /// Since when the group is not otherwise, for states that may pass by themselves.
+        /// For transient states, returns the time since which the PG has been in the state.
         var since: (@Sendable (PGStat) -> UTime)?
 
         var isInverted: Bool { state == .active }
@@ -66,7 +66,7 @@ extension PGMapHealth {
     ]
 
     private struct Causes {
-        /// How many groups by rule.
+        /// The number of PGs that match each rule.
         var counts: [Int: Int64] = [:]
         var messages: CephMap<PGID, String> = [:]
     }
@@ -86,7 +86,7 @@ extension PGMapHealth {
         }
     }
 
-    /// Whether a state that may pass has lasted too long.
+    /// Whether a transient state has lasted too long.
     private func isStuck(_ stat: PGStat, _ rule: Rule) -> Bool {
         guard let since = rule.since?(stat) else { return true }
         let cutoff = now.minus(UTime(seconds: options.pgStuckThreshold))
@@ -95,7 +95,7 @@ extension PGMapHealth {
     }
 
     private func message(_ id: PGID, _ stat: PGStat, _ rule: Rule) -> String {
-        // The numbers as they are: nobody is 2147483647 here.
+        // Print the raw ids: a missing OSD appears as 2147483647 here.
         let acting = stat.acting.map(String.init).joined(separator: ",")
         var text = "pg \(id) is "
         if let since = rule.since?(stat) {

@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// What can be wrong with placement groups, pools and OSDs' stores, as the manager finds it
-/// (`PGMap::get_health_checks` of 16.2, src/mon/PGMap.cc).
+/// The manager's health checks for PGs, pools and object stores (`PGMap::get_health_checks` of 16.2, src/mon/PGMap.cc).
 public struct PGMapHealth: Sendable {
     /// One finding; its code is its key in ``checks``.
     public struct Check: Equatable, Sendable {
@@ -9,14 +8,14 @@ public struct PGMapHealth: Sendable {
         public let isError: Bool
         public let summary: String
         public let detail: [String]
-        /// How many things it counts.
+        /// The number of affected items.
         public let count: Int64
     }
 
     /// Ceph's options, with its defaults; named as there without `mon_` and `osd_`.
     public struct Options: Equatable, Sendable {
         public var maxDetail = 50
-        /// Seconds.
+        /// The stuck threshold in seconds.
         public var pgStuckThreshold: UInt32 = 60
         public var cacheTargetFullWarnRatio = 0.66
         public var pgWarnMinPerOSD = 0
@@ -26,7 +25,7 @@ public struct PGMapHealth: Sendable {
         /// Milliseconds; 0 for a ratio of the heartbeats' grace.
         public var warnOnSlowPingTime = 0.0
         public var warnOnSlowPingRatio = 0.05
-        /// Seconds.
+        /// The heartbeat grace in seconds.
         public var heartbeatGrace: Int64 = 20
         public var warnNumRepaired: UInt64 = 10
         public var pgWarnMinObjects: Int64 = 10_000
@@ -38,7 +37,7 @@ public struct PGMapHealth: Sendable {
         public var warnOnMisplaced = false
         public var warnPGNotScrubbedRatio = 0.5
         public var warnPGNotDeepScrubbedRatio = 0.75
-        /// Seconds.
+        /// The scrub intervals in seconds.
         public var scrubMaxInterval = 7.0 * 86400
         public var deepScrubInterval = 7.0 * 86400
         public var warnOnPoolNoApp = true
@@ -112,7 +111,7 @@ public struct PGMapHealth: Sendable {
         if detail.count < long.count && detail.count < options.maxDetail {
             detail.append("...more pgs affected")
         }
-        // The last one of the longest.
+        // Among the longest queues, report the last.
         let most = long.map(\.value.snapTrimQueueLength).max()
         if let longest = long.last(where: { $0.value.snapTrimQueueLength == most }) {
             detail.append("longest queue on pg \(longest.key) at \(longest.value.snapTrimQueueLength)")

@@ -1,4 +1,4 @@
-/// The records of this folder.
+/// The records of this directory.
 enum PGMapRecords {
     static let all: [any CephRecord.Type] = [
         PGMap.self, PGMap.Incremental.self, PGMapDigest.self, PGStat.self, OSDStat.self, PoolStat.self,

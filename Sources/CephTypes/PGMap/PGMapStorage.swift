@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// What the `pgmap` service of jewel keeps in the store (src/mon/PGMonitor.cc), apart from each version's
-/// ``PGMapStorage/Change`` under `pgmap`: every report under a key of its own, and what the map has beside them.
+/// The store layout of jewel's `pgmap` service (src/mon/PGMonitor.cc), apart from each version's
+/// ``PGMapStorage/Change`` under `pgmap`: every report under a key of its own, and the map's other fields.
 ///
 /// | prefix | key | value |
 /// | --- | --- | --- |
@@ -23,7 +23,7 @@ public enum PGMapStorage {
         public let value: ByteBuffer?
     }
 
-    /// Where values are read from.
+    /// A source of stored values.
     public protocol Source {
         func value(prefix: String, key: String) throws -> ByteBuffer?
         /// All keys of a prefix with their values.
@@ -108,7 +108,7 @@ extension PGMap.Incremental {
         return values.map { .init(prefix: PGMapStorage.meta, key: $0.0, value: $0.1) }
     }
 
-    /// What a stored version changes, with the reports as they are in the store now.
+    /// The changes of a stored version, with the reports as they are in the store now.
     /// - Throws: `CephDecodingError` for a report that can't be read.
     public init(
         version: UInt64, change: PGMapStorage.Change, in source: some PGMapStorage.Source
@@ -138,7 +138,7 @@ extension PGMap.Incremental {
 }
 
 extension PGMap {
-    /// Reads a whole map (`read_pgmap_full`). Keys that are no placement group's or OSD's name are skipped.
+    /// Reads a full map (`read_pgmap_full`). Keys that name neither a PG nor an OSD are skipped.
     /// - Throws: `CephDecodingError` for a value that can't be read.
     public init(storedIn source: some PGMapStorage.Source) throws {
         version = try source.meta("version", or: 0)

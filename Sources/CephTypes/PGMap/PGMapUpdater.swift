@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// What an OSD says of itself and of the placement groups that it leads (`MPGStats`).
+/// An OSD's report on itself and on the PGs for which it is primary (`MPGStats`).
 public struct PGReport: Equatable, Sendable {
     public var osd: Int32
     /// The epoch of its OSD map.
@@ -27,7 +27,7 @@ public struct PGReport: Equatable, Sendable {
 extension PGMap.Incremental {
     /// Whether a report says anything that the map does not know yet.
     public static func isNews(_ report: PGReport, in map: PGMap) -> Bool {
-        // An OSD map that it has reached counts: old maps can be trimmed then.
+        // A newer OSD map epoch is also an update, because it allows old maps to be trimmed.
         if map.osdStats[report.osd] == nil || map.osdStats[report.osd] != report.osdStat { return true }
         if (map.osdEpochs[report.osd] ?? 0) < report.epoch { return true }
         return report.pgStats.contains { id, stat in
@@ -36,13 +36,12 @@ extension PGMap.Incremental {
         }
     }
 
-    /// Takes an OSD's report over. Groups that the map does not have, and reports older than what it has, are
-    /// left out.
+    /// Applies an OSD's report. Unknown PGs and outdated PG reports are skipped.
     public mutating func take(_ report: PGReport, into map: PGMap, osdMap: OSDMap) {
         update(report.osd, osdMap.isIn(report.osd) ? report.osdStat : OSDStat(), epoch: report.epoch)
         for (id, stat) in report.pgStats {
             guard let known = pgUpdates[id] ?? map.pgStats[id], !pgRemovals.contains(id) else { continue }
-            // The same report again is taken: the group may have been marked stale since.
+            // Accept a repeated report, because the PG may have been marked stale since.
             guard stat.isAtLeastAsNew(as: known) else { continue }
             pgUpdates[id] = stat
         }
@@ -71,7 +70,7 @@ extension PGMap.Incremental {
 
     private mutating func followPools(_ osdMap: OSDMap, from map: PGMap) {
         for (id, _) in map.pgStats {
-            // Gone with its pool, or merged into another.
+            // The PG was deleted with its pool, or merged into another.
             if let pool = osdMap.pools[id.pool], id.seed < pool.pgNum { continue }
             pgRemovals.insert(id)
         }
@@ -80,7 +79,7 @@ extension PGMap.Incremental {
         }
         for (number, pool) in osdMap.pools {
             let known = map.digest.numPGByPool[number].map { UInt32(clamping: $0) } ?? 0
-            // Those that exist already are the first ones: groups are split off at the end.
+            // The existing PGs have the lowest seeds, because splits add PGs at the end.
             guard known < pool.pgNum else { continue }
             for seed in known..<pool.pgNum {
                 let id = PGID(pool: number, seed: seed)
@@ -91,7 +90,7 @@ extension PGMap.Incremental {
         }
     }
 
-    /// Groups whose primary is down are stale until another one reports them.
+    /// Marks PGs whose primary is down as stale, until another OSD reports them.
     public mutating func markStale(_ osdMap: OSDMap, in map: PGMap, now: UTime) {
         for (id, known) in map.pgStats {
             var stat = pgUpdates[id] ?? known
@@ -106,7 +105,7 @@ extension PGMap.Incremental {
 }
 
 extension PGStat {
-    /// A group that nobody has reported yet.
+    /// The state of a PG that has not been reported yet.
     init(unknownSince time: UTime) {
         self.init()
         for stamp in [

@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `pg_shard_t` (src/osd/osd_types.h): an OSD, and which shard of an erasure-coded placement group it holds.
-/// On the wire an envelope with OSD i32, shard i8.
+/// `pg_shard_t` (src/osd/osd_types.h): an OSD, and which shard of an erasure-coded PG it holds. On the wire an envelope
+/// with OSD i32, shard i8.
 public struct PGShard: Hashable, Sendable {
     public var osd: Int32
     public var shard: Int8
@@ -11,7 +11,7 @@ public struct PGShard: Hashable, Sendable {
         self.shard = shard
     }
 
-    /// `shard_id_t::NO_SHARD`: the group is replicated.
+    /// `shard_id_t::NO_SHARD`: the PG is replicated.
     public static let noShard: Int8 = -1
     /// `CRUSH_ITEM_NONE`: no OSD at all.
     public static let noOSD: Int32 = 0x7fff_ffff

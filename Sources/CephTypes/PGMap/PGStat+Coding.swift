@@ -75,7 +75,7 @@ extension PGStat: CephRecord, TailKeeping {
         lastBecameActive = version >= 13 ? try decoder.decode("last_became_active") : lastActive
     }
 
-    /// A writer that did not know a counter yet may not have kept it: it is invalid then.
+    /// Decodes the validity flags. A counter that the writer's version did not know is marked invalid.
     private mutating func decodeFlags(_ version: UInt8, _ decoder: inout CephDecoder) throws {
         dirtyStatsInvalid = version >= 14 ? try decoder.decode("dirty_stats_invalid") : true
         if version >= 15 {

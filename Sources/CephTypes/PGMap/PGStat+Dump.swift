@@ -88,7 +88,7 @@ extension PGStat: CephDumpable {
 }
 
 extension PGStat.ScrubReport {
-    /// When the group will be scrubbed, or what it does now (`dump_scrub_schedule`).
+    /// The PG's scrub schedule or current scrub activity (`dump_scrub_schedule`).
     var schedule: String {
         let depth = isDeep ? "deep " : ""
         if isActive {

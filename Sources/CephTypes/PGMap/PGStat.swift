@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// `pg_stat_t` (src/osd/osd_types.h): what a placement group's primary reports of it.
+/// `pg_stat_t` (src/osd/osd_types.h): the statistics that a PG's primary reports.
 public struct PGStat: Equatable, Sendable {
     public var version = EVersion()
     public var reportedSeq: UInt64 = 0
     public var reportedEpoch: UInt32 = 0
     public var state: PGState = []
 
-    /// When it was reported last, and when it was last not what the name says the opposite of.
+    /// The times when the PG was last reported, last changed, and last in each of the named states.
     public var lastFresh = UTime.zero
     public var lastChange = UTime.zero
     public var lastActive = UTime.zero
@@ -42,7 +42,7 @@ public struct PGStat: Equatable, Sendable {
     public var objectLocationCounts: CephMap<CephSet<PGShard>, Int32> = [:]
     /// The OSD map's epoch of `up` and `acting`.
     public var mappingEpoch: UInt32 = 0
-    /// OSDs that it waits for.
+    /// The OSDs that block the PG.
     public var blockedBy: [Int32] = []
     public var purgedSnaps = SnapIntervalSet()
     public var upPrimary: Int32 = -1
@@ -58,22 +58,22 @@ public struct PGStat: Equatable, Sendable {
     public var pinStatsInvalid = false
     public var manifestStatsInvalid = false
 
-    /// What quincy added.
+    /// The scrub statistics added in quincy.
     public var scrub = ScrubReport()
 
     public var unknownTail = UnknownTail.none
 
     public init() {}
 
-    /// The epoch until which the group was certainly clean.
+    /// The epoch until which the PG was certainly clean.
     public var effectiveLastEpochClean: UInt32 { state.contains(.clean) ? reportedEpoch : lastEpochClean }
 
-    /// Whether it is this OSD's, as its primary or as any of its acting set.
+    /// Whether the OSD is the PG's acting primary or, without `asPrimary`, in its acting set.
     public func isActing(_ osd: Int32, asPrimary: Bool) -> Bool {
         asPrimary ? osd == actingPrimary : acting.contains(osd)
     }
 
-    /// Whether `other` was reported before this one, or is it.
+    /// Whether this report is the same as `other` or newer.
     public func isAtLeastAsNew(as other: PGStat) -> Bool {
         (reportedEpoch, reportedSeq) >= (other.reportedEpoch, other.reportedSeq)
     }
@@ -82,7 +82,7 @@ public struct PGStat: Equatable, Sendable {
 extension PGStat {
     /// Scrubbing and snapshot trimming in numbers, as versions 27 to 30 have them.
     public struct ScrubReport: Hashable, Sendable {
-        /// Seconds.
+        /// The duration of the last scrub in seconds.
         public var lastDuration: Int32 = 0
         public var scheduledAt = UTime.zero
         public var scheduledDuration: Int32 = 0
@@ -91,12 +91,12 @@ extension PGStat {
         public var isDeep = false
         public var isPeriodic = false
         public var objectsScrubbed: Int64 = 0
-        /// Seconds.
+        /// The scrub duration in seconds.
         public var duration: Double = 0
         public var objectsTrimmed: Int64 = 0
         public var snapTrimDuration: Double = 0
         public var logDupsSize: Int64 = 0
-        /// Which OSD the reservation of replicas waits for, its place among them, how many there are.
+        /// The OSD whose scrub reservation is awaited, its position among the replicas, and their number.
         public var osdToRespond: UInt16 = 0
         public var replicaOrdinal: UInt8 = 0
         public var replicasToReserve: UInt8 = 0

@@ -1,4 +1,4 @@
-/// What a placement group is doing: `PG_STATE_*` of src/osd/osd_types.h. No bit at all is unknown.
+/// The state of a PG: `PG_STATE_*` of src/osd/osd_types.h. An empty set means unknown.
 public struct PGState: OptionSet, Hashable, Sendable {
     public let rawValue: UInt64
     public init(rawValue: UInt64) { self.rawValue = rawValue }

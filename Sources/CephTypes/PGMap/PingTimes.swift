@@ -3,7 +3,7 @@ import CephEncoding
 /// `osd_stat_t::Interfaces`: round trips of heartbeats to one peer over both of an OSD's networks, in
 /// microseconds. Back is the cluster's network, front the public one.
 public struct PingTimes: Hashable, Sendable {
-    /// Of the last 1, 5 and 15 minutes.
+    /// Values for the last 1, 5 and 15 minutes.
     public struct Periods: Hashable, Sendable {
         public var one: UInt32 = 0
         public var five: UInt32 = 0
@@ -27,7 +27,7 @@ public struct PingTimes: Hashable, Sendable {
         public init() {}
     }
 
-    /// Seconds since 1970.
+    /// The time of the last update, in seconds since 1970.
     public var lastUpdate: UInt32 = 0
     public var back = Interface()
     public var front = Interface()

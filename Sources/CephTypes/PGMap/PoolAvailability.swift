@@ -5,11 +5,11 @@ import CephEncoding
 public struct PoolAvailability: Hashable, Sendable {
     public var poolName = ""
     public var startedAt = UTime.zero
-    /// Seconds.
+    /// The total uptime in seconds.
     public var uptime: UInt64 = 0
     /// Up to when ``uptime`` is counted.
     public var lastUptime = UTime.zero
-    /// Seconds.
+    /// The total downtime in seconds.
     public var downtime: UInt64 = 0
     /// Up to when ``downtime`` is counted.
     public var lastDowntime = UTime.zero
@@ -19,7 +19,7 @@ public struct PoolAvailability: Hashable, Sendable {
 
     public init() {}
 
-    /// A pool that is looked at for the first time.
+    /// Starts tracking a pool.
     public init(poolName: String, since now: UTime) {
         self.poolName = poolName
         (startedAt, lastUptime, lastDowntime) = (now, now, now)
@@ -35,15 +35,15 @@ public struct PoolAvailability: Hashable, Sendable {
         return between > 0 ? between / (between + until) : 1
     }
 
-    /// The same, but the time until now counts as neither: nobody looked.
+    /// A copy that resumes tracking now. The untracked time counts as neither uptime nor downtime.
     public func resumed(at now: UTime) -> PoolAvailability {
         var copy = self
         (copy.lastUptime, copy.lastDowntime) = (now, now)
         return copy
     }
 
-    /// Counts the time since the last look.
-    /// - Parameter isServing: whether all of the pool's placement groups are available now.
+    /// Counts the time since the last update.
+    /// - Parameter isServing: whether all of the pool's PGs are available now.
     public mutating func look(at now: UTime, isServing: Bool) {
         switch (isAvailable, isServing) {
         case (true, true): Self.count(&uptime, since: &lastUptime, now)
@@ -51,7 +51,7 @@ public struct PoolAvailability: Hashable, Sendable {
             Self.count(&uptime, since: &lastUptime, now)
             failureCount &+= 1
             lastDowntime = now
-        // The time until somebody saw that it serves again belongs to the uptime, as in Ceph.
+        // As in Ceph, the time until the recovery was observed counts as uptime.
         case (false, true):
             Self.count(&uptime, since: &lastDowntime, now)
             lastUptime = now
@@ -60,7 +60,7 @@ public struct PoolAvailability: Hashable, Sendable {
         isAvailable = isServing
     }
 
-    /// Adds whole seconds, and leaves what is over for the next time: looks come every second, and would lose it.
+    /// Adds whole seconds and carries the remainder, which updates every second would otherwise lose.
     private static func count(_ total: inout UInt64, since start: inout UTime, _ now: UTime) {
         guard now > start else {
             start = now

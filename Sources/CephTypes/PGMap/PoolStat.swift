@@ -42,7 +42,7 @@ public struct PoolStat: Hashable, Sendable {
         acting &-= Int32(truncatingIfNeeded: pg.acting.count)
     }
 
-    /// Raises what is below `least` to it.
+    /// Clamps every counter to at least `least`.
     public mutating func floor(at least: Int64) {
         stats.floor(at: least)
         storeStats.floor(at: least)
@@ -54,7 +54,7 @@ public struct PoolStat: Hashable, Sendable {
         numStoreStats = max(numStoreStats, small)
     }
 
-    /// The same without what is negative: what rates are made of.
+    /// A copy with negative counters clamped to 0, for computing rates.
     public var positive: PoolStat {
         var copy = self
         copy.floor(at: 0)
@@ -62,8 +62,8 @@ public struct PoolStat: Hashable, Sendable {
     }
 }
 
-// Bytes of a pool. OSDs that report their stores by pool say what is allocated on all of them together; from
-// others there is only what the placement groups counted, once and without overhead.
+// A pool's byte counts. OSDs with per-pool statistics report their allocated space. Otherwise only the PGs' counts are
+// available, which include neither replicas nor overhead.
 extension PoolStat {
     /// - Parameter perPool: whether all OSDs report their space by pool.
     public func allocatedDataBytes(perPool: Bool) -> UInt64 {
@@ -75,8 +75,8 @@ extension PoolStat {
         UInt64(bitPattern: perPoolOmap ? storeStats.omapAllocated : stats.sum.numOmapBytes)
     }
 
-    /// What users stored.
-    /// - Parameter rawUsedRate: raw bytes a stored byte takes: replicas, or erasure coding's overhead.
+    /// The bytes that users have stored.
+    /// - Parameter rawUsedRate: the ratio of raw bytes to stored bytes: replicas, or erasure coding's overhead.
     public func userDataBytes(rawUsedRate: Float, perPool: Bool) -> UInt64 {
         perPool ? Self.stored(storeStats.dataStored, rawUsedRate) : UInt64(bitPattern: countedBytes)
     }
@@ -94,7 +94,7 @@ extension PoolStat {
 }
 
 extension UInt64 {
-    /// The number without its fraction; the nearest that fits, 0 for what is no number.
+    /// Truncates a floating-point value and saturates on overflow. NaN becomes 0.
     init(saturating value: some BinaryFloatingPoint) {
         if value.isNaN || value <= 0 {
             self = 0

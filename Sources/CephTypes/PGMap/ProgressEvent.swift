@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `ProgressEvent` (src/mon/mon_types.h): something that the manager says takes a while, shown by `ceph -s`.
+/// `ProgressEvent` (src/mon/mon_types.h): a long-running operation that the manager reports, shown by `ceph -s`.
 public struct ProgressEvent: Hashable, Sendable {
     public var message: String
     /// From 0 to 1.
@@ -27,7 +27,7 @@ extension ProgressEvent: CephCodable, CephDumpable, TailKeeping {
         }
     }
 
-    /// Version 2; or 1, the form of 14.2, for stores that a 14.2 monitor wrote.
+    /// Version 2; or 1, the encoding of 14.2, for stores that a 14.2 monitor wrote.
     public func encode(into encoder: inout CephEncoder) {
         let isNautilus = encoder.features.areNautilus
         encoder.versioned(isNautilus ? 1 : 2, compatible: 1, tail: unknownTail) { body in

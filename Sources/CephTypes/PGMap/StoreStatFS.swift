@@ -4,11 +4,11 @@ import CephEncoding
 public struct StoreStatFS: Hashable, Sendable {
     public var total: UInt64 = 0
     public var available: UInt64 = 0
-    /// Kept back by the store for itself.
+    /// The bytes that the store reserves for itself.
     public var internallyReserved: UInt64 = 0
-    /// Taken by users' data.
+    /// The bytes allocated for user data.
     public var allocated: Int64 = 0
-    /// What users stored.
+    /// The bytes that users have stored.
     public var dataStored: Int64 = 0
     public var dataCompressed: Int64 = 0
     public var dataCompressedAllocated: Int64 = 0
@@ -21,7 +21,7 @@ public struct StoreStatFS: Hashable, Sendable {
     public var isZero: Bool { self == StoreStatFS() }
 
     public var used: UInt64 { total &- available &- internallyReserved }
-    /// With what the store keeps back.
+    /// The used bytes, including the store's internal reserve.
     public var usedRaw: UInt64 { total &- available }
     public var usedRawRatio: Float { total == 0 ? 0 : Float(usedRaw) / Float(total) }
 
@@ -59,7 +59,7 @@ public struct StoreStatFS: Hashable, Sendable {
         internalMetadata &-= other.internalMetadata
     }
 
-    /// Raises what is below `least` to it; unsigned sizes count as signed here.
+    /// Clamps every size to at least `least`. Unsigned sizes are treated as signed.
     public mutating func floor(at least: Int64) {
         func raised(_ size: UInt64) -> UInt64 { UInt64(bitPattern: max(Int64(bitPattern: size), least)) }
         total = raised(total)

@@ -19,7 +19,7 @@ extension UTime {
         return result
     }
 
-    /// This time or span and `other`.
+    /// This time or span plus `other`.
     func plus(_ other: UTime) -> UTime {
         let nanoseconds = UInt64(nanoseconds) + UInt64(other.nanoseconds)
         let carry = UInt32(truncatingIfNeeded: nanoseconds / UInt64(Self.second))

@@ -76,7 +76,7 @@ public struct UnorderedMap<Key: CephHashed, Value> {
         places.removeAll()
     }
 
-    /// Removes what `test` picks, all in one pass.
+    /// Removes the elements that match `test`, in one pass.
     public mutating func removeAll(where test: (Element) throws -> Bool) rethrows {
         let before = elements.count
         try elements.removeAll(where: test)
@@ -96,7 +96,7 @@ public struct UnorderedMap<Key: CephHashed, Value> {
     }
 }
 
-// No collection: a literal key would be taken for a position.
+// This is not a Collection, because a literal key would be taken for an index.
 extension UnorderedMap: Sequence {
     public func makeIterator() -> IndexingIterator<[Element]> { elements.makeIterator() }
     public var underestimatedCount: Int { elements.count }
@@ -107,7 +107,7 @@ extension UnorderedMap: ExpressibleByDictionaryLiteral {
 }
 
 extension UnorderedMap: Equatable where Value: Equatable {
-    /// The same elements, in whatever order, as in C++.
+    /// Compares the elements regardless of order, as C++ does.
     public static func == (left: Self, right: Self) -> Bool {
         left.count == right.count && left.elements.allSatisfy { right[$0.key] == $0.value }
     }
@@ -148,13 +148,13 @@ private struct HashOrder {
         1_447_153, 2_938_679, 5_967_347, 12_117_689, 24_607_243, 49_969_847, 101_473_717, 206_062_531,
     ]
     private static let none = -1
-    /// Stands for the place before the first node.
+    /// Stands for the position before the first node.
     private static let head = -2
 
     private let hashes: [UInt64]
     private var next: [Int]
     private var first = HashOrder.none
-    /// Of each bucket the node before its first one.
+    /// For each bucket, the node before its first one.
     private var buckets: [Int] = [HashOrder.none]
 
     /// The order in which elements with these hashes are iterated after having been inserted one by one.
