@@ -87,7 +87,7 @@ extension AuthService {
 }
 
 extension EntityAuth {
-    /// - Returns: false if there is none.
+    /// - Returns: false if there is no pending key.
     fileprivate mutating func commitPendingKey() -> Bool {
         guard !pendingKey.isEmpty else { return false }
         (key, pendingKey) = (pendingKey, CryptoKey())

@@ -219,7 +219,7 @@ extension NVMeofGroupChange {
         tell()
     }
 
-    /// Completes a failback once both gateways have had time to learn of it, and waits longer for one that has not
+    /// Completes a failback when its timer expires, unless one of the two gateways still lacks the current map
     /// (`fsm_handle_to_expired`).
     private mutating func finishReturn(from holder: String, _ group: UInt32) {
         let owner = gateway(.awaitsReturn, group)

@@ -163,7 +163,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 }
 
 extension NVMeofGateway {
-    /// The gateway's state for each ANA group from 0, with filler entries for ids that do not exist.
+    /// The gateway's state for each ANA group from 0. Ids that do not exist are reported as not optimized.
     fileprivate var exportedStates: [MNVMeofGwMap.GroupState] {
         guard let last = states.last?.key, last < 1024 else { return [] }
         return (0...last).map { group in
