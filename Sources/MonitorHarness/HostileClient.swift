@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import Monitor
 
-/// Somebody with a key, who sends what they like.
+/// An authenticated client that sends arbitrary requests.
 package struct HostileClient: Sendable {
     package let name: EntityName
     package let entity: AuthEntityName
@@ -28,7 +28,7 @@ package struct HostileClient: Sendable {
     static let mds = HostileClient(.mds, 4200, "a", "allow profile mds")
     static let manager = HostileClient(.mgr, 4300, "x", "allow profile mgr")
 
-    /// A key of each profile.
+    /// One client for each capability profile.
     static let all: [HostileClient] = {
         var old = HostileClient(.client, 4102, "old", "allow rw")
         old.features = .nautilus
@@ -41,7 +41,7 @@ package struct HostileClient: Sendable {
             + others.enumerated().map { HostileClient(.client, 4110 + Int64($0), $1.0, $1.1) }
     }()
 
-    /// - Throws: `CapSyntaxError` for capabilities that are none.
+    /// - Throws: `CapSyntaxError` for invalid capabilities.
     func session(on connection: ConnectionID) throws -> Session {
         let session = Session(
             connection: connection, name: name, authName: entity, addresses: addresses, features: features)

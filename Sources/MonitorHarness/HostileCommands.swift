@@ -10,7 +10,7 @@ struct HostileCommands {
     private let files: [[UInt8]]
     /// The command that is being written.
     private var subject = ""
-    /// Commands that a sequence is about, so that one builds on another.
+    /// Related commands that a sequence concentrates on, so that they build on each other.
     private let related: [Command]
 
     init(random: SeededRandom, files: [[UInt8]]) {
@@ -22,7 +22,7 @@ struct HostileCommands {
         }
     }
 
-    /// By these an administrator takes the monitor out of service, as he may.
+    /// Commands with which an administrator can legitimately take the monitor out of service.
     private static let leaving = [
         "mon add", "mon rm", "mon remove", "mon set-addrs", "mon enable-msgr2", "mon set-rank",
         "mon enable_stretch_mode",

@@ -6,12 +6,12 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-/// Hostile requests against one monitor in this process, and the verdict: it is alive and serves others, it starts again
-/// on its store, and the store is clean.
+/// Runs hostile requests against one in-process monitor. It then checks that the monitor still serves other clients,
+/// that it restarts from its store, and that the store is consistent.
 package struct HostileRun {
     package struct Fault: Error, CustomStringConvertible { package let description: String }
 
-    /// How much processor time one request may take, and what follows from it.
+    /// The CPU time limit for one request and the work that it triggers.
     package static let longestTurn = Duration.seconds(1)
 
     private let environment: SteppedEnvironment
@@ -35,7 +35,7 @@ package struct HostileRun {
             let began = ProcessorTime.ofThread
             try carryOut(step)
             let took = ProcessorTime.ofThread - began
-            // Time that passes has work of its own.
+            // A long pause triggers periodic work of its own, so the limit does not apply.
             if took > Self.longestTurn, step.pause < .seconds(10) {
                 throw Fault(description: "a request took \(took): \(step)")
             }

@@ -5,12 +5,12 @@ import Monitor
 import NIOCore
 import SeededRandom
 
-/// What one client sends, and how much time passes then.
+/// One client's request, and the time that passes after it.
 package struct HostileStep: Sendable {
     enum Request: Sendable {
         /// A command's JSON, and the file that comes with it.
         case command(String, file: [UInt8])
-        /// The segments of a message, which can be read.
+        /// The segments of a decodable message.
         case message(MessageType, version: UInt16, front: [UInt8], data: [UInt8])
     }
 
@@ -23,7 +23,7 @@ package struct HostileStep: Sendable {
 package struct HostileSequence: Sendable {
     package private(set) var steps: [HostileStep] = []
 
-    /// - Parameter files: those of the cluster, which are sent damaged.
+    /// - Parameter files: the cluster's input files, which are sent corrupted.
     package init(seed: UInt64, number: Int, length: Int, on cluster: PreparedCluster) {
         var random = SeededRandom(seed: seed &* 1_000_003 &+ UInt64(bitPattern: Int64(number)))
         var words = HostileCommands(random: SeededRandom(seed: random.next()), files: cluster.files)
@@ -33,7 +33,7 @@ package struct HostileSequence: Sendable {
         }
     }
 
-    /// Only the requests with these numbers.
+    /// Keeps only the requests with these numbers.
     package mutating func keep(_ numbers: [Int]) {
         steps = numbers.filter(steps.indices.contains).map { steps[$0] }
     }
@@ -59,7 +59,7 @@ package struct HostileSequence: Sendable {
             pause: pause(&random))
     }
 
-    /// What cannot be read any more never reaches a monitor, so it is damaged anew, a few times.
+    /// Corrupts a message. An undecodable message never reaches a monitor, so this retries a few times.
     private static func damaged(
         _ seed: MessageSeeds.Seed, _ random: inout SeededRandom
     ) -> (front: [UInt8], data: [UInt8]) {

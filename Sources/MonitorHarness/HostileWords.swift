@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Arguments for hostile commands: the names of ``PreparedCluster``, and what lies at the ends of all ranges.
+/// Arguments for hostile commands: the names of ``PreparedCluster``, and boundary values.
 enum HostileWords {
     static let numbers = [
         "-1", "10", "16", "255", "256", "1000", "32767", "65535", "65536", "1048576", "2147483646",
@@ -14,7 +14,7 @@ enum HostileWords {
         "1.9e19",
         "1e308", "-1e308", "1e-308", "0.8500000001", "0.95",
     ]
-    /// What a text may also be.
+    /// Unusual values for string arguments.
     static let texts: [String] =
         numbers + fractions + [
             "", " ", "\n", "a\nb", "\0", "nan", "inf", "-inf", "1T", "99999999999999999999", "0x7fffffff",
@@ -35,7 +35,7 @@ enum HostileWords {
         "allow rw fsname=a", "allow command \"osd new\" with id regex \"(a*)*b\"",
     ]
     private static let buckets = ["default", "host0", "host1", "host2", "osd.0", "osd.3", "t", "default~ssd"]
-    /// What means something in the store: users may call their things so, too.
+    /// Keys that have a meaning in the store, and that users may also choose as names.
     private static let storedKeys = [
         "last_committed", "first_committed", "format_version", "full_latest", "full_5", "quorum", "leader",
         "mutes", "creating", "osdmap", "paxos", "mon_forward", "latest", "config/", "config/x",
@@ -66,7 +66,7 @@ enum HostileWords {
         "paxos_service_trim_min", "paxos_service_trim_max", "paxos_stash_full_interval",
     ]
 
-    /// By a parameter's name.
+    /// Plausible values, by parameter name.
     static let known: [String: [String]] = [
         "pool": pools, "poolstr": pools, "ids": osds, "val": values, "value": values,
         "name": buckets + options + ["a", "k2", "r", "x", "replicated_rule"],

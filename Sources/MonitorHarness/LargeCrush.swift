@@ -7,7 +7,7 @@ package struct LargeCrush {
 
     package init(osds: Int32) { self.osds = osds }
 
-    /// As `crushtool -c` takes it.
+    /// The map as text for `crushtool -c`.
     package var text: String {
         var text = """
             tunable choose_local_tries 0

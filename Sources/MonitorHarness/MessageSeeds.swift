@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// Messages as the daemons and clients of ``PreparedCluster`` send them: what hostile clients change a little.
+/// Messages as the daemons and clients of ``PreparedCluster`` send them. Hostile clients mutate these seeds.
 package enum MessageSeeds {
     /// A message's segments, and its kind.
     package struct Seed: Sendable {
@@ -20,7 +20,7 @@ package enum MessageSeeds {
             data = message.data.byteArray
         }
 
-        /// Zeros, which most kinds can be read from.
+        /// A seed of zero bytes, from which most message types can be decoded.
         init(zerosFor kind: any CephMessage.Type) {
             self.kind = kind
             version = kind.headVersion
@@ -29,20 +29,20 @@ package enum MessageSeeds {
         }
     }
 
-    /// Those that are listened to.
+    /// The messages that the monitor handles.
     private static let known = (osdMessages + clientMessages + daemonMessages + quorumMessages).map {
         Seed($0)
     }
 
-    /// Every kind that there is, and those that are listened to several times.
+    /// Every message type, with the handled messages repeated to weight them.
     static let all = known + known + known + MessageCatalog.all.map { Seed(zerosFor: $0) }
 
-    /// Every kind that there is, as its senders send it where they are listened to.
+    /// One or more seeds for every message type: realistic ones for handled types, and zeros for the rest.
     package static let table =
         known
         + MessageCatalog.all.filter { kind in !known.contains { $0.kind == kind } }.map { Seed(zerosFor: $0) }
 
-    /// What the line of the cluster's log says that clients send.
+    /// The text of the cluster log line that clients send.
     package static let logText = "hello"
 
     private static let fsid = PreparedCluster.fsid
@@ -131,7 +131,7 @@ package enum MessageSeeds {
         ]
     }()
 
-    /// What monitors say to each other. The forwarded command has rights of the sender's choosing.
+    /// Messages between monitors. The forwarded command carries capabilities that its sender chose.
     private static let quorumMessages: [any CephMessage] = {
         let order = MMonCommand(
             fsid: fsid, command: [#"{"prefix":"config-key set","key":"forwarded","val":"1"}"#])

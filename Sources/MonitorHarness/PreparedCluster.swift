@@ -38,7 +38,7 @@ package struct PreparedCluster {
         (memory, now) = (environment.memory, environment.now)
     }
 
-    /// A world on a copy of the store.
+    /// An environment on a copy of the store.
     func environment() -> SteppedEnvironment {
         let environment = SteppedEnvironment(memory.copy())
         environment.now = now
@@ -76,7 +76,7 @@ package struct PreparedCluster {
         "{\"prefix\":\"osd new\",\"uuid\":\"\(MessageSeeds.uuid(ofOSD: $0))\"}"
     }
 
-    /// Makes the same of a monitor elsewhere, but for its daemons, which do not run.
+    /// The commands that set up the same cluster on another monitor, except for the running daemons.
     package static let commands = osds + parts
 
     private static let parts =

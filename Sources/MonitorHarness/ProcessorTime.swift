@@ -2,7 +2,7 @@
     import Glibc
 #endif
 
-/// Unlike the time on a clock, it does not depend on what else runs on the machine.
+/// CPU time, which unlike wall-clock time does not depend on the load of the machine.
 package enum ProcessorTime {
     package static var ofThread: Duration {
         var time = timespec()

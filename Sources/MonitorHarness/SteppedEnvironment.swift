@@ -5,8 +5,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// A world for one monitor in which time passes only when its owner says so, and writes are durable when it says
-/// so too.
+/// An environment for one monitor in which the caller controls when time passes and when writes become durable.
 package final class SteppedEnvironment: Environment {
     package let memory: MemoryStore
     package var now = UTime(seconds: 1_700_000_000)
@@ -19,7 +18,7 @@ package final class SteppedEnvironment: Environment {
     package var holdsWrites = false
     package var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     package var sentToMonitors: [(message: MessageEnvelope, addresses: EntityAddressVector)] = []
-    /// Where a manager was connected with, the last time last, and what it was sent since.
+    /// The manager addresses that the monitor connected to, oldest first.
     package var managerConnections: [EntityAddressVector] = []
     package var isManagerConnected = false
     /// The addresses that the monitor moved to.
@@ -102,7 +101,7 @@ package final class SteppedEnvironment: Environment {
     package func metadata() -> DaemonMetadata { hostMetadata }
     package func shutDown(_ reason: String) { failure = reason }
 
-    /// Applies what was submitted, and what that leads to, until nothing waits.
+    /// Applies the submitted writes, and those that they trigger, until none is left.
     package func completeWrites() throws { while !writes.isEmpty { try completeOneWrite() } }
 
     /// Applies the oldest write that waits, if there is one.
@@ -182,7 +181,7 @@ extension Monitor {
         try ask(CommandArguments(prefix: prefix, arguments), input: input)
     }
 
-    /// A command as clients send it.
+    /// Runs a command given as JSON, as clients send it.
     package func ask(json: String, input: ByteBuffer = ByteBuffer()) throws -> CommandReply {
         try ask(CommandArguments(json: [json]), input: input)
     }
