@@ -4,7 +4,7 @@ import Monitor
 
 /// The data of the status page, as JSON: a monitor's own knowledge of its cluster, with a quorum or without one.
 ///
-/// Strangers may read it. So it has no keys, no options and no clients, and of the cluster log only the lines about
+/// Unauthenticated users may read it, so it has no keys, options or clients, and only the cluster log lines about
 /// elections and health.
 package struct ClusterPicture {
     private let monitor: Monitor
@@ -12,21 +12,21 @@ package struct ClusterPicture {
     private let events: EventPicture
     /// Whether the monitors that are not in the quorum can be reached, by name.
     package var absences: [String: PeerReachability] = [:]
-    /// When a monitor that is in none was last in a quorum, in seconds since 1970, if it knows.
+    /// When a monitor that is out of the quorum was last in one, in seconds since 1970; nil if unknown.
     package var lastQuorum: Double?
-    /// How long commits took, oldest first; nothing for a monitor that does not run.
+    /// Commit latencies, oldest first; empty for a monitor that is not running.
     package var commits: [CommitSample] = []
-    /// Damage in the store, each with the command that mends it, or an empty text.
+    /// Corruption found in the store, each finding with its repair command or an empty text.
     package var findings: [(text: String, mend: String)] = []
     /// Whether the monitor runs.
     package var isLive = true
     package var storeBytes: UInt64 = 0
-    /// Nil where this is the present of a monitor or a store.
+    /// The archived moment shown; nil for the current state of a monitor or store.
     package var moment: PictureMoment?
 
     /// - Parameters:
-    ///   - osds: of the present OSD map; nil makes it here.
-    ///   - events: of the present log; nil reads it here.
+    ///   - osds: the picture of the current OSD map; nil to build it here.
+    ///   - events: the picture of the current log; nil to build it here.
     package init(of monitor: Monitor, osds: OSDPicture? = nil, events: EventPicture? = nil) {
         self.monitor = monitor
         self.osds = osds ?? OSDPicture(monitor.service(OSDMapService.self).map)

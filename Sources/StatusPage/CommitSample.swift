@@ -3,10 +3,10 @@ import Monitor
 
 /// The commits of a few seconds.
 package struct CommitSample: Sendable {
-    /// Seconds since 1970.
+    /// The time of the sample, in seconds since 1970.
     package var time: Double
     package var count: UInt64
-    /// The mean, in milliseconds.
+    /// The mean commit latency in milliseconds.
     package var mean: Double
 
     func dump(to list: inout CephFormatter) {

@@ -10,7 +10,7 @@ package struct EventPicture {
 
     private let lines: [LogEntry]
 
-    /// Older ones are left out.
+    /// The maximum number of events; older events are dropped.
     private static let most = 500
 
     /// - Parameter earlier: a picture of the same log, which may know lines that the log does not keep any more.
@@ -18,13 +18,13 @@ package struct EventPicture {
         version = log.lastCommitted
         let known = earlier.flatMap { $0.version <= log.lastCommitted ? $0 : nil }
         let new = ((try? log.lines(after: known?.version ?? 0)) ?? []).filter(Self.isShown)
-        // What peons say comes later.
+        // Lines from peons arrive late, so sort by time.
         let lines = Array(((known?.lines ?? []) + new).sorted { $0.stamp < $1.stamp }.suffix(Self.most))
         self.lines = lines
         text = Self.text(lines.map { ($0.stamp.seconds1970, "\($0.priority)", $0.message) })
     }
 
-    /// What an archive tells, oldest first.
+    /// Creates the picture from an archive's events, oldest first.
     package init(told events: some Sequence<(time: Double, level: String, text: String)>) {
         (version, lines) = (0, [])
         text = Self.text(events.suffix(Self.most))
@@ -52,6 +52,6 @@ package struct EventPicture {
 }
 
 extension UTime {
-    /// With the fraction, for JavaScript.
+    /// The time in fractional seconds since 1970, for JavaScript.
     package var seconds1970: Double { Double(seconds) + Double(nanoseconds) / 1e9 }
 }

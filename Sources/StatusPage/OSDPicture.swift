@@ -1,6 +1,6 @@
 import CephTypes
 
-/// The CRUSH tree with the state of each OSD, as JSON in few bytes: a cluster may have thousands. It is made once an
+/// The CRUSH tree with the state of each OSD, as JSON in few bytes: a cluster may have thousands. It is made once per
 /// epoch.
 package struct OSDPicture {
     package let epoch: UInt32
@@ -16,7 +16,7 @@ package struct OSDPicture {
 
 private struct Drawing {
     let map: OSDMap
-    /// Deeper buckets are left out: a damaged map may have a cycle.
+    /// The maximum depth shown, because a corrupt map may have a cycle.
     private static let depthLimit = 12
 
     func dump(to page: inout CephFormatter) {
@@ -60,7 +60,7 @@ private struct Drawing {
         }
     }
 
-    /// The worst that is true of an OSD.
+    /// The worst state that applies to an OSD.
     private func state(of osd: Int32) -> String {
         guard map.exists(osd) else { return "absent" }
         if map.isDown(osd) { return map.isIn(osd) ? "down" : "lost" }

@@ -6,10 +6,10 @@ package struct PictureMoment: Sendable {
     private let made: Double
     private let newest: Double
     private let version: UInt64
-    /// Why the cluster may have had another state then.
+    /// A caveat that explains why the cluster's state may have differed at that moment.
     private let doubt: String?
     private let isFollowed: Bool
-    /// Why nobody knows how the cluster is now.
+    /// The reason why the cluster's current state is unknown.
     private let trouble: String?
 
     package init(

@@ -1,7 +1,6 @@
-/// One page without outside resources: the same for a monitor that runs, which it asks again every few seconds, and for
-/// a store.
+/// A self-contained HTML page for both a running monitor, which it polls every few seconds, and an offline store.
 package enum StatusPage {
-    /// - Parameter data: of a ``ClusterPicture``.
+    /// - Parameter data: the JSON of a ``ClusterPicture``.
     package static func html(showing data: [UInt8]) -> [UInt8] {
         let mark = Array("\"DATA\"".utf8)
         let page = PackageResources.page_html
