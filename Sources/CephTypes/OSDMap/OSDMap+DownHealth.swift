@@ -40,7 +40,7 @@ public struct DownSubtrees {
     /// By type, the highest bucket last in the report: as a std::set of ids.
     private var down: CephMap<Int32, CephSet<Int32>> = [:]
     private var up: Set<Int32> = []
-    /// What was found for the OSDs of a bucket, by the bucket and the type.
+    /// The cached results for the OSDs of a bucket, by bucket and type.
     private var known: [Pair<Int32, Int32>: Bool] = [:]
 
     public init(_ map: OSDMap, _ parents: CrushParents) { (self.map, self.parents) = (map, parents) }

@@ -28,7 +28,7 @@ public struct PoolOptions: Hashable, Sendable {
 }
 
 extension PoolOptions.Key {
-    /// What share of the operations are reads, in per cent.
+    /// The percentage of operations that are reads.
     static let readRatio = Self(rawValue: 24)
 
     /// The options up to those of 20.2. `kind` is the type of its values.

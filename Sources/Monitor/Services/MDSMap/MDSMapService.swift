@@ -9,8 +9,8 @@ import NIOCore
 /// | prefix | holds |
 /// | --- | --- |
 /// | `mdsmap` | an ``FSMap`` for each epoch |
-/// | `mds_health` | each server's complaints, by global id |
-/// | `mds_metadata` | `last_metadata`: each server's metadata, by global id |
+/// | `mds_health` | each MDS's health metrics, by global id |
+/// | `mds_metadata` | `last_metadata`: each MDS's metadata, by global id |
 ///
 /// MDS daemons send beacons. The leader assigns ranks to standbys, and takes ranks away from daemons whose beacons
 /// stop.
