@@ -45,7 +45,7 @@ final class ArchivePages: Sendable {
                 let found = try TimeLine(reading: archive)
                 line.withLockedValue { $0.replace(found) }
             } catch {
-                say("\(place.path): the page has no line of time: \(error)")
+                say("\(place.path): the page has no timeline: \(error)")
             }
         }
     }

@@ -34,7 +34,7 @@ extension Messenger {
             let known = registry.byAddresses[request.addresses].flatMap { $0 == fresh ? nil : $0 }
             // Addresses are not authenticated, so only the identity that began a session may resume it.
             if let known, !policy.isAnonymous, !known.isWith(type, wire.authentication) {
-                return Step(refusal: "another has the session that \(request.addresses) asks for")
+                return Step(refusal: "the session that \(request.addresses) requests belongs to another peer")
             }
             while true {
                 incoming.existing = known?.state.withLockedValue { $0.existing }

@@ -1,16 +1,13 @@
 import Testing
 
 @Suite struct GlossaryTests {
-    /// The source directories whose string literals must use the standard terms.
-    private static let checkedSources = ["Sources/CephEncoding"]
-
-    /// Pages that still use non-standard terms.
-    private static let uncheckedPages: Set = [
-        "docs/archive.md", "docs/archive-watch.md", "docs/monitors-are-dead.md", "docs/monstore-tool.md",
+    /// These files write the JSON keys `mend` and `mends`, which scripts depend on.
+    private static let filesWithOldKeys: Set = [
+        "Sources/StatusPage/ClusterPicture.swift", "Sources/StoreAnalysis/CheckReport.swift",
     ]
 
     @Test func `The documentation uses the standard terms`() throws {
-        let pages = try MarkdownPage.ofPackage().filter { !Self.uncheckedPages.contains($0.path) }
+        let pages = try MarkdownPage.ofPackage()
         #expect(pages.count > 25)
         let untidy = Rules.nonStandardTerms(inPages: pages)
         #expect(untidy.isEmpty, "\(untidy.map(\.description).joined(separator: "\n"))")
@@ -18,10 +15,9 @@ import Testing
 
     @Test func `Messages use the standard terms`() throws {
         let tree = try SourceTree.ofPackage()
-        for directory in Self.checkedSources {
-            #expect(tree.files.contains { $0.path.hasPrefix("\(directory)/") }, "no sources in \(directory)")
-        }
-        let untidy = Rules.nonStandardTerms(inStringsOf: tree, under: Self.checkedSources)
+        #expect(tree.files.count > 500)
+        let untidy = Rules.nonStandardTerms(inStringsOf: tree, under: ["Sources", "tools"])
+            .filter { !(Self.filesWithOldKeys.contains($0.path) && $0.reason.hasPrefix("\"mend")) }
         #expect(untidy.isEmpty, "\(untidy.map(\.description).joined(separator: "\n"))")
     }
 

@@ -92,7 +92,7 @@ struct Patience: Sendable {
                 case .failure(MonClientError.authentication):
                     throw NoAnswer(
                         description:
-                            "the monitors refuse \(target.name): its key is another there, or it has none; "
+                            "the monitors refuse \(target.name): authentication failed: wrong or unknown key; "
                             + "'auth get \(target.name)' shows it to an administrator")
                 case .failure(let error): throw error
                 }

@@ -79,7 +79,7 @@ struct StoreArgument: ParsableArguments {
             return (
                 copy.store,
                 "damaged: \(error.description). This is of what can be read; `monstore-tool \(path) check` tells all, "
-                    + "`repair` mends what can be mended"
+                    + "`repair` fixes what can be fixed"
             )
         }
     }
@@ -100,7 +100,7 @@ struct StoreArgument: ParsableArguments {
         guard let folder = try directory.path else { return }
         let reserve = DiskReserve(folder: folder)
         if reserve.giveUp(ifLeft: bytes) {
-            Terminal.note("the disk is nearly full: what was kept aside in \(reserve.path) is used now")
+            Terminal.note("the disk is nearly full: using the space reserved in \(reserve.path)")
         }
     }
 

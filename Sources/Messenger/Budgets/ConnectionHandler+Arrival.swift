@@ -17,7 +17,7 @@ extension ConnectionHandler {
 
     func announce(_ size: Int) throws(WireError) {
         guard isProven || size <= messenger.sockets.limits.strangerBytes else {
-            throw WireError("a message of \(size) bytes from somebody who has not proven who it is")
+            throw WireError("a message of \(size) bytes from an unauthenticated peer")
         }
         endArrival()
         arrival = Arrival(size: size, began: lastActivity)

@@ -9,7 +9,7 @@ extension ConnectionHandler {
         let limit = messenger.sockets.limits.strangerBytes
         if strangerBytes > SocketLimits.newcomerBytes { turnAway(messenger.sockets.hasSentMuch(id)) }
         guard strangerBytes > limit else { return !isGone }
-        fail(WireError("more than \(limit) bytes from somebody who has not proven who it is"))
+        fail(WireError("more than \(limit) bytes from an unauthenticated peer"))
         return false
     }
 
@@ -20,7 +20,7 @@ extension ConnectionHandler {
 
     private func turnAway(_ stranger: Transport?) {
         stranger?.run {
-            $0.fail(.end("there are too many who have not proven who they are, and this one came first"))
+            $0.fail(.end("too many unauthenticated connections; closing the oldest"))
         }
     }
 

@@ -14,7 +14,7 @@ extension Monitor {
     /// - Returns: whether the caller may continue.
     func require(_ holds: Bool, _ rule: String, _ found: @autoclosure () -> String) -> Bool {
         if holds { return true }
-        let reason = "\(rule), but \(found()): this monitor ends before it does harm"
+        let reason = "\(rule), but \(found()): the monitor exits to protect its store"
         if environment.goesOn(afterBreaking: reason) { return true }
         fail(reason)
         return false

@@ -62,7 +62,8 @@ extension Monitor {
             refuse(
                 requests[0],
                 error as? CommandError
-                    ?? CommandError(.invalid, "refused, nobody could read the result: \(error)"))
+                    ?? CommandError(
+                        .invalid, "refused, because the resulting map could not be decoded: \(error)"))
         }
         for service in rejected { service.forgetChanges(thenAlone: requests.count > 1 ? requests.count : 0) }
         return rejected

@@ -45,7 +45,7 @@ enum InitialMonMap {
             return try CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: data), named: path)
         } catch {
             throw UsageError(
-                "\(path) is no monmap, or damaged; 'ceph mon getmap -o FILE' writes one (\(error))")
+                "\(path) is not a monmap, or is corrupt; 'ceph mon getmap -o FILE' writes one (\(error))")
         }
     }
 

@@ -161,7 +161,7 @@ enum StoreTasks {
         do {
             map = try CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: data), named: path)
         } catch {
-            throw UsageError("\(path) is no monmap, or damaged; --extract-monmap writes one (\(error))")
+            throw UsageError("\(path) is not a monmap, or is corrupt; --extract-monmap writes one (\(error))")
         }
         defer { Files.giveToOwner(ofFolder: configuration.dataFolder) }
         try inject(&map, into: open(configuration))

@@ -52,10 +52,10 @@ struct DiskWatch: Sendable {
     private func farewell(_ free: UInt64) -> String {
         let way =
             reserve.exists
-            ? "'monstore-tool \(folder) compact' may use what is kept aside in \(reserve.path)"
+            ? "'monstore-tool \(folder) compact' may use the space reserved in \(reserve.path)"
             : "'monstore-tool \(folder) store-copy PATH' takes the store to another disk"
         return
-            "the disk of \(folder) is full, \(CephUnits.bytes(free)) are left: this monitor ends before a write fails. Make room; "
+            "the disk of \(folder) is full, \(CephUnits.bytes(free)) are left: the monitor exits before a write fails. Free some space; "
             + way
     }
 }

@@ -59,7 +59,7 @@ extension MonMap: HistoryMap {
         list.compare("auth_service_cipher", old.service, ciphers.service)
         list.compare("auth_allowed_ciphers", names(old.allowed), names(ciphers.allowed))
         list.compare("auth_preferred_cipher", old.preferred, ciphers.preferred)
-        if ciphers.epoch != old.epoch { list.add("all service keys are to be made anew (\(ciphers.epoch))") }
+        if ciphers.epoch != old.epoch { list.add("all service keys must be regenerated (\(ciphers.epoch))") }
     }
 
     private func compareFeatures(

@@ -222,7 +222,7 @@ extension Rescue {
             return RescueLoss(
                 what: "the map of file system '\(name)'",
                 meaning:
-                    "its files are all there, in its pools; these commands make it anew from them, with one active MDS"
+                    "its files are all there, in its pools; these commands re-create it from them, with one active MDS"
                     + (pools.data.count > 1
                         ? " (the first data pool must be the one that it was made with)" : ""),
                 commands: commands)
@@ -242,7 +242,7 @@ extension Rescue {
                 RescueLoss(
                     what: "the keys of \(names)",
                     meaning:
-                        "these OSDs can't log in: give their folders with --keyrings, or import each key",
+                        "these OSDs cannot authenticate: pass their data directories with --keyrings, or import each key",
                     commands: ["ceph auth import -i /var/lib/ceph/osd/ceph-N/keyring"]))
         }
         if logins.source == nil {
@@ -270,7 +270,7 @@ extension Rescue {
             losses.append(
                 RescueLoss(
                     what: "the old keys of \(logins.replaced.map(\.description).joined(separator: ", "))",
-                    meaning: "their own folders have newer ones, which count"))
+                    meaning: "their data directories have newer keys, which take precedence"))
         }
         return losses
     }
@@ -303,7 +303,7 @@ extension Rescue {
         losses += deducedCiphers
         if !has("logm") {
             losses.append(
-                RescueLoss(what: "the cluster's log", meaning: "it begins anew; no data depends on it"))
+                RescueLoss(what: "the cluster's log", meaning: "it starts empty; no data depends on it"))
         }
         return losses
     }

@@ -66,7 +66,7 @@ enum LostFilesystems {
         } else if map.ranks.count > 1 {
             script.remark(
                 """
-                It had \(map.ranks.count) active metadata servers. Ceph knows no way to bring such a file system back without a loss:
+                It had \(map.ranks.count) active MDS daemons. Ceph knows no way to bring such a file system back without a loss:
                 these commands find what rank 0 had. Read 'CephFS disaster recovery' first, and copy the journals of all ranks:
                 cephfs-journal-tool --rank=\(map.fsName):N journal export FILE
                 """)
@@ -83,7 +83,7 @@ enum LostFilesystems {
         _ filesystem: Filesystem, _ old: FSMap, _ name: (Int64) -> String, _ script: inout RestoreScript
     ) {
         let map = filesystem.mdsMap
-        script.remark("The files are still in their pools, and the metadata servers find them there.")
+        script.remark("The files are still in their pools, and the MDS daemons find them there.")
         script.ceph(
             "fs", "new", map.fsName, name(map.metadataPool), map.dataPools.first.map(name) ?? "", "--fscid",
             "\(filesystem.fscid)", "--force", "--recover")

@@ -40,7 +40,8 @@ enum LostOSDs {
             script.append(LostKeys.script(KeyRing([name: auth]), name: "\(name)"))
         } else {
             script.remark(
-                "Its key is not in the old state: ceph auth import -i \(uuid)/keyring of the OSD's folder.")
+                "Its key is not in the old state: ceph auth import -i \(uuid)/keyring from the OSD's data directory."
+            )
         }
         // Without this one the disk stays encrypted for ever.
         let luks = "dm-crypt/osd/\(uuid)/luks"

@@ -37,7 +37,7 @@ extension LostPools {
         script.remark(
             """
             To save what is left of them, be quick:
-              1. On every host with OSDs, at once, though all of the cluster stands still: systemctl stop ceph-osd.target
+              1. On every host with OSDs, immediately, although this stops all I/O: systemctl stop ceph-osd.target
               2. On each of them, with room for the data in /safe. One OSD may still have what another has deleted:
                  for osd in /var/lib/ceph/osd/ceph-*; do
                    for pg in $(ceph-objectstore-tool --data-path $osd --op list-pgs | grep '^\(number)\\.'); do

@@ -73,7 +73,7 @@ struct MonitorPlace {
                 status: 1,
                 description:
                     "the new monitor has committed changes, and OSDs may have seen them, so the old store must not start "
-                    + "again. To begin anew: monstore-tool recover, which reads both")
+                    + "again. To start over: monstore-tool recover, which reads both")
         }
         StoreExchange.discard(try StoreExchange.putBack(kept, in: directory))
         print("\(directory.database) is as it was before the recovery")

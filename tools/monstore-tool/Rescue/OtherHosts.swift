@@ -69,7 +69,7 @@ struct OtherHosts {
             throw ToolError(
                 status: 69,
                 description:
-                    "nothing came from \(failed.joined(separator: ", ")), for the reasons above. Mend that, or leave "
+                    "nothing came from \(failed.joined(separator: ", ")), for the reasons above. Fix that, or leave "
                     + "them out of --hosts")
         }
         return folders

@@ -172,7 +172,7 @@ struct Recover: ParsableCommand {
             throw ToolError(
                 status: 64,
                 description:
-                    "which monitor will it be? Say where its folder goes, and its address if that is new: "
+                    "which monitor will it be? Give its data directory, and its address if that is new: "
                     + "--into /var/lib/ceph/mon/ceph-NAME --members NAME=ADDRESS")
         }
         return own.source.name
@@ -221,7 +221,8 @@ struct Recover: ParsableCommand {
             return
         }
         guard isatty(0) == 1 else {
-            throw ToolError(status: 1, description: "nothing written: nobody is there to say yes; --yes does")
+            throw ToolError(
+                status: 1, description: "nothing written: stdin is not a terminal; pass --yes to continue")
         }
         guard try Terminal.confirms("The other monitors must never start again on their old stores. Go on?")
         else {
@@ -232,7 +233,7 @@ struct Recover: ParsableCommand {
     private func showNext(_ steps: [String], _ rescue: Rescue) {
         var steps = steps
         if !rescue.losses.isEmpty { steps.append("go through the list of what is missing") }
-        steps.append("add monitors until there are three, each with an empty folder")
+        steps.append("add monitors until there are three, each with an empty data directory")
         print("\nnext:")
         for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
     }

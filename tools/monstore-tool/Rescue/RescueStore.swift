@@ -21,19 +21,21 @@ struct RescueStore: ParsableCommand {
             systems were only in the monitors' stores: give all that are left, and backups, however old or damaged. \
             Each part comes from its newest whole version. Nothing given is changed.
 
-            Says first what was found, what is missing and what that means; then writes NEW, a data folder for one \
-            monitor. Other monitors join it with empty folders.
+            Says first what was found, what is missing and what that means; then writes NEW, a data directory for one \
+            monitor. Other monitors join it with empty data directories.
             """)
 
-    @Argument(help: "the new data folder, as /var/lib/ceph/mon/ceph-a", completion: .directory) var path:
-        String
+    @Argument(help: "the new data directory, such as /var/lib/ceph/mon/ceph-a", completion: .directory)
+    var path: String
     @Option(
         parsing: .upToNextOption,
-        help: "folders of stopped OSDs, or stores that ceph-objectstore-tool --op update-mon-db has filled")
+        help:
+            "data directories of stopped OSDs, or stores that ceph-objectstore-tool --op update-mon-db has filled"
+    )
     var osdMaps: [String] = []
-    @Option(parsing: .upToNextOption, help: "data folders of monitors, and backups")
+    @Option(parsing: .upToNextOption, help: "data directories of monitors, and backups")
     var old: [String] = []
-    @Option(parsing: .upToNextOption, help: "keyrings, or folders with keyrings somewhere in them")
+    @Option(parsing: .upToNextOption, help: "keyrings, or directories that contain keyrings")
     var keyrings: [String] = []
     @Option(
         parsing: .upToNextOption,
@@ -50,7 +52,8 @@ struct RescueStore: ParsableCommand {
     func validate() throws {
         guard !osdMaps.isEmpty || !old.isEmpty else {
             throw ValidationError(
-                "from what? --osd-maps /var/lib/ceph/osd/ceph-* and --old with old monitors' folders")
+                "from what? --osd-maps /var/lib/ceph/osd/ceph-* and --old with the old monitors' data directories"
+            )
         }
     }
 
@@ -119,6 +122,6 @@ struct RescueStore: ParsableCommand {
         }
         for (number, step) in steps.enumerated() { try output.line("  \(number + 1). \(step)") }
         try output.line(
-            "Never start an old monitor on its old store again. With an empty folder it may join.")
+            "Never start an old monitor on its old store again. With an empty data directory it may join.")
     }
 }
