@@ -117,6 +117,9 @@ extension OwnCluster {
         mon_rocksdb_options = write_buffer_size=262144,compression=kNoCompression
         paxos_min = 20
         paxos_trim_min = 10
+        paxos_service_trim_min = 10
+        mon_max_log_epochs = 20
+        mon_tick_interval = 1
         mon_probe_timeout = 0.3
         mon_election_timeout = 1
         mon_data_avail_crit = 0
