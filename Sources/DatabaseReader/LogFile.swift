@@ -15,6 +15,8 @@
 /// its type, and the log ends with the last record that has this number. Remains of the old log follow.
 final class LogFile {
     static let blockSize = 32 << 10
+    private static let sectorSize = 512
+    private static let pageSize = 4096
 
     private let file: ReadOnlyFile
     /// The log's own number; nil for a MANIFEST.
@@ -63,6 +65,7 @@ final class LogFile {
             offset = 0
         }
         cutOff = recordStart
+        isZeroFilled = recordStart != nil && zerosStart != nil
     }
 
     /// Reads the records of one block. Returns false if the log ends in this block.
@@ -74,6 +77,12 @@ final class LogFile {
         while count - offset >= LogPiece.headerSize {
             let position = blockStart + offset
             let piece = LogPiece(block + offset, isOfLog: number != nil)
+            if piece.type == 0, !isRecycled, zerosStart == nil,
+                (0..<6).contains(where: { block[offset + $0] != 0 })
+            {
+                let sector = (position + LogPiece.headerSize - 1) / Self.sectorSize * Self.sectorSize
+                return try endTorn(at: position, zerosFrom: sector, otherwise: "record of type 0")
+            }
             if piece.isZero {
                 guard isRecycled else {
                     try requireZeros(block + offset, count: count - offset, at: position)
@@ -88,11 +97,9 @@ final class LogFile {
             }
             if let reason = piece.problem(room: Self.blockSize - offset, available: count - offset) {
                 guard isRecycled || piece.isOf(number, available: count - offset) else {
-                    guard piece.isData, piece.size <= count - offset,
-                        try isTorn(from: position, to: position + piece.size)
-                    else { throw damage(position, reason) }
-                    (cutOff, isZeroFilled) = (recordStart ?? position, true)
-                    return false
+                    guard piece.isData, piece.size <= count - offset else { throw damage(position, reason) }
+                    let zeros = Self.lastLostSector(before: position + piece.size)
+                    return try endTorn(at: position, zerosFrom: zeros, otherwise: reason)
                 }
                 return try endRecycled(at: position, because: reason)
             }
@@ -145,19 +152,23 @@ final class LogFile {
         }
     }
 
-    /// Whether a piece of a write-ahead log was written only in part: the disk has the file's new size, but zeros
-    /// from the piece's last sector on. A few zeros prove nothing, because many values end with them.
-    private func isTorn(from start: Int, to end: Int) throws -> Bool {
-        let sector = 512
-        var position = (end - 64) / sector * sector
-        guard number != nil, position > start else { return false }
-        while position < limit {
+    /// The offset from which a piece that ends at `end` must be zero to count as torn. Many values end with a few
+    /// zeros, so a short run of them counts only from the start of a page, where the kernel splits its writes.
+    private static func lastLostSector(before end: Int) -> Int {
+        max((end - 1) / pageSize * pageSize, (end - 64) / sectorSize * sectorSize)
+    }
+
+    /// Ends a write-ahead log at a piece that was written only in part: the disk has the file's new size, but zeros
+    /// from a sector within the piece to the end of the file. Returns false.
+    private func endTorn(at start: Int, zerosFrom sector: Int, otherwise reason: String) throws -> Bool {
+        guard number != nil, sector > start else { throw damage(start, reason) }
+        for position in stride(from: sector, to: limit, by: Self.blockSize) {
             let count = min(Self.blockSize, limit - position)
             let bytes = UnsafeBufferPointer(start: try window.bytes(at: position, count: count), count: count)
-            guard bytes.allSatisfy({ $0 == 0 }) else { return false }
-            position += count
+            guard bytes.allSatisfy({ $0 == 0 }) else { throw damage(start, reason) }
         }
-        return true
+        (cutOff, isZeroFilled) = (recordStart ?? start, true)
+        return false
     }
 
     private func requireZeros(_ start: UnsafePointer<UInt8>, count: Int, at position: Int) throws {

@@ -81,6 +81,14 @@ struct LogFileTests {
         #expect(failure(Self.hello + [0, 0, 0, 0, 0, 0, 0, 1])?.offset == Self.hello.count)
     }
 
+    @Test("A header that a sector boundary tears ends the log, unless data follows", arguments: 1...6)
+    func tornHeader(written: Int) throws {
+        let first = Self.piece(1, [UInt8](repeating: 1, count: 512 - 7 - written))
+        let torn = first + Self.hello.prefix(written) + [UInt8](repeating: 0, count: 600)
+        #expect(try Self.read(torn, number: 1).map(\.offset) == [0])
+        #expect(throws: DatabaseReaderError.self) { try Self.read(torn + Self.hello, number: 1) }
+    }
+
     @Test("What no writer can have written is damage")
     func damage() throws {
         var flipped = Self.hello + Self.hello

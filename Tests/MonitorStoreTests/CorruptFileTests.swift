@@ -112,4 +112,19 @@ import Testing
         }
         #expect(try engine.open(path).keys(of: "test").count == 99)
     }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `a log that is zero from any page on opens with the records before that page`(engine: StoreEngine)
+        throws
+    {
+        try fill(engine, intoTable: false)
+        let log = try file(endingIn: ".log")
+        let size = try Data(contentsOf: log).count
+        for tear in stride(from: 4096, to: size, by: 4096) {
+            let copy = try folder.copy(of: path, as: "torn-\(tear)")
+            try change(URL(filePath: "\(copy)/\(log.lastPathComponent)")) { $0.resetBytes(in: tear..<size) }
+            let count = try engine.open(copy).keys(of: "test").count
+            #expect(count == tear / (size / 100), "zeros from \(tear)")
+        }
+    }
 }
