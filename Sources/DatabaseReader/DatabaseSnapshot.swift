@@ -34,6 +34,12 @@ public final class DatabaseSnapshot: Sendable {
         Set([FileNames.current, manifest.name] + logs.map(\.name) + tableFiles.map(\.name))
     }
 
+    /// The sequence number of the last change that the files really contain. A MANIFEST may know a higher number than
+    /// the tables have, so the logs decide unless they are empty.
+    package var lastStoredSequence: UInt64 {
+        memTable.lastSequence > 0 ? memTable.lastSequence : lastSequence
+    }
+
     let tables: [[TableFile]]
     private let memTable: MemTable
     private let cache: TableCache

@@ -18,11 +18,11 @@ enum StoreVerification {
                 }
                 return nil
             }
-            let sequence = logs.snapshot.snapshot.lastSequence
-            try SyncWitness.verify(in: dataDirectory, database: directory.database, endsAt: sequence)
+            let files = logs.snapshot.snapshot
+            try SyncWitness.verify(files, at: directory.database, in: dataDirectory)
             let deadline = ContinuousClock.now + tableTime
             try logs.snapshot.forEach { _, _, _ in ContinuousClock.now < deadline }
-            return sequence
+            return files.lastSequence
         } catch let error as StoreError where error.meansLostData {
             throw StoreError(.corruption, error.description)
         } catch let error as StoreError where error.kind == .unsupported {

@@ -1,3 +1,4 @@
+import DatabaseReader
 import Glibc
 import MonitorStore
 import NIOCore
@@ -37,15 +38,18 @@ final class SyncWitness {
     }
 
     /// - Throws: ``StoreError`` if the database ends before a write that was synced.
-    static func verify(in dataDirectory: String, database: String, endsAt sequence: UInt64) throws {
+    static func verify(_ files: DatabaseSnapshot, at database: String, in dataDirectory: String) throws {
         let file = CheckedFile(path: "\(dataDirectory)/\(name)")
-        guard let synced = StoreGeneration(ofDatabase: database)?.number(in: file.read()), synced > sequence
-        else {
-            return
+        guard let synced = StoreGeneration(ofDatabase: database)?.number(in: file.read()) else { return }
+        let advice = "(to accept the loss, remove \(file.path))"
+        // Both engines always have a log once they have opened a database.
+        guard !files.logs.isEmpty else {
+            throw StoreError(.corruption, "the write-ahead log is missing \(advice)")
         }
+        guard synced > files.lastStoredSequence else { return }
         throw StoreError(
             .corruption,
-            "\(synced - sequence) synced changes are missing from the end of the write-ahead log "
-                + "(to accept their loss, remove \(file.path))")
+            "\(synced - files.lastStoredSequence) synced changes are missing from the end of the write-ahead log \(advice)"
+        )
     }
 }

@@ -1,0 +1,61 @@
+import Foundation
+import MonitorStore
+import NIOCore
+import TestSupport
+import Testing
+
+@testable import MonitorDaemon
+
+@Suite struct SyncWitnessTests {
+    private let folder: TemporaryFolder
+    private var database: String { "\(folder.path)/store.db" }
+
+    /// Makes a store with four synced writes, as a daemon leaves it.
+    init() throws {
+        folder = try TemporaryFolder()
+        var options = StoreOptions()
+        options.createIfMissing = true
+        let opened = try StoreEngine.leveldb.open(database, options: options)
+        let store = GuardedStore(
+            opened, witness: SyncWitness(in: folder.path, database: database, sequence: 0))
+        for number in 0..<4 {
+            var batch = WriteBatch()
+            batch.put(StoreKey("test", "\(number)"), ByteBuffer(repeating: 1, count: 100))
+            try store.write(batch, sync: true)
+        }
+    }
+
+    private func file(_ isWanted: (String) -> Bool) throws -> String {
+        let name = try FileManager.default.contentsOfDirectory(atPath: database).first(where: isWanted)
+        return "\(database)/\(try #require(name))"
+    }
+
+    private func verify() throws -> UInt64? {
+        try StoreVerification.run(on: MonitorDirectory(path: folder.path), in: folder.path)
+    }
+
+    /// Appends the edit "last sequence 4" to the MANIFEST, as a compaction that ends after the writes does.
+    private func recordSequenceInManifest() throws {
+        let manifest = try #require(FileHandle(forWritingAtPath: try file { $0.hasPrefix("MANIFEST") }))
+        try manifest.seekToEnd()
+        try manifest.write(contentsOf: [0x43, 0x83, 0x11, 0x32, 2, 0, 1, 4, 4] as [UInt8])
+    }
+
+    @Test(arguments: [false, true])
+    func `a truncated or deleted log is noticed even if the MANIFEST knows its last change`(isDeleted: Bool)
+        throws
+    {
+        try recordSequenceInManifest()
+        #expect(try verify() == 4)
+        let log = try file { $0.hasSuffix(".log") }
+        #expect((isDeleted ? unlink(log) : truncate(log, 200)) == 0)
+        #expect(
+            #expect(throws: StoreError.self) { try verify() }?.description.contains("store_synced") == true)
+    }
+
+    @Test func `the note expires when another program opens the store`() throws {
+        #expect(truncate(try file { $0.hasSuffix(".log") }, 200) == 0)
+        _ = try StoreEngine.leveldb.open(database)
+        #expect(try verify() == 1)
+    }
+}
