@@ -45,7 +45,9 @@ public enum MonitorFolder {
     ///
     /// The data is synced before the rename. Otherwise a power loss can leave an empty file, and ceph-mon aborts on an
     /// empty `external_log_to`.
-    static func write(_ text: String, to path: String) throws {
+    static func write(_ text: String, to path: String) throws { try write(text.utf8, to: path) }
+
+    static func write(_ bytes: some Sequence<UInt8>, to path: String) throws {
         let new = "\(path).new"
         unlink(new)
         do {
@@ -53,7 +55,7 @@ public enum MonitorFolder {
                 FilePath(new), .writeOnly, options: [.create, .exclusiveCreate, .closeOnExec],
                 permissions: .ownerReadWrite)
             try file.closeAfter {
-                try file.writeAll(text.utf8)
+                try file.writeAll(bytes)
                 try sync(file)
             }
             guard rename(new, path) == 0 else { throw Errno(rawValue: errno) }

@@ -21,7 +21,7 @@ struct CheckedFile {
     }
 
     func write(_ contents: ByteBuffer) throws {
-        try Data(Self.sealed(contents).readableBytesView).write(to: URL(filePath: path), options: .atomic)
+        try MonitorFolder.write(Self.sealed(contents).readableBytesView, to: path)
     }
 
     func remove() { try? FileManager.default.removeItem(atPath: path) }
