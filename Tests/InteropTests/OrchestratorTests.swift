@@ -40,13 +40,27 @@ struct OrchestratorTests {
         }
     }
 
+    /// Compares two lists of files with their owners. The only additions are the files of self-repair, which must belong to
+    /// the owner of the keyring. The monmap is saved in the background, so its copy may be absent or under a temporary name.
+    private func expectSameFiles(_ own: String, asCephs original: String) throws {
+        let (found, expected) = (Set(own.split(separator: "\n")), Set(original.split(separator: "\n")))
+        let directory = "/var/lib/ceph/mon/ceph-a"
+        let keyring = try #require(expected.first { $0.hasPrefix("\(directory)/keyring ") })
+        let added = ["store_synced", "monmap_copy", "monmap_copy.new"].map {
+            keyring.replacing("keyring", with: $0)
+        }
+        #expect(found.subtracting(added) == expected)
+        #expect(found.contains(added[0]))
+    }
+
     @Test(arguments: ["rook", "cephadm"])
     func `with an orchestrator's command lines it does as ceph-mon`(_ orchestrator: String) throws {
         let original = try Run("/usr/bin/ceph-mon", orchestrator)
         let own = try Run(Program.built("swift-ceph-mon"), orchestrator)
-        for name in ["codes", "made", "running", "ended", "owner", "status.out", "run.out", "mkfs.out"] {
+        for name in ["codes", "made", "owner", "status.out", "run.out", "mkfs.out"] {
             #expect(try own.text(name) == original.text(name), "\(name)")
         }
+        for name in ["running", "ended"] { try expectSameFiles(own.text(name), asCephs: original.text(name)) }
         #expect(try own.text("codes").split(separator: "\n").allSatisfy { $0.hasSuffix(" 0") })
         #expect(try own.text("owner").contains("Uid:\t0") == false)
         let lines = [
