@@ -40,6 +40,17 @@ struct SelfRepairTests {
         for table in tables { try FileCorruption(.flippedBit, of: table, at: 100).apply() }
     }
 
+    /// - Returns: true if all of `victims` wait for a self-repair; false if all monitors have formed a quorum.
+    private func waitForQuorum(of cluster: OwnCluster, orRepairsOf victims: [String]) throws -> Bool {
+        var timeout = Patience(60)
+        while (try? cluster.waitForQuorum(limit: 0.3)) == nil {
+            let copies = victims.map { "\(cluster.dataFolder($0))/store.db.incoming" }
+            if copies.allSatisfy({ access($0, F_OK) == 0 }) { return true }
+            try #require(timeout.isOver() == false, "there is no quorum, though one of \(victims) is intact")
+        }
+        return false
+    }
+
     private func errors(of name: String, _ cluster: OwnCluster) throws -> String {
         try String(contentsOfFile: "\(cluster.folder.path)/\(name).err", encoding: .utf8)
     }
@@ -94,15 +105,21 @@ struct SelfRepairTests {
                 context += ", \(corruption)"
             }
             for name in Self.names.reversed() { try cluster.start(name) }
-            _ = try? cluster.waitForQuorum(limit: 2)
+            let needsOperator = try waitForQuorum(of: cluster, orRepairsOf: ["a", "b"])
             for name in Self.names { _ = await ledger.read(via: name, within: .milliseconds(500), context) }
-            for name in Self.names { cluster.kill(name) }
             for name in ["a", "b"] {
-                try FileManager.default.removeItem(atPath: cluster.dataFolder(name))
-                try FileManager.default.moveItem(
-                    atPath: "\(cluster.folder.path)/intact.\(name)", toPath: cluster.dataFolder(name))
+                // Only a monitor that has not voted since may go back to its copy.
+                let intact = "\(cluster.folder.path)/intact.\(name)"
+                for path in try cluster.corruptStores(name) {
+                    try FileManager.default.removeItem(atPath: path)
+                }
+                if needsOperator { cluster.kill(name) }
+                try FileManager.default.removeItem(atPath: needsOperator ? cluster.dataFolder(name) : intact)
+                if needsOperator {
+                    try FileManager.default.moveItem(atPath: intact, toPath: cluster.dataFolder(name))
+                }
             }
-            for name in Self.names { try cluster.start(name) }
+            for name in ["a", "b"] where needsOperator { try cluster.start(name) }
             try cluster.waitForQuorum()
             try await ledger.verify(via: "c", context)
         }
