@@ -3,7 +3,7 @@
 #   docker run --detach --name mon --volume mon:/var/lib/ceph swift-ceph-mon
 #   docker exec mon monctl -c /var/lib/ceph/ceph.conf status
 #   docker run --rm --volume /var/lib/ceph/mon/ceph-a:/store:ro swift-ceph-mon monstore-tool summary /store
-# container/entrypoint tells what the environment says; compose.yaml has three monitors.
+# deploy/container/entrypoint tells what the environment says; compose.yaml has three monitors.
 # tools/prove-image builds it and runs compose.yaml, also where there is no Docker.
 
 FROM swift:6.3-bookworm AS build
@@ -28,7 +28,7 @@ RUN --mount=type=bind,from=build,source=/src/.build-release/packages,target=/pac
     && rm -rf /var/lib/apt/lists/*
 # The slim image makes dpkg skip most of /usr/share/doc, where the packages have these files.
 COPY --from=build /src/LICENSE /src/NOTICE /src/.build-release/files/THIRD-PARTY-LICENSES /usr/share/licenses/swift-ceph-mon/
-COPY container/entrypoint container/healthcheck /usr/bin/
+COPY deploy/container/entrypoint deploy/container/healthcheck /usr/bin/
 USER ceph
 VOLUME /var/lib/ceph
 EXPOSE 3300 6789 9283

@@ -33,89 +33,119 @@ let package = Package(
         .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
     ],
     targets: [
-        .systemLibrary(name: "CLevelDB", providers: [.apt(["libleveldb-dev"])]),
-        .target(name: "CLevelDBFiles", dependencies: ["CLevelDB"]),
-        .systemLibrary(name: "CLinux"),
-        .systemLibrary(name: "COpenSSL", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "COpenSSLCMS", pkgConfig: "libcrypto", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CTLS", pkgConfig: "libssl", providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(name: "CSnappy", pkgConfig: "snappy", providers: [.apt(["libsnappy-dev"])]),
-        .systemLibrary(name: "CLZ4", pkgConfig: "liblz4", providers: [.apt(["liblz4-dev"])]),
-        .systemLibrary(name: "CZstandard", pkgConfig: "libzstd", providers: [.apt(["libzstd-dev"])]),
-        .systemLibrary(name: "CZlib", pkgConfig: "zlib", providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CBZip2", providers: [.apt(["libbz2-dev"])]),
-        .systemLibrary(name: "CTCMalloc", providers: [.apt(["libgoogle-perftools-dev"])]),
-        .target(name: "CXXHash", linkerSettings: [.linkedLibrary("xxhash")]),
-        .systemLibrary(name: "CRocksDB", providers: [.apt(["librocksdb-dev"])]),
+        .systemLibrary(
+            name: "CLevelDB", path: "Sources/System/C/CLevelDB", providers: [.apt(["libleveldb-dev"])]),
+        .target(name: "CLevelDBFiles", dependencies: ["CLevelDB"], path: "Sources/System/C/CLevelDBFiles"),
+        .systemLibrary(name: "CLinux", path: "Sources/System/C/CLinux"),
+        .systemLibrary(
+            name: "COpenSSL", path: "Sources/System/C/COpenSSL", pkgConfig: "libcrypto",
+            providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(
+            name: "COpenSSLCMS", path: "Sources/System/C/COpenSSLCMS", pkgConfig: "libcrypto",
+            providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(
+            name: "CTLS", path: "Sources/System/C/CTLS", pkgConfig: "libssl",
+            providers: [.apt(["libssl-dev"])]),
+        .systemLibrary(
+            name: "CSnappy", path: "Sources/System/C/CSnappy", pkgConfig: "snappy",
+            providers: [.apt(["libsnappy-dev"])]),
+        .systemLibrary(
+            name: "CLZ4", path: "Sources/System/C/CLZ4", pkgConfig: "liblz4",
+            providers: [.apt(["liblz4-dev"])]),
+        .systemLibrary(
+            name: "CZstandard", path: "Sources/System/C/CZstandard", pkgConfig: "libzstd",
+            providers: [.apt(["libzstd-dev"])]),
+        .systemLibrary(
+            name: "CZlib", path: "Sources/System/C/CZlib", pkgConfig: "zlib",
+            providers: [.apt(["zlib1g-dev"])]),
+        .systemLibrary(name: "CBZip2", path: "Sources/System/C/CBZip2", providers: [.apt(["libbz2-dev"])]),
+        .systemLibrary(
+            name: "CTCMalloc", path: "Sources/System/C/CTCMalloc",
+            providers: [.apt(["libgoogle-perftools-dev"])]),
+        .target(
+            name: "CXXHash", path: "Sources/System/C/CXXHash", linkerSettings: [.linkedLibrary("xxhash")]),
+        .systemLibrary(
+            name: "CRocksDB", path: "Sources/System/C/CRocksDB", providers: [.apt(["librocksdb-dev"])]),
 
-        .target(name: "CCRC32C"),
-        .target(name: "CCrashReport"),
-        .target(name: "SeededRandom"),
-        .target(name: "CephEncoding", dependencies: ["CCRC32C", nio]),
-        .target(name: "CephTypes", dependencies: ["CephEncoding", nio]),
+        .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
+        .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
+        .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
+        .target(name: "CephEncoding", dependencies: ["CCRC32C", nio], path: "Sources/Ceph/CephEncoding"),
+        .target(name: "CephTypes", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephTypes"),
         .target(
             name: "DatabaseReader",
-            dependencies: ["CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", heap]),
-        .target(name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader"]),
+            dependencies: ["CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", heap],
+            path: "Sources/Store/DatabaseReader"),
+        .target(
+            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader"],
+            path: "Sources/Store/LevelDBWriter"),
         .target(
             name: "MonitorStore",
             dependencies: [
                 "CephEncoding", "CephTypes", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB",
                 "DatabaseReader", "LevelDBWriter", nio,
-            ]),
+            ], path: "Sources/Store/MonitorStore"),
         .target(
             name: "StoreAnalysis",
-            dependencies: ["CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", nio]),
+            dependencies: ["CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", nio],
+            path: "Sources/Store/StoreAnalysis"),
         .target(
             name: "ClusterArchive",
             dependencies: [
                 "COpenSSLCMS", "CZstandard", "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis",
                 nio,
-            ]),
-        .target(name: "CephMessages", dependencies: ["CephEncoding", "CephTypes", nio]),
-        .target(name: "CephAuth", dependencies: ["COpenSSL", "CephEncoding", "CephTypes", nio]),
+            ], path: "Sources/Archive/ClusterArchive"),
+        .target(
+            name: "CephMessages", dependencies: ["CephEncoding", "CephTypes", nio],
+            path: "Sources/Ceph/CephMessages"),
+        .target(
+            name: "CephAuth", dependencies: ["COpenSSL", "CephEncoding", "CephTypes", nio],
+            path: "Sources/Ceph/CephAuth"),
         .target(
             name: "Monitor",
             dependencies: [
                 "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio,
-            ]),
+            ], path: "Sources/Monitor/Monitor"),
         .target(
             name: "StatusPage", dependencies: ["CephEncoding", "CephTypes", "Monitor"],
+            path: "Sources/Monitor/StatusPage",
             resources: [.embedInCode("Resources/page.html")]),
-        .target(name: "WebPort", dependencies: [nio, nioConcurrency, nioHTTP1, nioPosix]),
+        .target(
+            name: "WebPort", dependencies: [nio, nioConcurrency, nioHTTP1, nioPosix],
+            path: "Sources/System/WebPort"),
         .target(
             name: "ClusterWatch",
             dependencies: [
                 "CTLS", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
                 "StatusPage",
                 "StoreAnalysis", "WebPort", nio, nioConcurrency, nioPosix,
-            ]),
+            ], path: "Sources/Archive/ClusterWatch"),
         .target(
             name: "MonitorSimulation",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "Monitor", "MonitorStore", "SeededRandom",
                 heap, nio,
-            ],
+            ], path: "Sources/Monitor/MonitorSimulation",
             resources: [.embedInCode("Resources/trace.html")]),
         .target(
             name: "MonitorHarness",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Monitor", "MonitorStore",
                 "SeededRandom", "StoreAnalysis", nio,
-            ]),
+            ], path: "Sources/Monitor/MonitorHarness"),
         .target(
             name: "Messenger",
             dependencies: [
                 "CLZ4", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth", "CLinux", "CephEncoding",
                 "CephMessages", "CephTypes", nio, nioConcurrency, nioPosix,
-            ]),
+            ], path: "Sources/Ceph/Messenger"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
                 "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
                 "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorStore", "StatusPage",
                 "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
-            ]),
+            ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["MonitorDaemon"], path: "tools/swift-ceph-mon"),
         .executableTarget(
@@ -166,95 +196,100 @@ let package = Package(
             ],
             path: "tools/mapbench"),
 
-        .testTarget(name: "TidyTests"),
-        .target(name: "TestSupport", path: "Tests/TestSupport"),
+        .testTarget(name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/Unit/TidyTests"),
+        .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
         .target(
             name: "DamagedStores",
             dependencies: [
                 "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport", nio,
-            ],
-            path: "Tests/DamagedStores"),
+            ], path: "Tests/Support/DamagedStores"),
         .testTarget(
-            name: "CephEncodingTests", dependencies: ["CephEncoding", "SeededRandom", "TestSupport", nio]),
+            name: "CephEncodingTests", dependencies: ["CephEncoding", "SeededRandom", "TestSupport", nio],
+            path: "Tests/Unit/CephEncodingTests"),
         .testTarget(
-            name: "CephTypesTests", dependencies: ["CephTypes", "CephEncoding", "SeededRandom", nio]),
+            name: "CephTypesTests",
+            dependencies: ["CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            path: "Tests/Unit/CephTypesTests"),
         .testTarget(
             name: "DatabaseReaderTests",
             dependencies: [
                 "DatabaseReader", "CCRC32C", "CLevelDB", "CRocksDB", "SeededRandom", "TestSupport",
-            ]),
+            ], path: "Tests/Unit/DatabaseReaderTests"),
         .testTarget(
             name: "MonitorStoreTests",
             dependencies: [
                 "MonitorStore", "DatabaseReader", "CephEncoding", "CephTypes", "SeededRandom", "TestSupport",
                 nio,
-            ]),
+            ], path: "Tests/Unit/MonitorStoreTests"),
         .testTarget(
             name: "StoreAnalysisTests",
             dependencies: [
                 "StoreAnalysis", "DamagedStores", "MonitorStore", "CephTypes", "CephEncoding", "SeededRandom",
                 "TestSupport", nio,
-            ]),
+            ], path: "Tests/Unit/StoreAnalysisTests"),
         .testTarget(
             name: "ClusterArchiveTests",
             dependencies: [
                 "ClusterArchive", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
                 "SeededRandom", nio,
-            ]),
+            ], path: "Tests/Unit/ClusterArchiveTests"),
         .testTarget(
             name: "LevelDBWriterTests",
             dependencies: [
                 "monstore-tool", "LevelDBWriter", "DatabaseReader", "MonitorStore", "CLevelDB",
                 "SeededRandom", "TestSupport",
-            ]),
+            ], path: "Tests/Unit/LevelDBWriterTests"),
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
                 "monstore-tool", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport",
                 nio,
-            ]),
+            ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",
-            dependencies: ["CephMessages", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio]),
+            dependencies: ["CephMessages", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            path: "Tests/Unit/CephMessagesTests"),
         .testTarget(
             name: "CephAuthTests",
-            dependencies: ["CephAuth", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio]),
+            dependencies: ["CephAuth", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            path: "Tests/Unit/CephAuthTests"),
         .testTarget(
             name: "MonitorTests",
             dependencies: [
                 "Monitor", "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "MonitorHarness",
                 "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
-            ]),
+            ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
             dependencies: ["MonitorSimulation", "Monitor", "MonitorStore", "TestSupport"],
+            path: "Tests/Simulation/MonitorSimulationTests",
             exclude: ["Scripts"]),
         .testTarget(
             name: "MessengerTests",
             dependencies: [
                 "Messenger", "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "SeededRandom",
                 "TestSupport", nio, nioConcurrency, nioEmbedded, nioPosix,
-            ]),
+            ], path: "Tests/Unit/MessengerTests"),
         .testTarget(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CZlib", "CephEncoding", "CephMessages", "CephTypes", "MonitorDaemon", "Monitor", "Messenger",
                 "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
-            ]),
+            ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",
             dependencies: [
                 "CephEncoding", "CephTypes", "ClusterArchive", "ClusterWatch", "Monitor", "MonitorHarness",
                 "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport", "WebPort",
                 nio, nioConcurrency, nioPosix,
-            ]),
+            ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(
             name: "DocumentationTests",
             dependencies: [
                 "monbench", "monctl", "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon",
                 "CephEncoding", "CephTypes", "DatabaseReader", "LevelDBWriter", "MonitorStore",
                 "StoreAnalysis", "TestSupport", nio,
-            ]),
+            ], path: "Tests/Integration/DocumentationTests"),
         .testTarget(
             name: "InteropTests",
             dependencies: [
@@ -263,7 +298,7 @@ let package = Package(
                 "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "ClusterArchive", "Monitor",
                 "MonitorHarness", "MonitorStore", "SeededRandom", "TestSupport", nio, nioConcurrency,
                 nioPosix,
-            ]),
+            ], path: "Tests/Integration/InteropTests"),
     ],
     swiftLanguageModes: [.v6],
     cxxLanguageStandard: .cxx17

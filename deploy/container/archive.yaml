@@ -1,0 +1,36 @@
+# Every state of a cluster's monitors, kept by a pod beside it. With Rook, in its namespace:
+#   kubectl -n rook-ceph apply -f deploy/container/archive.yaml
+#   kubectl -n rook-ceph exec deploy/ceph-archive -- monstore-tool /archive/cluster ask --at 2h osd tree
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: ceph-archive}
+spec:
+  accessModes: [ReadWriteOnce]
+  # Not one that the cluster itself provides: it would be gone when it is needed.
+  # storageClassName: local
+  resources: {requests: {storage: 20Gi}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: ceph-archive}
+spec:
+  replicas: 1
+  strategy: {type: Recreate}
+  selector: {matchLabels: {app: ceph-archive}}
+  template:
+    metadata: {labels: {app: ceph-archive}}
+    spec:
+      securityContext: {runAsUser: 64045, runAsGroup: 64045, runAsNonRoot: true, fsGroup: 64045}
+      containers:
+        - name: follow
+          image: swift-ceph-mon
+          # New monitors are learnt from the old ones, so the addresses of the first start will do.
+          command: [monctl, --mon-host, $(MON_HOST), --keyring, /keyring/keyring, follow, /archive/cluster]
+          env:
+            - {name: MON_HOST, valueFrom: {secretKeyRef: {name: rook-ceph-config, key: mon_host}}}
+          volumeMounts:
+            - {name: archive, mountPath: /archive}
+            - {name: keyring, mountPath: /keyring, readOnly: true}
+      volumes:
+        - {name: archive, persistentVolumeClaim: {claimName: ceph-archive}}
+        - {name: keyring, secret: {secretName: rook-ceph-mons-keyring, defaultMode: 0440}}
