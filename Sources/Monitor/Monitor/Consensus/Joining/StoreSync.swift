@@ -194,7 +194,8 @@ final class StoreSync {
                 try apply(from: monitor.paxos.lastCommitted + 1, message, to: &transaction)
                 hasUnreadVersions = true
             }
-            submit(transaction, sync: !isFull) { [self] in
+            // Unsynced chunks can fill whole logs. A power loss then leaves gaps that look like corruption.
+            submit(transaction, sync: true) { [self] in
                 guard isFull || reloadPaxos() else { return }
                 if isLast { finish(message) } else { askForChunk() }
             }
