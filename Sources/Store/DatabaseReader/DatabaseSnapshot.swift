@@ -12,6 +12,8 @@ public final class DatabaseSnapshot: Sendable {
     public let lastSequence: UInt64
     /// The number that the MANIFEST gives to the next file.
     package let nextFileNumber: UInt64
+    /// The lowest number of a log whose contents are not in tables yet.
+    package let oldestLogNumber: UInt64
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
     /// Which library wrote the store last.
@@ -34,11 +36,8 @@ public final class DatabaseSnapshot: Sendable {
         Set([FileNames.current, manifest.name] + logs.map(\.name) + tableFiles.map(\.name))
     }
 
-    /// The sequence number of the last change that the files really contain. A MANIFEST may know a higher number than
-    /// the tables have, so the logs decide unless they are empty.
-    package var lastStoredSequence: UInt64 {
-        memTable.lastSequence > 0 ? memTable.lastSequence : lastSequence
-    }
+    /// The sequence number of the last change in the logs; nil if they are empty.
+    package var lastLoggedSequence: UInt64? { memTable.lastSequence > 0 ? memTable.lastSequence : nil }
 
     let tables: [[TableFile]]
     private let memTable: MemTable
@@ -69,6 +68,7 @@ public final class DatabaseSnapshot: Sendable {
         levels = store.tables.map { $0.map(DatabaseTableInfo.init) }
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)
         nextFileNumber = store.version.nextFileNumber
+        oldestLogNumber = store.version.logNumber
         manifest = store.manifest
         files = try folder.names().sorted().compactMap { name in
             try folder.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }

@@ -154,15 +154,19 @@ public struct MonitorDirectory: Sendable {
     /// The path of the monitor's keyring.
     public var keyringPath: String? { path.map { "\($0)/keyring" } }
 
-    /// The engine that `kv_backend` names. Without that file, the engine is detected from the database's
+    /// The engine that `kv_backend` names. If that file is missing or corrupt, the engine is detected from the database's
     /// files.
     public var engine: StoreEngine {
         if let engine = backend.flatMap(StoreEngine.init) { return engine }
         return FolderContents.engine(of: database) ?? .leveldb
     }
 
+    /// A name that Ceph never had, next to a database of a known engine, means that `kv_backend` is corrupt.
     private func refuseOtherBackends() throws {
         guard let backend, StoreEngine(rawValue: backend) == nil else { return }
+        guard ["memdb", "kinetic"].contains(backend) || FolderContents.engine(of: database) == nil else {
+            return
+        }
         throw StoreError(
             .unsupported,
             "\(path ?? database) was made with \(backend) (its kv_backend says so), which no monitor keeps its "

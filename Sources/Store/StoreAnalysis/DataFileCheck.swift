@@ -26,6 +26,8 @@ extension StoreChecker {
         private var isDataDirectory = false
         private var externalLogTo: [UInt8]?
         private var keyring: [UInt8]?
+        /// A description of the synced writes that the database has lost.
+        private var loss: String?
 
         public init(backend: String?, minMonRelease: String?) {
             self.backend = backend
@@ -39,6 +41,12 @@ extension StoreChecker {
             detectedEngine = Self.engine(of: directory.database)
             externalLogTo = contentsIfReadable(of: "\(path)/external_log_to", limit: 4096)
             keyring = contentsIfReadable(of: "\(path)/keyring", limit: 1 << 20)
+            // Other checks report a database that cannot be opened.
+            if let synced = SyncedWrites(in: path, database: directory.database),
+                let files = try? DatabaseSnapshot(path: directory.database)
+            {
+                loss = synced.loss(in: files)
+            }
         }
 
         /// Returns the changes to these files that ceph-mon needs in order to start on `store`.
@@ -49,7 +57,8 @@ extension StoreChecker {
 
         /// - Parameter release: `min_mon_release` of the newest monmap.
         func findings(release: CephRelease) -> [Finding] {
-            [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring()].compactMap(\.self)
+            [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring(), checkSyncedWrites()]
+                .compactMap(\.self)
         }
 
         /// The release in `min_mon_release`. Before Ceph 15, the file contains a number instead of a name.
@@ -68,7 +77,9 @@ extension StoreChecker {
         private func checkBackend() -> Finding? {
             let assumed = backend ?? StoreEngine.leveldb.rawValue
             if let engine = detectedEngine, engine.rawValue != assumed {
-                let state = backend.map { "names \($0)" } ?? "is missing or empty"
+                let state =
+                    backend.map { StoreEngine(rawValue: $0) == nil ? "is corrupt" : "names \($0)" }
+                    ?? "is missing or empty"
                 return Finding(
                     .error, "kv_backend",
                     "\(state), but store.db is a \(engine.name) database, so ceph-mon may fail to open it",
@@ -111,6 +122,13 @@ extension StoreChecker {
             if rest.first == UInt8(ascii: "+") || rest.first == UInt8(ascii: "-") { rest = rest.dropFirst() }
             let digits = rest.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
             return UInt64(String(decoding: digits, as: UTF8.self)) != nil
+        }
+
+        private func checkSyncedWrites() -> Finding? {
+            let advice =
+                "start the monitor while the others have a quorum, and it copies their store; "
+                + "to accept the loss instead, remove \(SyncedWrites.fileName)"
+            return loss.map { Finding(.error, SyncedWrites.fileName, $0, mend: .advice(advice)) }
         }
 
         private func checkKeyring() -> Finding? {

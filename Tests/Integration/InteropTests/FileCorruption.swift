@@ -12,7 +12,7 @@ struct FileCorruption: CustomStringConvertible {
 
     var description: String { "\(kind) of \(path) at byte \(offset)" }
 
-    /// Chooses among the database's files and the files of self-repair. Logs and the MANIFEST count three times,
+    /// Chooses among the database's files and the small files next to it, except the keyring. Logs and the MANIFEST count three times,
     /// because there are many tables.
     init(in dataDirectory: String, using random: inout SeededRandom) throws {
         let names = try FileManager.default.contentsOfDirectory(atPath: "\(dataDirectory)/store.db").sorted()
@@ -21,7 +21,9 @@ struct FileCorruption: CustomStringConvertible {
                 repeating: "store.db/\(name)",
                 count: name.hasSuffix(".log") || name.hasPrefix("MANIFEST") ? 3 : 1)
         }
-        let name = try #require((weighted + ["monmap_copy", "store_synced"]).randomElement(using: &random))
+        let others = try FileManager.default.contentsOfDirectory(atPath: dataDirectory).sorted()
+            .filter { !$0.hasPrefix("store.db") && $0 != "keyring" }
+        let name = try #require((weighted + others).randomElement(using: &random))
         path = "\(dataDirectory)/\(name)"
         kind = try #require(Kind.allCases.randomElement(using: &random))
         let size = FileManager.default.contents(atPath: path)?.count ?? 0

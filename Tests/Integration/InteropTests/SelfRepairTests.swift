@@ -208,6 +208,9 @@ struct SelfRepairTests {
         try cluster.start("a")
         #expect(cluster.exitStatus("a", limit: 60) == 1)
         #expect(try errors(of: "a", cluster).contains("monstore-tool \(cluster.dataFolder("a")) repair"))
+        let check = try Program.run(Program.built("monstore-tool"), [cluster.dataFolder("a"), "check"])
+        #expect(check.status != 0)
+        if kind == .truncation { #expect(check.text.contains("store_synced")) }
         #expect(try FileState.all(below: "\(cluster.dataFolder("a"))/store.db") == before)
     }
 }

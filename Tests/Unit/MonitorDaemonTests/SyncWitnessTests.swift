@@ -41,16 +41,36 @@ import Testing
         try manifest.write(contentsOf: [0x43, 0x83, 0x11, 0x32, 2, 0, 1, 4, 4] as [UInt8])
     }
 
-    @Test(arguments: [false, true])
-    func `a truncated or deleted log is noticed even if the MANIFEST knows its last change`(isDeleted: Bool)
+    /// - Parameter size: the log's size afterwards; nil deletes it.
+    @Test(arguments: [200, 0, nil])
+    func `a truncated or deleted log is noticed even if the MANIFEST knows its last change`(size: Int?)
         throws
     {
         try recordSequenceInManifest()
         #expect(try verify() == 4)
         let log = try file { $0.hasSuffix(".log") }
-        #expect((isDeleted ? unlink(log) : truncate(log, 200)) == 0)
+        #expect((size.map { truncate(log, $0) } ?? unlink(log)) == 0)
         #expect(
             #expect(throws: StoreError.self) { try verify() }?.description.contains("store_synced") == true)
+    }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `an empty log is no loss after its predecessors were flushed`(engine: StoreEngine) throws {
+        try FileManager.default.removeItem(atPath: database)
+        var options = StoreOptions()
+        options.createIfMissing = true
+        let store = GuardedStore(
+            try engine.open(database, options: options),
+            witness: SyncWitness(in: folder.path, database: database, sequence: 0))
+        for number in 1...3 as ClosedRange<UInt64> {
+            var batch = WriteBatch()
+            batch.put(StoreKey("test", "\(number)"), ByteBuffer(repeating: 1, count: 100))
+            try store.write(batch, sync: true)
+            try store.compact(from: nil, to: nil)
+            #expect(try verify() == number)
+            try store.write(WriteBatch(), sync: true)
+            #expect(try verify() == number)
+        }
     }
 
     @Test func `the note expires when another program opens the store`() throws {

@@ -44,6 +44,7 @@ final class DaemonStore {
             sequence = try StoreVerification.run(on: directory, in: files.directory)
         }
         let database = try StoreTasks.open(configuration)
+        try files.restoreBackendFile()
         let witness = sequence.flatMap {
             SyncWitness(in: files.directory, database: database.path, sequence: $0)
         }

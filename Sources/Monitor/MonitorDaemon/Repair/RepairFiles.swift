@@ -60,9 +60,18 @@ struct RepairFiles: Sendable {
         return newest
     }
 
+    /// Rewrites a missing or corrupt `kv_backend`, without which Ceph's monitor cannot open the store.
+    func restoreBackendFile() throws {
+        let files = try MonitorDirectory(path: directory)
+        guard files.backend != files.engine.rawValue else { return }
+        try MonitorFolder.write("\(files.engine.rawValue)\n", to: "\(directory)/kv_backend")
+    }
+
     // MARK: Scrub verdicts
 
-    var hasDiverged: Bool { StoreGeneration(ofDatabase: database)?.number(in: divergedNote.read()) != nil }
+    var hasDiverged: Bool {
+        StoreGeneration(ofDatabase: database)?.numbers(in: divergedNote.read()).first != nil
+    }
 
     /// Records that the store has diverged. Checksums cannot show this, so a later process would not detect
     /// it again.

@@ -19,7 +19,11 @@ enum StoreVerification {
                 return nil
             }
             let files = logs.snapshot.snapshot
-            try SyncWitness.verify(files, at: directory.database, in: dataDirectory)
+            if let loss = SyncedWrites(in: dataDirectory, database: directory.database)?.loss(in: files) {
+                throw StoreError(
+                    .corruption,
+                    "\(loss) (to accept the loss, remove \(dataDirectory)/\(SyncedWrites.fileName))")
+            }
             let deadline = ContinuousClock.now + tableTime
             try logs.snapshot.forEach { _, _, _ in ContinuousClock.now < deadline }
             return files.lastSequence

@@ -1,28 +1,26 @@
-import DatabaseReader
 import Glibc
 import MonitorStore
 import NIOCore
 
-/// Records, outside the database, the sequence number up to which its writes are durable.
+/// Writes `store_synced` (``SyncedWrites``) after each sync of the database.
 ///
-/// A truncated or deleted write-ahead log looks just like a log that a crash has ended. Only this record shows that
-/// acknowledged writes are missing. It is written after each sync and never synced itself, so it may be too low after a
-/// power loss, but never too high.
+/// The file is never synced itself, so its sequence number may be too low after a power loss, but never too high.
 final class SyncWitness {
-    private static let name = "store_synced"
-
     private let descriptor: Int32
     private let generation: StoreGeneration
     private var sequence: UInt64
+    private var log: CurrentLog
+    private var logOfLastChange: UInt64 = 0
 
     /// - Parameter sequence: the last sequence number of the database, which has just been opened.
     init?(in dataDirectory: String, database: String, sequence: UInt64) {
         guard let generation = StoreGeneration(ofDatabase: database) else { return nil }
         let descriptor = open(
-            "\(dataDirectory)/\(Self.name)", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
+            "\(dataDirectory)/\(SyncedWrites.fileName)", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
         guard descriptor >= 0 else { return nil }
         (self.descriptor, self.generation, self.sequence) = (descriptor, generation, sequence)
-        wrote(0, synced: true)
+        log = CurrentLog(of: database)
+        record()
     }
 
     deinit { close(descriptor) }
@@ -30,26 +28,16 @@ final class SyncWitness {
     /// Both engines give each operation one sequence number.
     func wrote(_ operations: Int, synced: Bool) {
         sequence &+= UInt64(operations)
-        guard synced else { return }
-        // If this fails, the older and lower number remains true.
-        CheckedFile.sealed(generation.note(sequence)).withUnsafeReadableBytes {
-            _ = pwrite(descriptor, $0.baseAddress, $0.count, 0)
-        }
+        log.update()
+        // An empty write can be all that a new log holds, and it has no sequence number to look for.
+        if operations > 0 { logOfLastChange = log.number }
+        if synced { record() }
     }
 
-    /// - Throws: ``StoreError`` if the database ends before a write that was synced.
-    static func verify(_ files: DatabaseSnapshot, at database: String, in dataDirectory: String) throws {
-        let file = CheckedFile(path: "\(dataDirectory)/\(name)")
-        guard let synced = StoreGeneration(ofDatabase: database)?.number(in: file.read()) else { return }
-        let advice = "(to accept the loss, remove \(file.path))"
-        // Both engines always have a log once they have opened a database.
-        guard !files.logs.isEmpty else {
-            throw StoreError(.corruption, "the write-ahead log is missing \(advice)")
+    private func record() {
+        // If this fails, the older and lower number remains true.
+        CheckedFile.sealed(generation.note(sequence, logOfLastChange)).withUnsafeReadableBytes {
+            _ = pwrite(descriptor, $0.baseAddress, $0.count, 0)
         }
-        guard synced > files.lastStoredSequence else { return }
-        throw StoreError(
-            .corruption,
-            "\(synced - files.lastStoredSequence) synced changes are missing from the end of the write-ahead log \(advice)"
-        )
     }
 }

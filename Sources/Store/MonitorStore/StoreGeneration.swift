@@ -5,10 +5,10 @@ import NIOCore
 ///
 /// Both engines replace CURRENT whenever they open a database, and so do all repair tools. A note about one
 /// generation therefore expires as soon as the operator, or Ceph's monitor, has replaced or opened the store.
-struct StoreGeneration {
+package struct StoreGeneration {
     private var bytes = ByteBuffer()
 
-    init?(ofDatabase path: String) {
+    package init?(ofDatabase path: String) {
         var status = stat()
         guard stat("\(path)/CURRENT", &status) == 0 else { return nil }
         bytes.writeMultipleIntegers(
@@ -16,16 +16,16 @@ struct StoreGeneration {
             endianness: .little)
     }
 
-    /// Encodes a number into a note that is valid only for this generation.
-    func note(_ number: UInt64) -> ByteBuffer {
+    /// Encodes numbers into a note that is valid only for this generation.
+    package func note(_ numbers: UInt64...) -> ByteBuffer {
         var note = bytes
-        note.writeInteger(number, endianness: .little)
+        for number in numbers { note.writeInteger(number, endianness: .little) }
         return note
     }
 
-    /// The number in a note; nil if the note is about another generation.
-    func number(in note: ByteBuffer?) -> UInt64? {
-        guard var note, note.readSlice(length: bytes.readableBytes) == bytes else { return nil }
-        return note.readInteger(endianness: .little)
+    /// The numbers in a note; none if the note is about another generation.
+    package func numbers(in note: ByteBuffer?) -> [UInt64] {
+        guard var note, note.readSlice(length: bytes.readableBytes) == bytes else { return [] }
+        return Array(AnyIterator { note.readInteger(endianness: .little) })
     }
 }
