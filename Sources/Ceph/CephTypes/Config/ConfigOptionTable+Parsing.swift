@@ -143,7 +143,7 @@ extension ConfigOptionTable {
         "cluster_create": .clusterCreate, "create": .create, "minimal_conf": .minimalConf,
     ]
 
-    private static let checks: [String: ConfigOption.Check] = [
+    static let checks: [String: ConfigOption.Check] = [
         "rbd_default_pool": .poolName(allowingEmpty: false, fallback: "rbd"),
         "rbd_default_data_pool": .poolName(allowingEmpty: true, fallback: ""),
         "rbd_default_features": .rbdFeatures,

@@ -1,46 +1,55 @@
 import CephEncoding
+import Synchronization
 
 /// The options of one Ceph release, as shown by `ceph config ls` and `ceph config help`. Options of manager
 /// modules come from the manager map instead.
+///
+/// Declarations are parsed on first use, because a short-lived program reads only a few of the 2,000 options.
 public final class ConfigOptionTable: Sendable {
     private static let releases = PerRelease { ConfigOptionTable($0) }
 
     public static func at(_ level: CephRelease) -> ConfigOptionTable { releases[level] }
 
+    private struct Cache {
+        var byName: [String: ConfigOption] = [:]
+        var sorted: [ConfigOption]?
+    }
+
     private let level: CephRelease
-    private let declaredNames: [String]
-
-    /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
-    public let sorted: [ConfigOption]
-
-    /// The string options that have a check of their own, which may normalize their defaults.
-    let checked: [ConfigOption]
-
-    /// The default values by option name.
-    let defaults: [String: ConfigValue]
-    let daemonDefaults: [String: ConfigValue]
-
-    private let table: [String: ConfigOption]
+    private let cache: Mutex<Cache>
 
     private init(_ level: CephRelease) {
-        let declared = Self.texts.flatMap { Self.parse($0, at: level) }
-        let all = declared + Self.debugOptions(at: level)
         self.level = level
-        declaredNames = declared.map(\.name)
-        sorted = all.sorted { String.precedes($0.name, $1.name) }
-        checked = sorted.filter { $0.check != .none && $0.type == .str }
-        table = Dictionary(
-            (all + Self.own).map { ($0.name, $0) }, uniquingKeysWith: { first, _ in first })
-        defaults = table.mapValues { $0.defaultValue(forDaemon: false) }
-        daemonDefaults = table.mapValues { $0.defaultValue(forDaemon: true) }
+        let options = (Self.debugOptions(at: level) + Self.own).map { ($0.name, $0) }
+        cache = Mutex(Cache(byName: Dictionary(options, uniquingKeysWith: { first, _ in first })))
+    }
+
+    /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
+    public var sorted: [ConfigOption] {
+        if let sorted = cache.withLock({ $0.sorted }) { return sorted }
+        let sorted = (declared + Self.debugOptions(at: level)).sorted { String.precedes($0.name, $1.name) }
+        cache.withLock { $0.sorted = sorted }
+        return sorted
     }
 
     /// The names of `config ls`, in its order.
-    public var listedNames: [String] { Self.ordered(declaredNames, at: level) }
+    public var listedNames: [String] { Self.ordered(declared.map(\.name), at: level) }
+
+    /// The string options that have a check of their own, which may normalize their defaults.
+    var checked: [ConfigOption] { Self.checks.keys.compactMap(option(named:)).filter { $0.type == .str } }
+
+    private var declared: [ConfigOption] { Self.texts.flatMap { Self.parse($0, at: level) } }
 
     /// An option's definition; nil if this release does not have it.
     @Sendable
-    public func option(named name: String) -> ConfigOption? { table[name] }
+    public func option(named name: String) -> ConfigOption? {
+        cache.withLock { cache in
+            if let option = cache.byName[name] { return option }
+            let option = Self.index.lines(of: name).flatMap { Self.parse($0, at: level).first }
+            cache.byName[name] = option
+            return option
+        }
+    }
 
     /// An option's definition in any release, trying the oldest first, because options are set before the
     /// cluster's release is known.
@@ -54,6 +63,8 @@ public final class ConfigOptionTable: Sendable {
         guard name.hasPrefix("no_"), let option = option(named: String(name.dropFirst(3))) else { return nil }
         return option.type == .bool ? option : nil
     }
+
+    private static let index = DeclarationIndex(texts)
 
     static let texts = [
         common, messenger, monitor, monitorServices, osd, osdQueues, osdServices, osdDebugging, blueStore,

@@ -15,8 +15,7 @@ extension MonitorOptions {
     }
 
     private func known(_ name: String) -> ConfigValue {
-        let defaults = isDaemon ? table.daemonDefaults : table.defaults
-        guard let value = values[name]?.last?.value ?? defaults[name] ?? option(named: name).map(raw) else {
+        guard let value = values[name]?.last?.value ?? option(named: name).map(raw) else {
             preconditionFailure("no option is named \(name)")
         }
         guard case .string(let text) = value, text.utf8.contains(UInt8(ascii: "$")) else { return value }
