@@ -1,27 +1,28 @@
-# A monitor, and the tools for its store:
+# An image with swift-ceph-mon, monstore-tool and monctl:
 #   docker build --tag swift-ceph-mon .
 #   docker run --detach --name mon --volume mon:/var/lib/ceph swift-ceph-mon
 #   docker exec mon monctl -c /var/lib/ceph/ceph.conf status
 #   docker run --rm --volume /var/lib/ceph/mon/ceph-a:/store:ro swift-ceph-mon monstore-tool summary /store
-# deploy/container/entrypoint tells what the environment says; compose.yaml has three monitors.
-# tools/prove-image builds it and runs compose.yaml, also where there is no Docker.
+# deploy/container/entrypoint lists the environment variables. compose.yaml runs three monitors.
+# tools/verify/image tests the image with Podman.
 
 FROM swift:6.3-bookworm AS build
 WORKDIR /src
-# A layer of its own: packages change less often than sources.
+# Dependencies get a separate layer, because they change less often than the sources.
 COPY tools/setup tools/setup
+COPY tools/lib/script.sh tools/lib/script.sh
 RUN tools/setup && apt-get install --yes --no-install-recommends help2man
 COPY . .
 RUN tools/release --untested
 RUN tools/package
 
-# The programs and their licenses alone: docker build --target programs --output FOLDER .
+# To export only the programs and their licenses: docker build --target programs --output DIRECTORY .
 FROM scratch AS programs
 COPY --from=build /src/.build-release/files/ /
 
 FROM debian:bookworm-slim
-# The packages' user has the number that Debian keeps for Ceph, so it may read what a monitor installed from Debian
-# owns. For another owner's store: docker run --user "$(stat --format %u:%g STORE)".
+# The user ceph has the uid that Debian reserves for Ceph (64045), so it can read the store of a monitor installed from
+# Debian. For a store with another owner: docker run --user "$(stat --format %u:%g STORE)".
 RUN --mount=type=bind,from=build,source=/src/.build-release/packages,target=/packages \
     apt-get update \
     && apt-get install --yes --no-install-recommends /packages/*.deb \

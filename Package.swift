@@ -175,7 +175,7 @@ let package = Package(
                 "StoreAnalysis", "WebPort", argumentParser, nio, nioPosix,
             ],
             path: "tools/monstore-tool"),
-        .target(name: "CountedMalloc", path: "tools/counted-malloc"),
+        .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
             name: "monfuzz",
             dependencies: [
@@ -183,10 +183,10 @@ let package = Package(
                 "SeededRandom",
                 argumentParser, nio,
             ],
-            path: "tools/monfuzz"),
+            path: "tools/dev/monfuzz"),
         .executableTarget(
             name: "monfaults", dependencies: ["SeededRandom", "TestSupport", argumentParser],
-            path: "tools/monfaults"),
+            path: "tools/dev/monfaults"),
         .executableTarget(
             name: "mapbench",
             dependencies: [
@@ -194,7 +194,7 @@ let package = Package(
                 "MonitorStore", "SeededRandom",
                 argumentParser, nio,
             ],
-            path: "tools/mapbench"),
+            path: "tools/bench/mapbench"),
 
         .testTarget(name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/Unit/TidyTests"),
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
@@ -339,7 +339,7 @@ if Context.environment["SWIFT_CEPH_MON_DOCS"] != nil {
         .package(url: "https://github.com/swiftlang/swift-docc-plugin", from: "1.5.0"))
 }
 
-// `tools/test-module NAME` builds only one test target and its dependencies.
+// `tools/dev/test-module NAME` builds only one test target and its dependencies.
 if let wanted = Context.environment["SWIFT_CEPH_MON_ONLY"] {
     let targets = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
     var reached: Set<String> = []

@@ -1,5 +1,5 @@
 # Three monitors:
-#   echo "FSID=$(uuidgen)" > .env                  # once: the cluster's id stays the same
+#   echo "FSID=$(uuidgen)" > .env                  # only once: the fsid must not change
 #   docker compose up --detach
 #   docker compose exec mon-a monctl -c /var/lib/ceph/ceph.conf status
 x-monitor: &monitor
@@ -9,11 +9,11 @@ x-monitor: &monitor
   depends_on: {keys: {condition: service_completed_successfully}}
 
 x-environment: &environment
-  FSID: ${FSID:?write FSID=(a UUID, such as that of uuidgen) into .env}
+  FSID: ${FSID:?set FSID in .env to a UUID from uuidgen}
   MON_HOST: a=172.30.17.11,b=172.30.17.12,c=172.30.17.13
 
 services:
-  # Makes the keys that the monitors share, at the first start.
+  # Generates the monitors' shared keyring on the first start.
   keys:
     image: swift-ceph-mon
     build: .

@@ -1,4 +1,4 @@
-# Every state of a cluster's monitors, kept by a pod beside it. With Rook, in its namespace:
+# Archives a Rook cluster's monitor history with `monctl follow`. Deploy it in the cluster's namespace:
 #   kubectl -n rook-ceph apply -f deploy/container/archive.yaml
 #   kubectl -n rook-ceph exec deploy/ceph-archive -- monstore-tool /archive/cluster ask --at 2h osd tree
 apiVersion: v1
@@ -6,7 +6,7 @@ kind: PersistentVolumeClaim
 metadata: {name: ceph-archive}
 spec:
   accessModes: [ReadWriteOnce]
-  # Not one that the cluster itself provides: it would be gone when it is needed.
+  # Do not use a storage class backed by this Ceph cluster: the archive must be readable during an outage.
   # storageClassName: local
   resources: {requests: {storage: 20Gi}}
 ---
@@ -24,7 +24,7 @@ spec:
       containers:
         - name: follow
           image: swift-ceph-mon
-          # New monitors are learnt from the old ones, so the addresses of the first start will do.
+          # monctl learns about new monitors from the monmap, so the initial addresses are sufficient.
           command: [monctl, --mon-host, $(MON_HOST), --keyring, /keyring/keyring, follow, /archive/cluster]
           env:
             - {name: MON_HOST, valueFrom: {secretKeyRef: {name: rook-ceph-config, key: mon_host}}}

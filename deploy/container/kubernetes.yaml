@@ -1,6 +1,6 @@
-# Three monitors in Kubernetes. A monitor's address is written into the monmap and must not change, which a pod's
-# does: each has a service with an address of its own (choose three that are free in the cluster's service
-# network), is known by that, and listens at whatever address its pod has.
+# Three monitors in Kubernetes. A monitor's address is stored in the monmap and must not change, but pod addresses do. Each
+# monitor therefore advertises the fixed address of its own service, and binds its pod's address. Choose three free
+# addresses in your service network.
 #   kubectl create secret generic ceph-keyring --from-file keyring
 #   kubectl create configmap ceph --from-literal FSID=$(uuidgen) \
 #       --from-literal MON_HOST=mon-0=10.96.17.10,mon-1=10.96.17.11,mon-2=10.96.17.12
@@ -10,7 +10,7 @@ kind: Service
 metadata: {name: mon-0}
 spec:
   clusterIP: 10.96.17.10
-  # They must reach each other before they are ready.
+  # Monitors must reach each other before they become ready.
   publishNotReadyAddresses: true
   selector: {statefulset.kubernetes.io/pod-name: mon-0}
   ports: [{name: msgr2, port: 3300}, {name: msgr1, port: 6789}]
@@ -47,7 +47,7 @@ metadata: {name: mon}
 spec:
   serviceName: mon
   replicas: 3
-  # All three at once: one alone has no quorum, and would never be ready.
+  # Start all pods at once: a single monitor has no quorum and would never become ready.
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: mon}}
   template:

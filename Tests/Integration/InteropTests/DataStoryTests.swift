@@ -3,10 +3,11 @@ import TestSupport
 import Testing
 
 /// What users have after failures: real OSDs and a manager under our monitors, and clients that know what was
-/// acknowledged. Where `CEPH_REEF_ROOT` names a root with 18.2 (`tools/ceph-root reef`), with that release too.
+/// acknowledged. Where `CEPH_REEF_ROOT` names a root with 18.2 (`tools/dev/ceph-root reef`), with that release too.
 @Suite(
     .enabled(
-        if: !CephRoot.all.isEmpty, "CEPH_TENTACLE_ROOT names no root with Ceph 20.2 (see tools/ceph-root)"),
+        if: !CephRoot.all.isEmpty, "CEPH_TENTACLE_ROOT names no root with Ceph 20.2 (see tools/dev/ceph-root)"
+    ),
     .serialized)
 struct DataStoryTests {
     @Test(arguments: CephRoot.all)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A Debian root with another release of Ceph (`tools/ceph-root`), named by `CEPH_REEF_ROOT` or `CEPH_TENTACLE_ROOT`.
+/// A Debian root with another release of Ceph (`tools/dev/ceph-root`), named by `CEPH_REEF_ROOT` or `CEPH_TENTACLE_ROOT`.
 /// Only the superuser can use it.
 public struct CephRoot: Sendable {
     public let path: String

@@ -4,7 +4,7 @@ import Testing
 
 @testable import DatabaseReader
 
-/// The number of random stores: `RANDOM_STORES=1000 tools/test-module DatabaseReader` takes longer and finds more.
+/// The number of random stores: `RANDOM_STORES=1000 tools/dev/test-module DatabaseReader` takes longer and finds more.
 let randomStores = ProcessInfo.processInfo.environment["RANDOM_STORES"].flatMap(Int.init) ?? 20
 
 @Suite("Reading what RocksDB wrote, in every form")

@@ -1,7 +1,7 @@
 // swift-tools-version: 6.1
 import PackageDescription
 
-// tools/prove-libraries says where this repository is.
+// tools/verify/libraries says where this repository is.
 let url = Context.environment["SWIFT_CEPH_MON_URL"] ?? ""
 
 let package = Package(

@@ -3,7 +3,7 @@ import Testing
 
 /// `monfuzz clients` is worth something only if it tells when a monitor dies.
 struct FuzzProgramTests {
-    /// `tools/test-module` builds a module's tests alone.
+    /// `tools/dev/test-module` builds a module's tests alone.
     private static let isBuilt = Program.built("monfuzz").hasPrefix("/")
 
     @Test(.enabled(if: isBuilt, "monfuzz is not built"))

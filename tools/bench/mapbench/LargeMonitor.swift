@@ -1,0 +1,35 @@
+import CephEncoding
+import CephTypes
+import Monitor
+import MonitorHarness
+import MonitorStore
+
+/// Starts a single monitor without a disk or a network.
+enum LargeMonitor {
+    /// Starts a monitor whose current osdmap is `map`.
+    static func start(
+        with map: OSDMap, options: MonitorOptions = MonitorOptions()
+    ) throws -> (Monitor, SteppedEnvironment) {
+        let (first, environment) = try SteppedEnvironment.newCluster()
+        first.shutDown()
+        var map = map
+        map.fsid = first.monmap.fsid
+        let (bytes, crc) = map.encodedWithCRC(features: map.encodingFeatures)
+        var change = OSDMap.Incremental(epoch: map.epoch, fsid: map.fsid)
+        change.fullMap = bytes
+        change.fullCRC = crc
+        var creating = CreatingPGs()
+        creating.lastScanEpoch = map.epoch
+        creating.createdPools = CephSet(map.pools.keys)
+        let epoch = UInt64(map.epoch)
+        var transaction = StoreTransaction()
+        for name in ["first_committed", "last_committed", "full_latest"] {
+            transaction.put("osdmap", name, version: epoch)
+        }
+        transaction.put("osdmap", "full_\(epoch)", bytes)
+        transaction.put("osdmap", epoch, change.encodedWithCRC(features: map.encodingFeatures).bytes)
+        transaction.put("osd_pg_creating", "creating", CephEncoder.encode(creating, features: .all))
+        try environment.memory.apply(transaction)
+        return (try SteppedEnvironment.start(environment, options: options), environment)
+    }
+}

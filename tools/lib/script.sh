@@ -1,0 +1,37 @@
+#!/usr/bin/env bash
+# Functions shared by the scripts in tools/. Source this file before changing the working directory.
+
+repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd -P)
+this_script=$(realpath "$0")
+
+# Prints an error message and exits.
+fail() {
+    echo "${this_script#"$repository"/}: $*" >&2
+    exit 1
+}
+
+# Prints the comment at the top of the script.
+print_help() { sed -n -e '1d' -e '/^#/!q' -e '/^# shellcheck/d' -e 's/^# \{0,1\}//p' "$this_script"; }
+
+# Rejects the script's arguments.
+usage_error() {
+    print_help >&2
+    exit 2
+}
+
+# Prints a progress message with the time since the script started.
+progress() { printf '[%4d s] %s\n' "$SECONDS" "$*"; }
+
+# Prints the URL of the Debian mirror that this host uses.
+debian_mirror() {
+    local mirror
+    mirror=$(apt-get indextargets --format "\$(SITE)" 'Created-By: Packages' 'Origin: Debian' 2> /dev/null |
+        grep -v security | head -n 1 || true)
+    echo "${mirror:-http://deb.debian.org/debian}"
+}
+
+# A sourced file sees the arguments of its caller, so every script handles --help here.
+if [[ ${1-} == -h || ${1-} == --help ]]; then
+    print_help
+    exit
+fi
