@@ -6,7 +6,7 @@ struct BenchResult {
     let name: String
     let proposers: Int
     var elapsed = Duration.zero
-    /// Microseconds, three digits exact, up to a minute.
+    /// Latencies in microseconds, with three significant digits, capped at one minute.
     private(set) var latencies = Histogram<UInt32>(
         highestTrackableValue: 60_000_000, numberOfSignificantValueDigits: .three)
 
@@ -26,13 +26,13 @@ struct BenchResult {
         let seconds = Double(elapsed.components.seconds) + Double(elapsed.components.attoseconds) / 1e18
         return seconds > 0 ? Double(count) / seconds : 0
     }
-    /// In milliseconds.
+    /// The latency at a percentile, in milliseconds.
     func percentile(_ percent: Double) -> Double { Double(latencies.valueAtPercentile(percent)) / 1000 }
     var maximum: Double { Double(latencies.max) / 1000 }
     var mean: Double { latencies.mean / 1000 }
 }
 
-/// All runs of one call, side by side.
+/// Formats the results of all runs as a table or as JSON.
 struct BenchReport {
     let results: [BenchResult]
     let valueSize: Int
@@ -44,8 +44,8 @@ struct BenchReport {
     }
 
     var text: String {
-        var lines = ["values of \(valueSize) bytes, \(synced ? "synced" : "not synced"); milliseconds", ""]
-        // A cluster's disk is not measured.
+        var lines = ["\(valueSize)-byte values, \(synced ? "synced" : "not synced"); latencies in ms", ""]
+        // Only `monbench store` measures the fsync floor.
         let hasFloor = floor > 0
         lines.append(
             row(
@@ -64,7 +64,7 @@ struct BenchReport {
         if let one = runs.first(where: { $0.proposers == 1 }), one.perSecond > 0 {
             for many in runs where many.proposers > 1 {
                 let ratio = String(format: "%.1f", many.perSecond / one.perSecond)
-                lines.append("\(many.proposers) proposers: \(ratio) times the commits a second of one")
+                lines.append("\(many.proposers) clients: \(ratio) times the throughput of one")
             }
         }
         for result in runs { lines.append(contentsOf: ["", result.name] + plot(result)) }
@@ -81,7 +81,7 @@ struct BenchReport {
 
     private func ms(_ value: Double) -> String { String(format: "%.3f", value) }
 
-    /// The distribution of latencies: a bar for each doubling.
+    /// Draws a histogram of the latencies, with one bar per power of two.
     private func plot(_ result: BenchResult) -> [String] {
         var buckets: [(top: Double, share: Double)] = []
         var top = 0.0625
@@ -115,7 +115,7 @@ struct BenchReport {
 }
 
 extension BenchResult {
-    /// The percentage of commands that took less than so many milliseconds.
+    /// The percentage of commands whose latency was below `milliseconds`.
     func share(below milliseconds: Double) -> Double {
         guard count > 0 else { return 0 }
         var below: UInt64 = 0

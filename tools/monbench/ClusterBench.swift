@@ -6,7 +6,7 @@ import NIOPosix
 
 /// The common options of the commands that load a cluster.
 struct ClusterOptions: ParsableArguments {
-    @OptionGroup var login: Login
+    @OptionGroup var credentials: Credentials
 
     @Option(help: "Numbers of clients, with one run for each.")
     var clients: String = "1,32"
@@ -57,40 +57,41 @@ struct ClusterOptions: ParsableArguments {
         return numbers.count == parts.count ? numbers : []
     }
 
-    /// The options of a load that were given other values than their defaults.
-    var changedOptionsOfLoad: [String] {
-        guard let usual = try? Self.parse([]) else { return [] }
+    /// The load options whose values differ from their defaults.
+    var changedLoadOptions: [String] {
+        guard let defaults = try? Self.parse([]) else { return [] }
         let options = [
-            ("--clients", clients != usual.clients), ("--commands", commands != usual.commands),
-            ("--seconds", seconds != usual.seconds), ("--visitors", visitors != usual.visitors),
-            ("--value-size", valueSize != usual.valueSize), ("--operation", operation != usual.operation),
-            ("--reads", reads != usual.reads),
+            ("--clients", clients != defaults.clients), ("--commands", commands != defaults.commands),
+            ("--seconds", seconds != defaults.seconds), ("--visitors", visitors != defaults.visitors),
+            ("--value-size", valueSize != defaults.valueSize),
+            ("--operation", operation != defaults.operation),
+            ("--reads", reads != defaults.reads),
         ]
         return options.filter(\.1).map(\.0)
     }
 
-    /// Runs every number of clients against one cluster.
+    /// Runs the load against one cluster, once for each number of clients.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
-        let cluster = try await login.target(path, group)
+        let cluster = try await credentials.target(path, group)
         let target = atLeader ? try await Self.leader(of: cluster, group) : cluster
         var results: [BenchResult] = []
         for number in numbers {
             var clients: [MonClient] = []
             for _ in 0..<number { clients.append(try await MonClient.connected(target, group)) }
-            // Cold caches and first connections are not to be measured.
+            // Warm up, so that cold caches do not affect the result.
             _ = try await ClusterLoad(plan(number, commands: max(number, 50))).run(clients)
             var measured = plan(number, commands: commands)
             measured.seconds = seconds
             let load = ClusterLoad(measured)
             let ready = clients
-            results += try await Visitors(visitors, of: target, group).beside { try await load.run(ready) }
+            results += try await Visitors(visitors, of: target, group).during { try await load.run(ready) }
             for client in clients { await client.shutdown() }
         }
         try await KeyCleanup.run(target, group)
         return results
     }
 
-    /// The configuration of clients that know no other monitor than the present leader.
+    /// Returns a client configuration that lists only the current leader.
     private static func leader(
         of cluster: MonClientConfiguration, _ group: any EventLoopGroup
     ) async throws -> MonClientConfiguration {
@@ -101,10 +102,13 @@ struct ClusterOptions: ParsableArguments {
         let status = try? JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
         guard let name = (status as? [String: Any])?["quorum_leader_name"] as? String,
             let leader = monitors?[name]
-        else { throw BenchError("quorum_status names no leader: \(reply.status) (\(reply.code))") }
-        var alone = cluster
-        alone.monitors = [leader.publicAddresses]
-        return alone
+        else {
+            throw BenchError(
+                "cannot find the leader in the reply to quorum_status: \(reply.status) (\(reply.code))")
+        }
+        var leaderOnly = cluster
+        leaderOnly.monitors = [leader.publicAddresses]
+        return leaderOnly
     }
 
     private func plan(_ clients: Int, commands: Int) -> ClusterLoad.Plan {
@@ -134,7 +138,7 @@ enum KeyCleanup {
     }
 }
 
-/// Any cluster, ours or Ceph's, over the network.
+/// `monbench cluster`: measures commits or failover of running monitors, over the network.
 struct ClusterBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster", abstract: "Benchmarks running monitors (swift-ceph-mon or ceph-mon).",
@@ -171,17 +175,17 @@ struct ClusterBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        warnOfUnusedOptions()
+        warnAboutUnusedOptions()
         if let failover {
-            let target = try await options.login.target(conf, group)
-            // They have work to do for as long as this one runs.
-            let followers = try await MapSubscribers(subscribers, of: target, from: 0, group)
-            defer { withExtendedLifetime(followers) {} }
+            let target = try await options.credentials.target(conf, group)
+            // The subscribers must stay connected during the measurement.
+            let subscribed = try await MapSubscribers(subscribers, of: target, from: 0, group)
+            defer { withExtendedLifetime(subscribed) {} }
             let seconds = try await Failover.measure(target, pidFile: failover, group)
-            let form =
+            let template =
                 options.format == .json
                 ? #"{"no_write_seconds": %.4f}"# : "writes succeeded again after %.2f s"
-            print(String(format: form, seconds))
+            print(String(format: template, seconds))
             return
         }
         let results = try await options.measure(conf, group)
@@ -189,12 +193,12 @@ struct ClusterBench: AsyncParsableCommand {
         print(options.format == .json ? try report.json() : report.text)
     }
 
-    /// Released versions accept these, so they are no error.
-    private func warnOfUnusedOptions() {
+    /// Warns about options that have no effect. They are not errors, because released versions accept them.
+    private func warnAboutUnusedOptions() {
         let lines =
             failover == nil
             ? (subscribers > 0 ? ["--subscribers has no effect without --failover"] : [])
-            : options.changedOptionsOfLoad.map {
+            : options.changedLoadOptions.map {
                 "\($0) has no effect with --failover, which times one write"
             }
         for line in lines { FileHandle.standardError.write(Data("monbench: \(line)\n".utf8)) }
@@ -217,10 +221,11 @@ struct CompareBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let ours = try await options.measure(first, group)
-        let theirs = try await options.measure(second, group)
-        print("                median ms          per second         median   per second")
-        for (one, other) in zip(ours, theirs) {
+        let firstResults = try await options.measure(first, group)
+        let secondResults = try await options.measure(second, group)
+        print("                   median (ms)     commits per second       first / second")
+        print("                  first   second     first   second     median   per second")
+        for (one, other) in zip(firstResults, secondResults) {
             let medians = (one.percentile(50), other.percentile(50))
             print(
                 one.name.padding(toLength: 13, withPad: " ", startingAt: 0)
@@ -232,7 +237,7 @@ struct CompareBench: AsyncParsableCommand {
     }
 }
 
-/// The time for which a cluster accepts no writes after a monitor dies.
+/// Measures the write outage after a monitor is killed.
 enum Failover {
     static func measure(
         _ target: MonClientConfiguration, pidFile: String, _ group: any EventLoopGroup

@@ -3,12 +3,12 @@ import Messenger
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// A number of clients, each with its own connection, that send one command after the other.
+/// A closed-loop load: each client has its own connection, and waits for a reply before it sends the next command.
 final class ClusterLoad: Sendable {
     struct Plan: Sendable {
         var clients = 1
         var commands = 1000
-        /// How long it lasts, instead of a number of commands.
+        /// The duration of the run. Overrides `commands`.
         var seconds: Int?
         var valueSize = 128
         /// `config-key` or `log`.
@@ -39,7 +39,7 @@ final class ClusterLoad: Sendable {
                 running: plan.clients))
     }
 
-    /// Runs the plan to its end.
+    /// Runs the plan, and returns the latency of every command.
     func run(_ clients: [MonClient]) async throws -> BenchResult {
         let began = ContinuousClock.now
         if let seconds = plan.seconds {
@@ -87,7 +87,7 @@ final class ClusterLoad: Sendable {
     }
 
     private func json(_ client: Int, _ turn: Int) -> String {
-        // Spread over the run, and the same in every run.
+        // Reads are spread evenly and deterministically over the run.
         if (turn &* 37) % 100 < plan.readPercent { return #"{"prefix":"mon dump","format":"json"}"# }
         if plan.operation == "log" { return #"{"prefix":"log","logtext":["monbench \#(client) \#(turn)"]}"# }
         return #"{"prefix":"config-key set","key":"monbench/\#(client)/\#(turn % 100)","val":"\#(value)"}"#

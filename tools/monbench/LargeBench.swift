@@ -3,13 +3,13 @@ import Foundation
 import Messenger
 import NIOPosix
 
-/// A monitor of thousands of OSDs, ours or Ceph's.
+/// `monbench large`: measures a monitor whose osdmap has thousands of OSDs.
 struct LargeBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "large",
         abstract: "Creates thousands of OSDs and measures the load on the monitors.",
         discussion: """
-            Times large replies, publishing an epoch to many clients, and other clients' latency meanwhile. \
+            Times large replies, commits during them, and publishing an epoch to many clients. \
             Use a throwaway cluster: it must have no OSDs, and the new OSDs are not removed.
 
               monbench large test/ceph.conf --pid-file test/mon.a.pid -f json
@@ -18,7 +18,7 @@ struct LargeBench: AsyncParsableCommand {
     @Argument(help: "The cluster's ceph.conf.")
     var conf: String
 
-    @OptionGroup var login: Login
+    @OptionGroup var credentials: Credentials
 
     @Option(help: "Number of OSDs to create.")
     var osds: Int32 = 10_000
@@ -45,23 +45,23 @@ struct LargeBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let target = try await login.target(conf, group)
+        let target = try await credentials.target(conf, group)
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         var run = LargeRun(client: try await MonClient.connected(target, group), process: process)
         guard try await run.osdCount() == 0 else {
             throw BenchError("the cluster already has OSDs; run this benchmark on an empty test cluster")
         }
-        var makers: [MonClient] = []
-        for _ in 0..<clients { makers.append(try await MonClient.connected(target, group)) }
-        try await run.makeOSDs(osds, by: makers)
-        for maker in makers { await maker.shutdown() }
-        try await run.timeAnswers()
+        var creators: [MonClient] = []
+        for _ in 0..<clients { creators.append(try await MonClient.connected(target, group)) }
+        try await run.createOSDs(osds, by: creators)
+        for creator in creators { await creator.shutdown() }
+        try await run.timeReplies()
         let other = try await MonClient.connected(target, group)
-        try await run.timeOthers(other)
+        try await run.timeCommits(competingWith: other)
         let waiting = try await MapSubscribers(subscribers, of: target, from: run.epoch() + 1, group)
-        try await run.timeNews(to: waiting)
-        run.noteMemory()
+        try await run.timePublishing(to: waiting)
+        run.recordPeakMemory()
         print(format == .json ? try run.json() : run.text)
-        // The connections end with the process.
+        // Exiting closes the remaining connections.
     }
 }

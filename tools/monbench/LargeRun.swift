@@ -4,15 +4,17 @@ import Messenger
 import MonitorHarness
 import NIOCore
 
-/// The steps of `monbench large`, and what each has given.
+/// The steps of `monbench large`, and their results.
 struct LargeRun {
     struct Measurement {
+        /// The identifier in JSON output, which scripts depend on.
         let name: String
+        let title: String
         let unit: String
         let value: Double
     }
 
-    private static let answers = ["osd dump", "osd tree", "osd ls", "report", "status"]
+    private static let queries = ["osd dump", "osd tree", "osd ls", "report", "status"]
     private static let rounds = 11
 
     private let client: MonClient
@@ -22,11 +24,11 @@ struct LargeRun {
 
     init(client: MonClient, process: MonitorProcess?) { (self.client, self.process) = (client, process) }
 
-    private mutating func note(_ name: String, _ value: Double, _ unit: String = "ms") {
-        measurements.append(Measurement(name: name, unit: unit, value: value))
+    private mutating func record(_ value: Double, _ unit: String = "ms", title: String, name: String? = nil) {
+        measurements.append(Measurement(name: name ?? title, title: title, unit: unit, value: value))
     }
 
-    private static func ask(
+    private static func send(
         _ client: MonClient, _ json: String, input: ByteBuffer = ByteBuffer()
     ) async throws -> MonClientReply {
         let reply = try await client.command(json, input: input)
@@ -35,7 +37,7 @@ struct LargeRun {
     }
 
     private func statistics() async throws -> [String: Any] {
-        let reply = try await Self.ask(client, #"{"prefix":"osd stat","format":"json"}"#)
+        let reply = try await Self.send(client, #"{"prefix":"osd stat","format":"json"}"#)
         let object = try JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
         guard let fields = object as? [String: Any] else {
             throw BenchError("the reply to osd stat is not a JSON object")
@@ -46,8 +48,8 @@ struct LargeRun {
     func osdCount() async throws -> Int { try await statistics()["num_osds"] as? Int ?? 0 }
     func epoch() async throws -> UInt32 { try await statistics()["epoch"] as? UInt32 ?? 0 }
 
-    /// Makes OSDs as `ceph-volume` does, then the CRUSH map that holds them.
-    mutating func makeOSDs(_ count: Int32, by clients: [MonClient]) async throws {
+    /// Creates OSDs as `ceph-volume` does, then installs a CRUSH map that contains them.
+    mutating func createOSDs(_ count: Int32, by clients: [MonClient]) async throws {
         let shares = clients.indices.map { index in
             Int(count) / clients.count + (index < Int(count) % clients.count ? 1 : 0)
         }
@@ -56,91 +58,98 @@ struct LargeRun {
                 for (client, share) in zip(clients, shares) {
                     group.addTask {
                         for _ in 0..<share {
-                            _ = try await Self.ask(client, #"{"prefix":"osd new","uuid":"\#(UUID())"}"#)
+                            _ = try await Self.send(client, #"{"prefix":"osd new","uuid":"\#(UUID())"}"#)
                         }
                     }
                 }
                 try await group.waitForAll()
             }
         }
-        note("osd new, all \(count)", duration.milliseconds / 1000, "s")
+        record(
+            duration.milliseconds / 1000, "s", title: "osd new for all OSDs", name: "osd new, all \(count)")
         let crush = try CrushMap(text: LargeCrush(osds: count).text)
-        _ = try await Self.ask(client, #"{"prefix":"osd setcrushmap"}"#, input: crush.encoded())
+        _ = try await Self.send(client, #"{"prefix":"osd setcrushmap"}"#, input: crush.encoded())
     }
 
-    /// A new epoch, so that no answer of the last one is of use.
-    private mutating func change() async throws {
+    /// Commits a new osdmap epoch, which invalidates cached replies.
+    private mutating func newEpoch() async throws {
         isFlagSet.toggle()
-        _ = try await Self.ask(client, #"{"prefix":"osd \#(isFlagSet ? "set" : "unset")","key":"noout"}"#)
+        _ = try await Self.send(client, #"{"prefix":"osd \#(isFlagSet ? "set" : "unset")","key":"noout"}"#)
     }
 
-    mutating func timeAnswers() async throws {
-        for answer in Self.answers {
+    mutating func timeReplies() async throws {
+        for query in Self.queries {
             var times: [Double] = []
             for _ in 0..<Self.rounds {
-                try await change()
+                try await newEpoch()
                 let began = ContinuousClock.now
-                _ = try await Self.ask(client, #"{"prefix":"\#(answer)","format":"json"}"#)
+                _ = try await Self.send(client, #"{"prefix":"\#(query)","format":"json"}"#)
                 times.append((ContinuousClock.now - began).milliseconds)
             }
-            note("\(answer) -f json", times.median)
+            record(times.median, title: "\(query) -f json")
         }
     }
 
-    /// How long a client waits for its commit, alone and while `other` asks for one long answer after the other.
-    mutating func timeOthers(_ other: MonClient) async throws {
-        note("another client's commit", try await commit())
-        let asking = Task {
+    /// Measures commit latency on an idle monitor, and while `other` runs `osd dump` in a loop.
+    mutating func timeCommits(competingWith other: MonClient) async throws {
+        record(try await commit(), title: "commit latency", name: "another client's commit")
+        let dumping = Task {
             while !Task.isCancelled {
-                _ = try await Self.ask(other, #"{"prefix":"osd dump","format":"json"}"#)
+                _ = try await Self.send(other, #"{"prefix":"osd dump","format":"json"}"#)
             }
         }
         let meanwhile = try await commit()
-        asking.cancel()
-        _ = await asking.result
-        note("another client's commit, during osd dumps", meanwhile)
+        dumping.cancel()
+        _ = await dumping.result
+        record(
+            meanwhile, title: "commit latency during osd dump",
+            name: "another client's commit, during osd dumps")
     }
 
     private func commit() async throws -> Double {
         try await ClusterLoad(ClusterLoad.Plan(commands: 200)).run([client]).percentile(50)
     }
 
-    /// From a command to the last client that has its epoch.
-    mutating func timeNews(to subscribers: MapSubscribers) async throws {
-        try await change()
+    /// Measures the time from an osdmap change until every subscriber has the new epoch.
+    mutating func timePublishing(to subscribers: MapSubscribers) async throws {
+        try await newEpoch()
         var next = try await epoch()
         await subscribers.wait(for: next)
-        let before = process?.processorMilliseconds
+        let before = process?.cpuMilliseconds
         var times: [Double] = []
         for _ in 0..<Self.rounds {
             next += 1
             let began = ContinuousClock.now
-            try await change()
+            try await newEpoch()
             await subscribers.wait(for: next)
             times.append((ContinuousClock.now - began).milliseconds)
-            // Ceph's monitor waits for more changes when one follows at once.
+            // ceph-mon delays a proposal that closely follows the previous one.
             try await Task.sleep(for: .seconds(1))
         }
-        note("osd set noout, to the last of \(subscribers.count) clients", times.median)
-        guard let before, let after = process?.processorMilliseconds else { return }
-        note("CPU time of each", (after - before) / Double(Self.rounds))
+        record(
+            times.median, title: "osd set noout, until \(subscribers.count) subscribers have the map",
+            name: "osd set noout, to the last of \(subscribers.count) clients")
+        guard let before, let after = process?.cpuMilliseconds else { return }
+        record(
+            (after - before) / Double(Self.rounds), title: "CPU time per osd set noout",
+            name: "CPU time of each")
     }
 
-    mutating func noteMemory() {
-        if let peak = process?.peakMegabytes { note("most memory", peak, "MB") }
+    mutating func recordPeakMemory() {
+        if let peak = process?.peakMegabytes { record(peak, "MB", title: "peak memory", name: "most memory") }
     }
 
     var text: String {
-        let width = measurements.map(\.name.count).max() ?? 0
+        let width = measurements.map(\.title.count).max() ?? 0
         return measurements.map { measurement in
-            let name = measurement.name.padding(toLength: width + 2, withPad: " ", startingAt: 0)
-            return name + String(format: "%10.2f ", measurement.value) + measurement.unit
+            let title = measurement.title.padding(toLength: width + 2, withPad: " ", startingAt: 0)
+            return title + String(format: "%10.2f ", measurement.value) + measurement.unit
         }.joined(separator: "\n")
     }
 
     func json() throws -> String {
         let rows = measurements.map {
-            ["name": $0.name, "value": $0.value, "unit": $0.unit] as [String: Any]
+            ["name": $0.name, "title": $0.title, "value": $0.value, "unit": $0.unit] as [String: Any]
         }
         let data = try JSONSerialization.data(withJSONObject: rows, options: [.prettyPrinted, .sortedKeys])
         return String(decoding: data, as: UTF8.self)

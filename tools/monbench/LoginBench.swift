@@ -4,14 +4,14 @@ import Foundation
 import Messenger
 import NIOPosix
 
-/// Many clients that log in, at our monitor or Ceph's.
+/// `monbench logins`: measures the authentication of many clients.
 struct LoginBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "logins",
         abstract:
             "Times client authentication, one at a time and all at once as after a network failure.",
         discussion: """
-            Each client connects, authenticates, fetches the monmap, and stays until all have done so.
+            Each client connects, authenticates, fetches the monmap, and stays connected until the run ends.
 
               monbench logins test/ceph.conf --clients 5000 --pid-file test/mon.a.pid
             """)
@@ -19,14 +19,17 @@ struct LoginBench: AsyncParsableCommand {
     @Argument(help: "The cluster's ceph.conf.")
     var conf: String
 
-    @OptionGroup var login: Login
+    @OptionGroup var credentials: Credentials
 
     @Option(help: "Clients in each of the two runs.")
     var clients = 1000
 
-    /// Thousands of clients wait for the two threads of this program, which is no reason to give up on the monitor.
+    /// The default is long because thousands of clients share this program's two threads, which delays them.
     @Option(
-        help: "Timeout in seconds before a client abandons its first attempt and reconnects (librados: 3).")
+        name: [.customLong("timeout"), .long],
+        help: ArgumentHelp(
+            "Timeout before a client abandons its first attempt and reconnects (librados: 3).",
+            valueName: "seconds"))
     var patience = 60
 
     @Option(help: "Pid file of the cluster's only monitor, to measure its CPU time.")
@@ -37,21 +40,21 @@ struct LoginBench: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...20_000).contains(clients) else { throw ValidationError("--clients takes 1 to 20000") }
-        guard (1...3600).contains(patience) else { throw ValidationError("--patience takes 1 to 3600") }
+        guard (1...3600).contains(patience) else { throw ValidationError("--timeout takes 1 to 3600") }
     }
 
     func run() async throws {
         let process = try pidFile.map { try MonitorProcess(pidFile: $0) }
         try Self.allowSockets(clients)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        var target = try await login.target(conf, group)
+        var target = try await credentials.target(conf, group)
         target.huntInterval = .seconds(Int64(patience))
         var runs: [LoginRun] = []
         for (name, atOnce) in [("in turn", 1), ("at once", clients)] {
             let all = (0..<clients).map { _ in MonClient(group: group, configuration: target) }
             runs.append(try await LoginRun(name, all, atOnce: atOnce, process))
             for client in all { await client.shutdown() }
-            // The monitor's work on those who leave is not to count for the next run.
+            // Let the monitor close these sessions, so that this work does not count towards the next run.
             try await Task.sleep(for: .milliseconds(200) + .microseconds(200) * clients)
         }
         print(format == .json ? try LoginRun.json(runs) : LoginRun.table(runs))
@@ -65,51 +68,52 @@ struct LoginBench: AsyncParsableCommand {
     }
 }
 
-/// How long clients have waited for their logins, and what these have cost the monitor.
+/// The authentication latencies of one run, and the monitor's CPU time per client.
 private struct LoginRun {
-    private var waits: BenchResult
-    private let processorMilliseconds: Double?
+    private var latencies: BenchResult
+    private let cpuMilliseconds: Double?
 
     init(_ name: String, _ clients: [MonClient], atOnce: Int, _ process: MonitorProcess?) async throws {
-        let (began, before) = (ContinuousClock.now, process?.processorMilliseconds)
-        waits = try await withThrowingTaskGroup(of: Duration.self) { logins in
-            var waits = BenchResult(name: name, proposers: 0)
+        let (began, before) = (ContinuousClock.now, process?.cpuMilliseconds)
+        latencies = try await withThrowingTaskGroup(of: Duration.self) { logins in
+            var latencies = BenchResult(name: name, proposers: 0)
             for (number, client) in clients.enumerated() {
-                if number >= atOnce, let wait = try await logins.next() { waits.record(wait) }
+                if number >= atOnce, let latency = try await logins.next() { latencies.record(latency) }
                 logins.addTask { try await ContinuousClock().measure { try await client.connect() } }
             }
-            for try await wait in logins { waits.record(wait) }
-            return waits
+            for try await latency in logins { latencies.record(latency) }
+            return latencies
         }
-        waits.elapsed = ContinuousClock.now - began
-        let after = process?.processorMilliseconds
-        processorMilliseconds = before.flatMap { before in after.map { ($0 - before) / Double(clients.count) }
+        latencies.elapsed = ContinuousClock.now - began
+        let after = process?.cpuMilliseconds
+        cpuMilliseconds = before.flatMap { before in after.map { ($0 - before) / Double(clients.count) }
         }
     }
 
     static func table(_ runs: [LoginRun]) -> String {
         let rows = runs.map { run in
-            let waits = run.waits
-            return waits.name
+            let latencies = run.latencies
+            return latencies.name
                 + String(
-                    format: " %8d %11.0f %9.2f %9.2f %9.2f", Int(waits.count), waits.perSecond,
-                    waits.percentile(50),
-                    waits.percentile(99), waits.maximum)
-                + (run.processorMilliseconds.map { String(format: " %15.3f", $0) } ?? "")
+                    format: " %8d %11.0f %9.2f %9.2f %9.2f", Int(latencies.count), latencies.perSecond,
+                    latencies.percentile(50),
+                    latencies.percentile(99), latencies.maximum)
+                + (run.cpuMilliseconds.map { String(format: " %15.3f", $0) } ?? "")
         }
-        let last = runs.contains { $0.processorMilliseconds != nil } ? "        CPU time" : ""
-        let head = ["milliseconds", "", "          logins  per second    median       p99       max" + last]
+        let last = runs.contains { $0.cpuMilliseconds != nil } ? "        CPU time" : ""
+        let head = ["times in ms", "", "         clients  per second    median       p99       max" + last]
         return (head + rows).joined(separator: "\n")
     }
 
     static func json(_ runs: [LoginRun]) throws -> String {
         let rows = runs.map { run in
             var row: [String: Any] = [
-                "name": run.waits.name, "logins": run.waits.count, "per_second": run.waits.perSecond,
-                "p50_ms": run.waits.percentile(50), "p99_ms": run.waits.percentile(99),
-                "max_ms": run.waits.maximum,
+                "name": run.latencies.name, "logins": run.latencies.count,
+                "per_second": run.latencies.perSecond,
+                "p50_ms": run.latencies.percentile(50), "p99_ms": run.latencies.percentile(99),
+                "max_ms": run.latencies.maximum,
             ]
-            row["processor_ms"] = run.processorMilliseconds
+            row["processor_ms"] = run.cpuMilliseconds
             return row
         }
         let data = try JSONSerialization.data(

@@ -3,11 +3,11 @@ import Messenger
 import NIOConcurrencyHelpers
 import NIOPosix
 
-/// Clients that get each new OSD map.
+/// Clients that subscribe to the osdmap.
 final class MapSubscribers: Sendable {
     private struct State {
         var epochs: [UInt32]
-        /// Who waits for an epoch, and how many clients lack it.
+        /// The pending call of `wait(for:)`, and the number of clients that still lack its epoch.
         var waiter: (epoch: UInt32, missing: Int, continuation: CheckedContinuation<Void, Never>)?
     }
 
@@ -49,16 +49,16 @@ final class MapSubscribers: Sendable {
         continuation?.resume()
     }
 
-    /// Waits until all have this epoch.
+    /// Waits until every client has received `epoch`.
     func wait(for epoch: UInt32) async {
         await withCheckedContinuation { continuation in
-            let isThere = state.withLockedValue { state in
+            let isComplete = state.withLockedValue { state in
                 let missing = state.epochs.count { $0 < epoch }
                 if missing == 0 { return true }
                 state.waiter = (epoch, missing, continuation)
                 return false
             }
-            if isThere { continuation.resume() }
+            if isComplete { continuation.resume() }
         }
     }
 }

@@ -4,7 +4,7 @@ import ArgumentParser
 struct Monbench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monbench",
-        abstract: "Measures how fast a Ceph monitor commits.",
+        abstract: "Benchmarks Ceph monitors: commits, failover, authentication and large osdmaps.",
         subcommands: [
             StoreBench.self, ClusterBench.self, CompareBench.self, LargeBench.self, LoginBench.self,
         ])

@@ -11,10 +11,10 @@ struct MonitorProcess {
         self.pid = pid
     }
 
-    /// User and system, of all its threads.
-    var processorMilliseconds: Double? {
+    /// The user and system time of all threads.
+    var cpuMilliseconds: Double? {
         guard let stat = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8) else { return nil }
-        // The name before it can contain blanks.
+        // Skip the command name, which is in parentheses and can contain spaces.
         let fields = stat.split(separator: ")").last?.split(separator: " ") ?? []
         guard fields.count > 12, let user = Double(fields[11]), let system = Double(fields[12]) else {
             return nil
@@ -22,7 +22,7 @@ struct MonitorProcess {
         return (user + system) * 1000 / Double(sysconf(Int32(_SC_CLK_TCK)))
     }
 
-    /// The most that it ever had.
+    /// The peak resident memory.
     var peakMegabytes: Double? {
         guard let status = try? String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8),
             let line = status.split(separator: "\n").first(where: { $0.hasPrefix("VmHWM") }),

@@ -6,13 +6,13 @@ import MonitorDaemon
 import MonitorStore
 import NIOCore
 
-/// A number of callers that each give one command after the other.
+/// A closed-loop load on an in-process monitor: each proposer waits for a reply before it sends the next command.
 struct ProposerLoad {
     let host: StandaloneMonitor
     let proposers: Int
     let valueSize: Int
     let commits: Int
-    /// The beginning of the result's name.
+    /// A prefix for the result's name.
     var label = ""
 
     func run() throws -> BenchResult {
@@ -29,7 +29,7 @@ struct ProposerLoad {
         return try promise.futureResult.wait()
     }
 
-    /// Used only on the monitor's loop.
+    /// The state of a run. It is confined to the monitor's event loop.
     private final class Run {
         private let monitor: Monitor
         private let session: Session
@@ -39,8 +39,6 @@ struct ProposerLoad {
         private var running: Int
         private let promise: EventLoopPromise<BenchResult>
         private let began = ContinuousClock.now
-        /// The first commits meet cold caches.
-        private var warmUp: Int
 
         init(
             monitor: Monitor, name: String, proposers: Int, valueSize: Int, commits: Int,
@@ -54,7 +52,6 @@ struct ProposerLoad {
             result = BenchResult(name: name, proposers: proposers)
             remaining = commits
             running = proposers
-            warmUp = 0
         }
 
         func start() {

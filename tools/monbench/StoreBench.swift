@@ -8,7 +8,7 @@ import MonitorStore
 import NIOCore
 import NIOPosix
 
-/// Commit latency of this stack in one process: propose, durable, visible, answered. No sockets.
+/// `monbench store`: measures commit latency, from proposal to reply, without a network.
 struct StoreBench: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "store",
@@ -17,11 +17,13 @@ struct StoreBench: ParsableCommand {
             Each proposer sends 'config-key set' and waits for the reply before sending the next. The fsync \
             floor is the time to append and sync the same number of bytes on the same disk.
 
-              monbench store --folder /var/lib/ceph --proposers 1,32
+              monbench store --directory /var/lib/ceph --proposers 1,32
               monbench store --engines leveldb,rocksdb -f json
             """)
 
-    @Option(help: "Directory in which to create the temporary store.")
+    @Option(
+        name: [.customLong("directory"), .long],
+        help: ArgumentHelp("Directory in which to create the temporary store.", valueName: "directory"))
     var folder: String = FileManager.default.temporaryDirectory.path
 
     @Option(help: "Numbers of proposers, 1 to 64, with one run for each.")
@@ -33,7 +35,7 @@ struct StoreBench: ParsableCommand {
     @Option(help: "Commits in each run.")
     var commits: Int = 2000
 
-    @Option(help: "Store engines, one run for each: leveldb, rocksdb, or leveldb,rocksdb.")
+    @Option(help: "Store backends, one run for each: leveldb, rocksdb, or leveldb,rocksdb.")
     var engines: String = "leveldb"
 
     @Flag(inversion: .prefixedNo, help: "Sync each commit to disk before replying.")
@@ -91,17 +93,17 @@ struct StoreBench: ParsableCommand {
                 try host.stop()
             }
         }
-        // The disk's speed may have changed meanwhile.
+        // Measure the floor again, because the disk's speed may have changed during the runs.
         results.append(try SyncFloor.measure(in: scratch, size: valueSize + 600, count: commits / 2))
         let report = BenchReport(results: results, valueSize: valueSize, synced: sync)
         print(format == .json ? try report.json() : report.text)
     }
 }
 
-/// The cost of appending and syncing a number of bytes on this disk.
+/// Measures the time to append and sync a record, which is the lower bound for a commit.
 enum SyncFloor {
-    static func measure(in folder: String, size: Int, count: Int) throws -> BenchResult {
-        let path = "\(folder)/floor"
+    static func measure(in directory: String, size: Int, count: Int) throws -> BenchResult {
+        let path = "\(directory)/floor"
         let descriptor = open(path, O_CREAT | O_WRONLY | O_APPEND | O_TRUNC, 0o600)
         guard descriptor >= 0 else {
             throw BenchError("cannot write \(path): \(String(cString: strerror(errno)))")

@@ -3,25 +3,26 @@ import Messenger
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Clients that log in, get the OSD map and leave again, over and over, while other clients are measured.
+/// Short-lived clients that repeatedly connect, fetch the osdmap and disconnect while other clients are measured.
 final class Visitors: Sendable {
     private let number: Int
     private let target: MonClientConfiguration
     private let group: any EventLoopGroup
-    /// How long each has waited for his map.
+    /// The time from connecting to receiving the osdmap.
     private let result: NIOLockedValueBox<BenchResult>
 
     init(_ number: Int, of target: MonClientConfiguration, _ group: any EventLoopGroup) {
         self.number = number
         self.target = target
         self.group = group
-        // They propose nothing, so they are not compared with those who do.
+        // Zero proposers excludes this result from the throughput comparison.
         let name = number == 1 ? "1 visitor" : "\(number) visitors"
         result = NIOLockedValueBox(BenchResult(name: name, proposers: 0))
     }
 
-    /// What `load` has measured, and the visits meanwhile if there were any.
-    func beside(_ load: @Sendable () async throws -> BenchResult) async throws -> [BenchResult] {
+    /// Runs these clients until `load` returns.
+    /// - Returns: the result of `load`, followed by that of these clients, if there are any.
+    func during(_ load: @Sendable () async throws -> BenchResult) async throws -> [BenchResult] {
         guard number > 0 else { return [try await load()] }
         return try await withThrowingTaskGroup(of: Void.self) { visits in
             for _ in 0..<number {
@@ -46,7 +47,7 @@ final class Visitors: Sendable {
         for await _ in maps { break }
         let latency = ContinuousClock.now - began
         await client.shutdown()
-        // The end of the run ends the wait too.
+        // A wait that the end of the run has cancelled is not a valid sample.
         if !Task.isCancelled { result.withLockedValue { $0.record(latency) } }
     }
 }

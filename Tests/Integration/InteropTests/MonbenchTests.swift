@@ -48,7 +48,7 @@ struct MonbenchTests {
         let cluster = try OwnCluster()
         cluster.stop()
         let error = await #expect(throws: BenchError.self) {
-            try await Login.parse([]).target(
+            try await Credentials.parse([]).target(
                 cluster.configuration, within: 1, MultiThreadedEventLoopGroup.singleton)
         }
         #expect(error?.description.contains("replied within 1 s") == true)

@@ -3,19 +3,19 @@ import Foundation
 import Messenger
 import NIOCore
 
-/// As whom the clients of a run log in.
-struct Login: ParsableArguments {
+/// The cephx identity of the benchmark's clients.
+struct Credentials: ParsableArguments {
     @Option(help: "The cephx entity to authenticate as.")
     var name = "client.admin"
 
     @Option(help: "Keyring file (default: the one in ceph.conf).")
     var keyring: String?
 
-    /// The configuration in a file, once one of its monitors has accepted a client. The clients of a run would wait for ever.
+    /// Reads a ceph.conf and checks that a client can authenticate, because the benchmark's clients never time out.
     func target(
         _ file: String, within seconds: Int = 30, _ group: any EventLoopGroup
     ) async throws -> MonClientConfiguration {
-        // A relative path in ceph.conf starts at that file's folder, one on the command line at the present one.
+        // Paths in ceph.conf are relative to that file, but --keyring is relative to the working directory.
         let overrides = keyring.map { [(name: "keyring", value: URL(fileURLWithPath: $0).path)] } ?? []
         let target = try MonClientConfiguration(file: file, name: name, overrides: overrides)
         let client = MonClient(group: group, configuration: target)
