@@ -29,7 +29,7 @@ struct MonFaults: ParsableCommand {
     )
     var release =
         "tentacle"
-    @Option(help: "monitor implementation: \(Monitors.allCases.map(\.rawValue).joined(separator: ", "))")
+    @Option(help: "which monitors run swift-ceph-mon and which ceph-mon")
     var monitors = Monitors.any
     @Flag(help: .hidden) var inside = false
 
