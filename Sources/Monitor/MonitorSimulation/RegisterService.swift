@@ -12,6 +12,11 @@ final class RegisterService: ServiceState, PaxosService {
 
     static var commands: [Command] { registerCommands }
 
+    // Registers are read from the store on demand, and a version is plain text.
+    func updateFromPaxos() throws {}
+    func forgetState() {}
+    func read(_ proposal: StoreTransaction) throws {}
+
     func createInitial() throws { pending = [] }
     func createPending() throws { pending = [] }
 

@@ -21,7 +21,7 @@ import Testing
             #expect(try world.monitor.ask(json: command).code == 0, "\(command)")
         }
         let pool = try #require(world.map.pool(named: "next"))
-        let creating = world.monitor.service(OSDMapService.self).creating
+        let creating = world.monitor.service(OSDMapService.self).pgCreation.creating
         #expect(creating.pgs.count { $0.key.pool == pool } == 4)
     }
 
@@ -37,9 +37,9 @@ import Testing
                 ["pgid": .string("\(pg)"), "yes_i_really_mean_it": .bool(true)]),
             session: world.session(EntityName(.client, 1), EntityAddressVector())
         ) { _ in }
-        #expect(service.creating.pgs.isEmpty)
+        #expect(service.pgCreation.creating.pgs.isEmpty)
         try world.environment.advance(by: .seconds(2))
-        #expect(service.creating.pgs.keys.elementsEqual([pg]))
+        #expect(service.pgCreation.creating.pgs.keys.elementsEqual([pg]))
     }
 
     @Test func `nopgchange also stops the manager's steps`() throws {

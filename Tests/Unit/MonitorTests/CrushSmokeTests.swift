@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test(arguments: [
-        (-1, "bucket top is below itself"), (-7, "bucket top has the item -7, and there is no"),
+        (-1, "bucket top is below itself"), (-7, "bucket top contains bucket -7, which does not exist"),
     ])
     func `a broken hierarchy is refused, and the bucket is named`(item: Int32, words: String) throws {
         let answer = try set(map(withItem: item))
@@ -83,7 +83,7 @@ import Testing
         try #require(try set(map(withItem: -7)).code == 0)
         try turnTest("true")
         let made = try monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1)])
-        #expect(made.status.contains("there is no such bucket"))
+        #expect(made.status.contains("which does not exist"))
     }
 
     @Test func `a wide MSR rule is taken before its hosts are there`() throws {

@@ -241,7 +241,7 @@ import Testing
         for seed in 0..<8 as Range<UInt32> {
             try world.tell(MOSDPGCreated(pgid: PGID(pool: pool, seed: seed)), from: world.osd(0))
         }
-        #expect(world.monitor.service(OSDMapService.self).creating.pgs.isEmpty)
+        #expect(world.monitor.service(OSDMapService.self).pgCreation.creating.pgs.isEmpty)
     }
 
     @Test func `subscribers get every epoch`() throws {
@@ -323,7 +323,7 @@ import Testing
 
     @Test func `older clients get a new map in their form, and it is the same for all of them`() throws {
         let (monitor, _) = try OSDMapCluster.pacificRich()
-        var message = try monitor.service(OSDMapService.self).buildLatestFullMap()
+        var message = try monitor.service(OSDMapService.self).publisher.buildLatestFullMap()
         let alone = message.encodedPayload(features: .nautilus).front
         #expect(alone != message.encodedPayload(features: .all).front)
         message.forms = OSDMapForms()

@@ -5,7 +5,7 @@ import Testing
 
 struct OSDSecretsTests {
     @Test func `a name in other letters is refused, since the OSD would have no key`() throws {
-        #expect(throws: CommandError(.invalid, "'CEPHX_SECRET' is to be written cephx_secret")) {
+        #expect(throws: CommandError(.invalid, "'CEPHX_SECRET' must be in lower case: cephx_secret")) {
             try OSDSecrets(["CEPHX_SECRET": "x"], osd: 1, uuid: .zero)
         }
         let secrets = try OSDSecrets(["cephx_secret": "x", "crush_device_class": "ssd"], osd: 1, uuid: .zero)

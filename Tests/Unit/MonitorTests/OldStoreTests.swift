@@ -47,16 +47,17 @@ import Testing
         let service = world.monitor.service(OSDMapService.self)
         let epoch = world.map.epoch
         // As after a restart. The store is a copy, and the cluster went on without it.
-        service.unseen = UnseenEpochs()
+        service.storeGuard = StaleStoreGuard(service: service)
         for flag in ["noout", "noin", "norecover"] {
             _ = try world.monitor.ask("osd set", ["key": .string(flag)])
         }
         let stored = try #require(try world.environment.store.value(of: UnseenEpochs.key))
         #expect(String(buffer: stored) == "\(epoch + 1)-\(epoch + 3)")
-        service.unseen = UnseenEpochs(stored: stored)
+        service.storeGuard = StaleStoreGuard(service: service)
+        try service.storeGuard.loadUnseen()
 
-        service.meet(world.osd(0), with: UInt64(epoch))
-        service.meet(world.osd(1), with: UInt64(epoch + 2))
+        service.storeGuard.noteContact(world.osd(0), with: UInt64(epoch))
+        service.storeGuard.noteContact(world.osd(1), with: UInt64(epoch + 2))
         func ask(_ osd: Int32, from first: UInt32) throws -> [any CephMessage] {
             try world.tell(
                 MMonGetOSDMap(fullFirst: first, fullLast: first + 1), from: world.osd(osd), wait: .seconds(20)

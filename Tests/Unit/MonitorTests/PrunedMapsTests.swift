@@ -44,7 +44,7 @@ import Testing
         try configure("mon_debug_block_osdmap_trim", "true")
         try change(150)
         #expect(service.firstCommitted == 1)
-        let pinned = try #require(service.manifest).pinned.map { UInt64($0) }
+        let pinned = try #require(service.history.manifest).pinned.map { UInt64($0) }
         #expect(pinned == Array(stride(from: 1, through: pinned.last ?? 0, by: 10)))
         #expect(pinned.count > 10)
         try expectAllMaps()
@@ -52,13 +52,13 @@ import Testing
         // To a map that is stored whole, to one that isn't, and to the end.
         try trim(to: pinned[1])
         #expect(service.firstCommitted == pinned[1])
-        #expect(service.manifest?.firstPinned == pinned[1])
+        #expect(service.history.manifest?.firstPinned == pinned[1])
         try expectAllMaps()
         try trim(to: pinned[3] - 1)
-        #expect(service.manifest?.pinned.prefix(2).map(\.self) == [pinned[3] - 1, pinned[3]])
+        #expect(service.history.manifest?.pinned.prefix(2).map(\.self) == [pinned[3] - 1, pinned[3]])
         try expectAllMaps()
         try trim(to: 0)
         #expect(service.lastCommitted - service.firstCommitted <= 22)
-        #expect(service.manifest == nil)
+        #expect(service.history.manifest == nil)
     }
 }

@@ -16,11 +16,11 @@ import Testing
         for snaps in [[3], [2, 4]] as [[UInt64]] {
             var purged = SnapIntervalSet()
             for snap in snaps { purged.insert(snap) }
-            #expect(try service.takePurgedSnaps([pool: purged]))
+            #expect(try service.snapshots.takePurgedSnaps([pool: purged]))
             service.proposeNow()
             try world.environment.advance(by: .seconds(1))
         }
-        let range = try service.purgedRange(pool, holding: 2)
+        let range = try service.snapshots.purgedRange(pool, holding: 2)
         #expect(range?.begin == 2 && range?.end == 5)
     }
 }

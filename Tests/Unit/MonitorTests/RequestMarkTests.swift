@@ -82,6 +82,13 @@ import Testing
 
     @Test func `a proposal that changes nothing keeps no marks for the next one`() throws {
         final class Idle: ServiceState, PaxosService {
+            static var commands: [Command] { [] }
+            func updateFromPaxos() {}
+            func forgetState() {}
+            func createInitial() {}
+            func createPending() {}
+            func encodePending(into transaction: inout StoreTransaction) {}
+            func read(_ proposal: StoreTransaction) {}
             func shouldStashFull() -> Bool { false }
         }
         let (first, environment) = try TestEnvironment.newCluster()

@@ -24,6 +24,7 @@ import Testing
             ("health mute", ["code": text, "sticky": .bool(true)]),
             ("log", ["logtext": .strings([tag])]),
             ("nvme-gw create", ["id": text, "pool": "p", "group": "g"]),
+            ("osd pool create", ["pool": text, "pg_num": .int(1)]),
             ("fs new", ["fs_name": "f", "metadata": "m", "data": "d"]),
         ]
         for (prefix, arguments) in commands {
@@ -96,6 +97,21 @@ import Testing
                 #expect(reply == expected[prefix], "\(name): \(prefix)")
             }
         }
+    }
+
+    @Test func `a sync replaces the OSD map and its cached messages at an unchanged epoch`() throws {
+        let (running, synced) = (
+            try FileSystemCluster(release: .tentacle), try FileSystemCluster(release: .tentacle)
+        )
+        try play("current", on: running)
+        try play("stale", on: synced)
+        try #require(synced.osdMaps.map.epoch == running.osdMaps.map.epoch)
+        let expected = try running.osdMaps.publisher.buildLatestFullMap().maps
+        try #require(try synced.osdMaps.publisher.buildLatestFullMap().maps != expected)
+        try sync(synced, from: running.environment)
+        #expect(synced.osdMaps.map.pool(named: "current") != nil)
+        #expect(synced.osdMaps.map.pool(named: "stale") == nil)
+        #expect(try synced.osdMaps.publisher.buildLatestFullMap().maps == expected)
     }
 
     @Test func `a subscriber receives the map that a sync has brought`() throws {

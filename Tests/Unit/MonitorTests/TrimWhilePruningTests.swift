@@ -39,8 +39,8 @@ import Testing
     private func expectIntact(_ monitor: Monitor, from first: UInt64) throws {
         let service = monitor.service(OSDMapService.self)
         #expect(service.firstCommitted == first)
-        #expect(service.manifest?.firstPinned ?? first == first)
-        #expect(try (first...service.lastCommitted).filter { try service.fullMap($0) == nil } == [])
+        #expect(service.history.manifest?.firstPinned ?? first == first)
+        #expect(try (first...service.lastCommitted).filter { try service.history.fullMap($0) == nil } == [])
         #expect(try errors() == [])
     }
 
@@ -70,7 +70,7 @@ import Testing
         try configure("mon_debug_block_osdmap_trim", "false")
         try environment.advance(by: .seconds(20))
         try expectIntact(monitor, from: 15)
-        #expect(service.manifest != nil)
+        #expect(service.history.manifest != nil)
         #expect(!environment.clusterLog.contains { $0.message.contains("repairing") })
     }
 

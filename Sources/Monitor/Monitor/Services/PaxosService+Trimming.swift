@@ -23,14 +23,14 @@ extension PaxosService {
             transaction.put(name, "first_committed", version: end)
             if let latest = try? number("full_latest"), latest > 0, latest < end {
                 environment.log(
-                    0, .mon, "service \(name): full_latest \(latest) would be trimmed, nothing is")
+                    0, .mon, "service \(name): trim skipped, because it would remove full_latest \(latest)")
                 return
             }
             try encodeTrimExtra(into: &transaction, first: end)
             monitor.paxos.queue(transaction) { _ in }
             paxos.triggerPropose()
         } catch {
-            environment.log(0, .mon, "service \(name): trim: \(error)")
+            environment.log(0, .mon, "service \(name): trim failed: \(error)")
         }
     }
 

@@ -9,8 +9,9 @@ import MonitorStore
 /// every commit that touches the service's prefix. The leader also keeps a pending state, the changes
 /// collected since the last commit, which ``encodePending(into:)`` encodes when they are proposed.
 ///
-/// A service is a subclass of ``ServiceState`` with one extension per topic, and each hook is implemented in
-/// the extension for its topic. A hook does no I/O, and takes time and randomness only from `environment`.
+/// A service is a subclass of ``ServiceState``. A large service delegates to components (``ServiceComponent``)
+/// and command families (``CommandFamily``). A hook does no I/O, and takes time and randomness only from
+/// `environment`.
 ///
 /// Unlike in Ceph, a proposal starts at the end of a turn, after every request that was waiting for the
 /// service has been handled. All requests that queue up during one round therefore share the next round.
@@ -55,7 +56,7 @@ public protocol PaxosService: ServiceState {
     /// version.
     var isAwaited: Bool { get }
     /// The estimated total cost of the newest version to the subscribers that must process it.
-    var costOfNews: Duration { get }
+    var publishingCost: Duration { get }
     /// Whether the service's replies are large enough to be rendered off the monitor's thread and cached
     /// (``Documents``).
     var isLarge: Bool { get }
@@ -106,21 +107,17 @@ public protocol PaxosService: ServiceState {
     func reportParts() -> [DocumentPart]
     /// Sends a session the updates that it has subscribed to (`check_sub`).
     func checkSubscriptions(of session: Session)
-    /// Called after updates have been sent to all subscribers.
-    func newsWasSent()
+    /// Called after a version has been sent to all subscribers.
+    func didPublish()
 }
 
+// Defaults of the optional hooks. The hooks that load, change and encode the state have no default, and neither
+// has `commands`, so that a service that misspells one does not compile.
 extension PaxosService {
-    public func updateFromPaxos() throws {}
-    public func forgetState() {}
     public var keepsVersions: Bool { true }
     public func checkNewest() throws {}
     public func postPaxosUpdate() {}
     public var hasInitialState: Bool { true }
-    public func createInitial() throws {}
-    public func createPending() throws {}
-    public func encodePending(into transaction: inout StoreTransaction) throws {}
-    public func read(_ proposal: StoreTransaction) throws {}
     public func encodeFull(into transaction: inout StoreTransaction) throws {}
     public func shouldStashFull() -> Bool {
         guard let latest = try? number("full_latest") else { return true }
@@ -128,7 +125,7 @@ extension PaxosService {
     }
     public func proposalDelay() -> Duration? { gatheringDelay }
     public var isAwaited: Bool { true }
-    public var costOfNews: Duration { .zero }
+    public var publishingCost: Duration { .zero }
     public var isLarge: Bool { false }
     public var gathersChanges: Bool { true }
     public func trimTarget() throws -> UInt64 { 0 }
@@ -138,7 +135,6 @@ extension PaxosService {
     public func onShutdown() {}
     public func tick() {}
     public func tickAsMember() {}
-    public static var commands: [Command] { [] }
     public func handles(_ message: any CephMessage) -> Bool { false }
     public func preprocess(_ request: Request) throws -> Bool { false }
     public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? { nil }
@@ -148,7 +144,7 @@ extension PaxosService {
     public func dumpReport(to formatter: inout CephFormatter) {}
     public func reportParts() -> [DocumentPart] { [.small { self.dumpReport(to: &$0) }] }
     public func checkSubscriptions(of session: Session) {}
-    public func newsWasSent() {}
+    public func didPublish() {}
 }
 
 extension PaxosService {
@@ -178,7 +174,7 @@ extension PaxosService {
             environment.log(
                 -1, .mon,
                 "\(name)/first_committed is \(firstCommitted), above \(name)/last_committed, \(lastCommitted); "
-                    + "taken for \(lastCommitted) (`monstore-tool PATH repair` finds the right one)")
+                    + "using \(lastCommitted) instead; run `monstore-tool PATH repair` to correct it")
             firstCommitted = lastCommitted
         }
         try updateFromPaxos()
@@ -213,7 +209,7 @@ extension PaxosService {
     /// Sends updates to all subscribed sessions (`check_subs`).
     func checkSubscriptions() {
         for session in monitor.sessionsInOrder { checkSubscriptions(of: session) }
-        newsWasSent()
-        pace.told(at: environment.monotonicTime, cost: costOfNews)
+        didPublish()
+        pace.published(at: environment.monotonicTime, cost: publishingCost)
     }
 }

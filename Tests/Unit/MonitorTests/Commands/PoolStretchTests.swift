@@ -122,7 +122,7 @@ import Testing
             "osd crush rule create-simple",
             ["name": .string(rule), "root": .string("default"), "type": .string("osd")])
         let (osdMaps, monMaps) = (monitor.service(OSDMapService.self), monitor.service(MonMapService.self))
-        try osdMaps.enableStretchMode(dividingBucket: "datacenter", ruleName: "replicated_rule")
+        try osdMaps.stretch.enableStretchMode(dividingBucket: "datacenter", ruleName: "replicated_rule")
         monMaps.pending.minMonRelease = .tentacle
         monMaps.pending.stretchModeEnabled = true
         monMaps.pending.tiebreakerMonitor = "gone"

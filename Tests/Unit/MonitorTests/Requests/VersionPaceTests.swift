@@ -10,14 +10,14 @@ import Testing
     private func delays(of pace: VersionPace, _ options: MonitorOptions = MonitorOptions()) -> [Duration] {
         var tunables = MonitorTunables(options)
         return [0, 500, 5000].map {
-            pace.delay(at: .seconds(10) + .milliseconds($0), &tunables, mayHurry: true)
+            pace.delay(at: .seconds(10) + .milliseconds($0), &tunables, isAdaptive: true)
         }
     }
 
     private func pace(took: Duration = .zero, cost: Duration) -> VersionPace {
         var pace = VersionPace()
         pace.begin(at: .seconds(10) - took)
-        pace.told(at: .seconds(10), cost: cost)
+        pace.published(at: .seconds(10), cost: cost)
         return pace
     }
 

@@ -82,10 +82,12 @@ import Testing
 
     @Test(arguments: ["0.0.0.0", "::", "[::]:3300"])
     func `no monitor gets an address at which nobody finds it`(_ address: String) throws {
-        #expect(try ask("mon add", ["name": .string("b"), "addr": .string(address)]).hasPrefix("-22 nobody"))
-        #expect(
-            try ask("mon set-addrs", ["name": .string("a"), "addrs": .string(address)]).hasPrefix(
-                "-22 nobody"))
+        for reply in [
+            try ask("mon add", ["name": .string("b"), "addr": .string(address)]),
+            try ask("mon set-addrs", ["name": .string("a"), "addrs": .string(address)]),
+        ] {
+            #expect(reply.hasPrefix("-22 ") && reply.contains("is a wildcard address"))
+        }
         #expect(monitor.monmap.epoch == 1)
     }
 

@@ -7,7 +7,7 @@ import Testing
 @Suite struct NetsplitTests {
     private func descriptions(_ pairs: [(String, String)], _ places: [String: String?]) -> [String] {
         Netsplits(
-            pairs: pairs.map { MonitorPair($0.0, $0.1) }, places: places.map { ($0.key, $0.value) }
+            pairs: pairs.map { MonitorPair($0.0, $0.1) }, locations: places.map { ($0.key, $0.value) }
         ).descriptions
     }
 

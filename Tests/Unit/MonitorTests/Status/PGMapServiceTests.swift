@@ -93,6 +93,21 @@ import Testing
         #expect(again.digest.pgSum == before.digest.pgSum && again.lastOSDMapEpoch == before.lastOSDMapEpoch)
     }
 
+    @Test func `a sync replaces the PG map and its digest at an unchanged version`() throws {
+        try send(report(bytes: 4096), from: osd(1))
+        let version = service.map.version
+        try #require(service.digest?.pgSum.stats.sum.numBytes == 4096)
+        var stat = try #require(service.map.pgStats[group])
+        stat.stats.sum.numBytes = 8192
+        var transaction = StoreTransaction()
+        transaction.put("pgmap_pg", "2.3", CephEncoder.encode(stat))
+        try environment.memory.apply(transaction)
+        monitor.turn { monitor.reload() }
+        #expect(service.map.version == version)
+        #expect(service.map.pgStats[group]?.stats.sum.numBytes == 8192)
+        #expect(service.digest?.pgSum.stats.sum.numBytes == 8192)
+    }
+
     @Test func `reports of OSDs that the map does not have so are dropped`() throws {
         try send(report(bytes: 1), from: osd(0))
         try send(

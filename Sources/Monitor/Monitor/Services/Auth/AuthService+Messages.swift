@@ -43,7 +43,8 @@ extension AuthService {
             reply.reason = "\(result.entityName) is no \(request.session.name.type.name)"
         }
         if let reason = reply.reason {
-            environment.log(1, .auth, "\(request.session.socketAddress) is refused: \(reason)")
+            environment.log(
+                1, .auth, "refused authentication from \(request.session.socketAddress): \(reason)")
         }
         if let globalID = request.session.authentication.session?.globalID {
             request.session.globalID = globalID

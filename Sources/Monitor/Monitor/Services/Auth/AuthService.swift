@@ -31,7 +31,12 @@ public final class AuthService: ServiceState, PaxosService {
     /// Called with the keys when they have changed, because other threads authenticate connections.
     public var onKeysChanged: ((KeyServer?) -> Void)?
 
-    public static var commands: [Command] { authCommands }
+    public static var commands: [Command] {
+        [
+            AuthReadCommands.commands, AuthEntityCommands.commands, FSAuthorizeCommand.commands,
+            KeyRotationCommands.commands, PendingKeyCommands.commands,
+        ].flatMap(\.self)
+    }
 
     public func handles(_ message: any CephMessage) -> Bool {
         message is MMonGlobalID || message is MMonUsedPendingKeys
@@ -123,6 +128,12 @@ public final class AuthService: ServiceState, PaxosService {
         if lastCommitted == 0 { transaction.put(name, "format_version", version: AuthVersion.formatVersion) }
     }
 
+    public func read(_ proposal: StoreTransaction) throws {
+        guard let version = try next(AuthVersion.self, in: proposal) else { return }
+        var next = state
+        try next.apply(version)
+    }
+
     public func encodeFull(into transaction: inout StoreTransaction) throws {
         guard state.keys.version > 0 else { return }
         putFull(state.keys.version, monitor.encoded(state), into: &transaction)
@@ -156,6 +167,34 @@ public final class AuthService: ServiceState, PaxosService {
         guard message.oldMaxID >= pendingMaxGlobalID else { return .answered }
         extendGlobalIDs()
         return .changed()
+    }
+
+    // MARK: Entities
+
+    /// The committed key and capabilities of an entity, or those in this monitor's own keyring.
+    func auth(of name: AuthEntityName) -> EntityAuth? { state.keys.secrets[name] ?? keyring.keys[name] }
+
+    /// Whether the entity has an uncommitted change.
+    func isPending(_ name: AuthEntityName) -> Bool {
+        pendingKeys.secrets[name] != state.keys.secrets[name]
+    }
+
+    /// Whether an entity exists with exactly this key (nil for any) and these capabilities.
+    /// - Throws: ``CommandError`` if it exists with a different key or different capabilities.
+    func hasExactly(
+        _ name: AuthEntityName, key: CryptoKey?, caps: CephMap<String, ByteBuffer>
+    ) throws -> Bool {
+        guard let existing = auth(of: name) else { return false }
+        if let key, key.secret != existing.key.secret {
+            throw CommandError(.exists, "entity \(name) exists but key does not match")
+        }
+        guard caps.count == existing.caps.count else {
+            throw CommandError(.invalid, "entity \(name) exists but caps do not match")
+        }
+        for (service, cap) in caps where existing.caps[service] != cap {
+            throw CommandError(.invalid, "entity \(name) exists but cap \(service) does not match")
+        }
+        return true
     }
 
     // MARK: Changes
@@ -199,7 +238,7 @@ public final class AuthService: ServiceState, PaxosService {
             try add(KeyServerData.Incremental(update))
             return true
         } catch {
-            environment.log(0, .auth, "rotating keys: \(error)")
+            environment.log(0, .auth, "cannot rotate service keys: \(error)")
             return false
         }
     }

@@ -64,7 +64,7 @@ public final class ConfigService: ServiceState, PaxosService {
         monitor.readTunables()
     }
 
-    // MARK: Asking
+    // MARK: Lookups
 
     /// An option of Ceph itself or of a manager's module.
     func option(named name: String) -> ConfigOption? {
@@ -122,6 +122,9 @@ public final class ConfigService: ServiceState, PaxosService {
     public func encodePending(into transaction: inout StoreTransaction) throws {
         putLastCommitted(lastCommitted + 1, into: &transaction)
     }
+
+    /// A proposal holds only counters. The options are in the proposal of the ``KeyValueService``.
+    public func read(_ proposal: StoreTransaction) throws {}
 
     public func shouldStashFull() -> Bool { false }
     public func proposalDelay() -> Duration? { .zero }

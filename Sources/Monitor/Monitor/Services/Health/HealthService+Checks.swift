@@ -2,7 +2,7 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// The checks that each monitor makes of itself (`check_member_health`), and the leader's for all
+/// Each monitor's checks of itself (`check_member_health`), and the leader's checks of the quorum
 /// (`check_leader_health`).
 extension HealthService {
     /// - Returns: whether there is a change to propose. A peon reports to the leader instead.
@@ -99,8 +99,8 @@ extension HealthService {
         checkNetsplits(&next, down: Set(missing.compactMap { monitor.monmap.name(ofRank: $0) }))
         monitor.timeCheck.check(&next)
         checkMessenger(&next)
-        monitor.service(OSDMapService.self).checkStoreAge(&next)
-        checkPlaces(&next)
+        monitor.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
+        checkLocations(&next)
         checkScrub(&next)
         let gone = quorumChecks.checks.keys.filter { !monitor.quorum.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }

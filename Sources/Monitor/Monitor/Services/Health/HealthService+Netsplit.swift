@@ -17,8 +17,8 @@ extension HealthService {
                 monmap.name(ofRank: Int(second)).map { MonitorPair(first, $0) }
             }
         }
-        let places = monmap.monitors.filter { !down.contains($0.key) }.map { ($0, place(of: $1)) }
-        let splits = Netsplits(pairs: pairs, places: places).descriptions
+        let locations = monmap.monitors.filter { !down.contains($0.key) }.map { ($0, location(of: $1)) }
+        let splits = Netsplits(pairs: pairs, locations: locations).descriptions
         let now = environment.monotonicTime
         netsplitsSince = Dictionary(
             uniqueKeysWithValues: splits.map { ($0, netsplitsSince[$0] ?? now) })
@@ -32,7 +32,7 @@ extension HealthService {
     }
 
     /// The largest bucket that a monitor is in: its region rather than its rack; nil if it has no location.
-    private func place(of member: MonInfo) -> String? {
+    private func location(of member: MonInfo) -> String? {
         let crush = monitor.osdMap.crush
         return member.crushLocation.max {
             (crush.type(named: $0.key) ?? -1) < (crush.type(named: $1.key) ?? -1)
@@ -42,7 +42,7 @@ extension HealthService {
 
     /// Checks the monitors' CRUSH locations, by which a stretch cluster finds its sites
     /// (`check_mon_crush_loc_stretch_mode`).
-    func checkPlaces(_ next: inout HealthCheckMap) {
+    func checkLocations(_ next: inout HealthCheckMap) {
         let monmap = monitor.monmap
         guard monitor.level >= .tentacle, monmap.stretchModeEnabled else { return }
         let crush = monitor.osdMap.crush
@@ -57,7 +57,7 @@ extension HealthService {
     }
 }
 
-/// Two names, in order.
+/// The names of two monitors or locations, in sorted order.
 struct MonitorPair: Hashable {
     let first: String
     let second: String
@@ -68,29 +68,31 @@ struct MonitorPair: Hashable {
 /// Summarizes disconnected monitor pairs: as two locations if no monitor of one reaches any of the other, and otherwise
 /// as single monitors.
 struct Netsplits {
-    /// `dc1 and dc2`, then `mon.a and mon.b`.
+    /// The partitions as text: locations first (`dc1 and dc2`), then monitors (`mon.a and mon.b`).
     let descriptions: [String]
 
-    /// - Parameter places: the location of each monitor that is not down.
-    init(pairs: [MonitorPair], places: [(name: String, place: String?)]) {
-        let placeOf = Dictionary(places.map { ($0.name, $0.place) }, uniquingKeysWith: { first, _ in first })
+    /// - Parameter locations: the location of each monitor that is not down.
+    init(pairs: [MonitorPair], locations: [(name: String, location: String?)]) {
+        let locationOf = Dictionary(
+            locations.map { ($0.name, $0.location) }, uniquingKeysWith: { first, _ in first })
         var members: [String: Int] = [:]
-        for case (_, let place?) in places { members[place, default: 0] += 1 }
-        func placePair(_ pair: MonitorPair) -> MonitorPair? {
-            guard case let one?? = placeOf[pair.first], case let other?? = placeOf[pair.second], one != other
+        for case (_, let location?) in locations { members[location, default: 0] += 1 }
+        func locationPair(_ pair: MonitorPair) -> MonitorPair? {
+            guard case let one?? = locationOf[pair.first], case let other?? = locationOf[pair.second],
+                one != other
             else { return nil }
             return MonitorPair(one, other)
         }
-        let between = Dictionary(grouping: pairs.filter { placePair($0) != nil }) { placePair($0) }
-        let whole = Set(
-            between.compactMap { places, pairs in
-                places.flatMap {
+        let between = Dictionary(grouping: pairs.filter { locationPair($0) != nil }) { locationPair($0) }
+        let splitLocations = Set(
+            between.compactMap { locations, pairs in
+                locations.flatMap {
                     pairs.count == (members[$0.first] ?? 0) * (members[$0.second] ?? 0) ? $0 : nil
                 }
             })
-        let single = pairs.filter { pair in !(placePair(pair).map(whole.contains) ?? false) }
+        let single = pairs.filter { pair in !(locationPair(pair).map(splitLocations.contains) ?? false) }
         descriptions =
-            whole.map { "\($0.first) and \($0.second)" }.sorted()
+            splitLocations.map { "\($0.first) and \($0.second)" }.sorted()
             + single.map { "mon.\($0.first) and mon.\($0.second)" }.sorted()
     }
 }

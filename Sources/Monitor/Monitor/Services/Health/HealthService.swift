@@ -12,7 +12,7 @@ import NIOCore
 /// | `leader` | the leader's checks of the quorum |
 /// | `mutes` | the checks that operators have muted |
 /// | `osdmap`, `mdsmap`, … | the checks of each service, written by it |
-/// | `health` | the first two put together |
+/// | `health` | `quorum` and `leader` merged |
 ///
 /// Its versions have no values of their own: they count changes.
 public final class HealthService: ServiceState, PaxosService {
@@ -28,14 +28,14 @@ public final class HealthService: ServiceState, PaxosService {
 
     /// A cache of the stored values. Reading them after each commit would take longer than the commit.
     private var known: [String: ByteBuffer] = [:]
-    /// Services' stored checks, as far as they were read since the last commit.
+    /// The services' stored checks that have been read since the last commit.
     private var storedChecks: [String: HealthCheckMap] = [:]
     /// The checks that the cluster log has reported.
     private var log = HealthLog()
     /// The last summary in the cluster log.
     private var lastSummary = ""
     /// When the summary is next checked, and when it is logged again even if nothing has changed.
-    private var nextLook: UTime?
+    private var nextCheck: UTime?
     private var nextSummary: UTime?
     /// Since when daemons of different versions have been running together.
     var oldVersionsSince: Duration?
@@ -86,11 +86,14 @@ public final class HealthService: ServiceState, PaxosService {
         do {
             checks = try stored(service, HealthCheckMap())
         } catch {
-            environment.log(0, .mon, "health/\(service): \(error)")
+            environment.log(0, .mon, "cannot read health/\(service): \(error)")
         }
         storedChecks[service] = checks
         return checks
     }
+
+    /// The first version has no checks and no mutes.
+    public func createInitial() throws {}
 
     public func createPending() throws { pendingMutes = mutes }
 
@@ -102,6 +105,12 @@ public final class HealthService: ServiceState, PaxosService {
         var all = quorumChecks.combined { [monitor] in monitor.monmap.name(ofRank: Int($0)) }
         all.merge(leaderChecks)
         encodeHealth(all, into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws {
+        _ = try proposal.record(QuorumHealth.self, name, "quorum")
+        _ = try proposal.record(HealthCheckMap.self, name, "leader")
+        _ = try proposal.record(HealthMutes.self, name, "mutes")
     }
 
     /// Old versions are never read, so only a few are kept.
@@ -160,7 +169,7 @@ public final class HealthService: ServiceState, PaxosService {
     public func onRestart() {
         (quorumChecks, leaderChecks) = committedChecks
         lastSummary = ""
-        nextLook = nil
+        nextCheck = nil
         nextSummary = nil
     }
 
@@ -178,10 +187,10 @@ public final class HealthService: ServiceState, PaxosService {
         let lines = log.lines(
             from: stored(of: service.name), to: updated, now: environment.now, period: logPeriod,
             othersAreHealthy: others.allSatisfy { $0.healthChecks().isEmpty })
-        say(lines)
+        writeToClusterLog(lines)
     }
 
-    private func say(_ lines: [HealthLog.Line]) {
+    private func writeToClusterLog(_ lines: [HealthLog.Line]) {
         for line in lines { monitor.clusterLog(ClogType(line.severity), line.text) }
     }
 
@@ -190,13 +199,13 @@ public final class HealthService: ServiceState, PaxosService {
     private func logPeriodically() {
         guard logs else { return }
         let (report, now, options) = (report, environment.now, monitor.options)
-        say(log.overdue(in: report.checks, now: now, period: logPeriod))
+        writeToClusterLog(log.overdue(in: report.checks, now: now, period: logPeriod))
         let interval: Int64 = options.int("mon_health_to_clog_interval")
         // A single monitor logs only changes (`Monitor::win_election`).
         guard interval > 0, monitor.monmap.count > 1 else { return }
         let isDue = nextSummary.map { $0 <= now } ?? true
-        guard isDue || nextLook.map({ $0 <= now }) ?? true else { return }
-        nextLook = now.advanced(by: options.duration("mon_health_to_clog_tick_interval"))
+        guard isDue || nextCheck.map({ $0 <= now }) ?? true else { return }
+        nextCheck = now.advanced(by: options.duration("mon_health_to_clog_tick_interval"))
         if isDue {
             nextSummary = UTime(seconds: UInt32(clamping: (Int64(now.seconds) / interval + 1) * interval))
         }

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// Every service writes its checks beside its own map, under `health/NAME`.
+/// Every service stores its health checks with its map, under `health/NAME`.
 extension PaxosService {
     /// This service's stored checks; read once for each commit.
     public var storedHealth: HealthCheckMap { monitor.service(HealthService.self).stored(of: name) }

@@ -17,6 +17,10 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     public static var commands: [Command] { keyValueCommands }
 
+    /// Values are read from the store on demand, so there is no state to update or to forget.
+    public func updateFromPaxos() throws {}
+    public func forgetState() {}
+
     public func createInitial() throws { pending = KeyValueVersion() }
     public func checkNewest() throws {
         guard let value = try value(lastCommitted), lastCommitted > 0 else { return }
@@ -37,6 +41,8 @@ public final class KeyValueService: ServiceState, PaxosService {
             }
         }
     }
+
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(KeyValueVersion.self, in: proposal) }
 
     public func trimTarget() throws -> UInt64 {
         lastCommitted > KeyValueVersion.history ? lastCommitted - KeyValueVersion.history : 0
@@ -90,35 +96,35 @@ public final class KeyValueService: ServiceState, PaxosService {
     /// (`check_sub`).
     public func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
-        for name in session.subscriptions.keys where name.hasPrefix("kv:") { tell(session, name) }
+        for name in session.subscriptions.keys where name.hasPrefix("kv:") { sendUpdates(session, name) }
     }
 
-    private func tell(_ session: Session, _ name: String) {
+    private func sendUpdates(_ session: Session, _ name: String) {
         guard let subscription = session.subscriptions[name], subscription.next <= lastCommitted else {
             return
         }
         let prefix = String(name.dropFirst("kv:".count))
-        var news = MKVData()
-        news.version = lastCommitted
-        news.prefix = prefix
+        var update = MKVData()
+        update.version = lastCommitted
+        update.prefix = prefix
         do {
             if subscription.next > 1, subscription.next > firstCommitted {
-                news.isIncremental = true
+                update.isIncremental = true
                 for version in subscription.next...lastCommitted {
                     guard let value = try value(version) else { continue }
                     let changes = try CephDecoder.decode(
                         KeyValueVersion.self, from: value, named: "kv/\(version)")
                     for (key, value) in changes.changes where key.hasPrefix(prefix) {
-                        news.values[key] = .some(value)
+                        update.values[key] = .some(value)
                     }
                 }
             } else {
-                for (key, value) in try stored(beginningWith: prefix) { news.values[key] = .some(value) }
+                for (key, value) in try stored(beginningWith: prefix) { update.values[key] = .some(value) }
             }
         } catch {
-            return environment.log(0, .mon, "subscription \(name): \(error)")
+            return environment.log(0, .mon, "cannot serve subscription \(name): \(error)")
         }
-        if !news.isIncremental || !news.values.isEmpty { monitor.push(news, to: session) }
+        if !update.isIncremental || !update.values.isEmpty { monitor.push(update, to: session) }
         session.subscriptions[name] =
             subscription.isOneTime ? nil : Subscription(next: lastCommitted + 1, isOneTime: false)
     }

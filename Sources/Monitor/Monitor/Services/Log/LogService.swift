@@ -76,6 +76,8 @@ public final class LogService: ServiceState, PaxosService {
         putLastCommitted(version, into: &transaction)
     }
 
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(LogVersion.self, in: proposal) }
+
     public func shouldStashFull() -> Bool {
         guard monitor.level >= .quincy else { return true }
         guard let latest = try? number("full_latest") else { return true }
@@ -136,9 +138,9 @@ public final class LogService: ServiceState, PaxosService {
     }
 
     private func insertByTime(_ entry: LogEntry) {
-        var place = pending.count
-        while place > 0, pending[place - 1].stamp > entry.stamp { place -= 1 }
-        pending.insert(entry, at: place)
+        var position = pending.count
+        while position > 0, pending[position - 1].stamp > entry.stamp { position -= 1 }
+        pending.insert(entry, at: position)
     }
 
     /// Adds this monitor's own lines to the next version, or sends them to the leader.
@@ -204,29 +206,29 @@ public final class LogService: ServiceState, PaxosService {
     /// Serves `log-info` and similar subscriptions: the lines of a level, as they are committed (`check_sub`).
     public func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
-        for name in session.subscriptions.keys where name.hasPrefix("log-") { tell(session, name) }
+        for name in session.subscriptions.keys where name.hasPrefix("log-") { sendUpdates(session, name) }
     }
 
-    private func tell(_ session: Session, _ name: String) {
+    private func sendUpdates(_ session: Session, _ name: String) {
         guard let subscription = session.subscriptions[name], let level = ClogType(subscription: name) else {
             return
         }
         guard lastCommitted >= subscription.next, lastCommitted > 0 else { return }
         // A new subscriber that asks for no version gets the lines from now on.
         let first = subscription.next == 0 ? lastCommitted : max(subscription.next, firstCommitted, 1)
-        var news = MLog(fsid: monitor.monmap.fsid)
-        news.paxos.version = lastCommitted
+        var update = MLog(fsid: monitor.monmap.fsid)
+        update.paxos.version = lastCommitted
         if subscription.next > 0, subscription.next < firstCommitted {
             let text = "skipped log messages from \(subscription.next) to \(firstCommitted)"
-            news.entries.append(LogEntry(stamp: environment.now, priority: .warn, message: text))
+            update.entries.append(LogEntry(stamp: environment.now, priority: .warn, message: text))
         }
         for version in first...max(first, lastCommitted) {
             guard let value = try? value(version),
                 let lines = try? CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)")
             else { continue }
-            news.entries += lines.entries.filter { $0.priority.isAtLeast(level) }
+            update.entries += lines.entries.filter { $0.priority.isAtLeast(level) }
         }
-        if !news.entries.isEmpty { monitor.push(news, to: session) }
+        if !update.entries.isEmpty { monitor.push(update, to: session) }
         session.subscriptions[name] =
             subscription.isOneTime ? nil : Subscription(next: lastCommitted + 1, isOneTime: false)
     }

@@ -23,7 +23,7 @@ extension MDSMapService {
             if info.isLaggy { return changesMap(beacon) }
             if beacon.state == .boot { return ignore(request) }
             if info.joinFSCID != map.fscid(wantedBy: beacon) || info.state != beacon.state
-                || !(pendingHealth[beacon.globalID] ?? MDSHealth()).says(sameAs: beacon.health)
+                || !(pendingHealth[beacon.globalID] ?? MDSHealth()).hasSameMetrics(as: beacon.health)
             {
                 return changesMap(beacon)
             }
@@ -66,9 +66,9 @@ extension MDSMapService {
 
     // MARK: Changes
 
-    /// Changes the map as a beacon says.
+    /// Applies a beacon to the pending map.
     func prepare(_ beacon: MMDSBeacon, _ request: Request) throws -> RequestOutcome {
-        if mayFailSomebody(beacon) { try osdMaps.mustBeWriteable() }
+        if mayFailDaemon(beacon) { try osdMaps.mustBeWriteable() }
         logCleared(beacon, request)
         pendingHealth[beacon.globalID] = beacon.health
         // An MDS that shuts down waits for this acknowledgement before it exits.
@@ -80,7 +80,7 @@ extension MDSMapService {
     }
 
     /// Whether a beacon may fail an MDS, which then has to be blocklisted.
-    private func mayFailSomebody(_ beacon: MMDSBeacon) -> Bool {
+    private func mayFailDaemon(_ beacon: MMDSBeacon) -> Bool {
         if beacon.state == .boot { return pending.info(named: beacon.name) != nil }
         guard let info = pending.info(ofGID: beacon.globalID) else { return false }
         return beacon.state == .damaged || beacon.state == .doesNotExist || !info.mayBecome(beacon.state)
@@ -133,7 +133,7 @@ extension MDSMapService {
         }
         guard info.mayBecome(beacon.state) else {
             environment.log(
-                0, .mon, "mds gid \(gid) may not go from \(info.state) to \(beacon.state): removed")
+                0, .mon, "removing mds gid \(gid): invalid transition from \(info.state) to \(beacon.state)")
             return evict(gid)
         }
         let wanted = pending.fscid(wantedBy: beacon)
@@ -252,7 +252,7 @@ extension MDSInfo {
 
 extension MDSHealth {
     /// Whether both report the same health metrics. Numbers in the metadata may differ.
-    fileprivate func says(sameAs other: MDSHealth) -> Bool {
+    fileprivate func hasSameMetrics(as other: MDSHealth) -> Bool {
         metrics.elementsEqual(other.metrics) {
             $0.type == $1.type && $0.severity == $1.severity && $0.message == $1.message
         }

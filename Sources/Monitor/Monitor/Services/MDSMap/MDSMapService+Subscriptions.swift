@@ -13,30 +13,30 @@ extension MDSMapService {
     /// Sends a session the new version of the map that it subscribed to under this name: `fsmap`,
     /// `fsmap.user`, `mdsmap` or `mdsmap.ID`. Other names belong to other services.
     func checkSubscription(_ name: String, of session: Session) {
-        guard let subscription = session.subscriptions[name], isOurs(name) else { return }
+        guard let subscription = session.subscriptions[name], isFSMapSubscription(name) else { return }
         let visible = map.visible(to: session)
         guard subscription.next <= UInt64(visible.epoch) else { return }
         switch name {
         case "fsmap":
             monitor.push(MFSMap(epoch: visible.epoch, fsMap: visible), to: session)
-            told(name, session, UInt64(visible.epoch))
+            advanceSubscription(name, session, UInt64(visible.epoch))
         case "fsmap.user":
             monitor.push(MFSMapUser(epoch: visible.epoch, fsMap: visible.names), to: session)
-            told(name, session, UInt64(visible.epoch))
+            advanceSubscription(name, session, UInt64(visible.epoch))
         default:
             guard let mdsMap = mdsMap(for: session, named: name, in: visible),
                 subscription.next <= UInt64(mdsMap.epoch)
             else { return }
             monitor.push(message(mdsMap), to: session)
-            told(name, session, UInt64(mdsMap.epoch))
+            advanceSubscription(name, session, UInt64(mdsMap.epoch))
         }
     }
 
-    private func isOurs(_ name: String) -> Bool {
+    private func isFSMapSubscription(_ name: String) -> Bool {
         name == "fsmap" || name == "fsmap.user" || name == "mdsmap" || name.hasPrefix("mdsmap.")
     }
 
-    private func told(_ name: String, _ session: Session, _ epoch: UInt64) {
+    private func advanceSubscription(_ name: String, _ session: Session, _ epoch: UInt64) {
         if session.subscriptions[name]?.isOneTime == true {
             session.subscriptions[name] = nil
         } else {
@@ -54,14 +54,14 @@ extension MDSMapService {
     /// An MDS gets the map of its own file system. A client gets the one that it names, or the default one; nil if
     /// there is none.
     private func mdsMap(for session: Session, named name: String, in map: FSMap) -> MDSMap? {
-        if session.name.type == .mds { return mdsMap(forServer: session, in: map) }
+        if session.name.type == .mds { return mdsMap(forDaemon: session, in: map) }
         let suffix = name.dropFirst("mdsmap.".count)
         let wanted = suffix.isEmpty ? map.legacyClientFSCID : try? StrictInteger.parse32(suffix)
         return wanted.flatMap { map.filesystems[$0]?.mdsMap }
     }
 
     /// A standby gets a map that contains only itself.
-    private func mdsMap(forServer session: Session, in map: FSMap) -> MDSMap? {
+    private func mdsMap(forDaemon session: Session, in map: FSMap) -> MDSMap? {
         let gid = map.allInfo.elements.last { $0.value.addresses == session.addresses }?.key
         if let gid, let fscid = map.roles[gid], let filesystem = map.filesystems[fscid] {
             return filesystem.mdsMap

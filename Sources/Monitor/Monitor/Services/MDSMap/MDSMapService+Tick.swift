@@ -33,7 +33,7 @@ extension MDSMapService {
     /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
     private func checkBeacons(_ work: inout TickWork) {
         let now = environment.monotonicTime
-        forgiveDelays(at: now)
+        resetTimeoutsAfterDelay(at: now)
         for gid in pending.roles.keys where !lastBeacons.contains(gid) {
             lastBeacons[gid] = Beacon(time: now, sequence: 0)
         }
@@ -45,19 +45,19 @@ extension MDSMapService {
             pending.modifyDaemon(info.globalID) { $0.laggySince = since }
             work.isChanged = true
         }
-        guard osdMaps.isWriteable, othersAreHeard(at: now) else { return }
+        guard osdMaps.isWriteable, hasRecentBeacon(at: now) else { return }
         for info in silent { replaceSilent(info.globalID, &work) }
     }
 
     /// After a long time without a tick (a slow election or a slow host), no MDS counts as laggy yet.
-    private func forgiveDelays(at now: Duration) {
+    private func resetTimeoutsAfterDelay(at now: Duration) {
         guard let lastTick, now - lastTick > settings.beaconGrace - settings.beaconInterval else { return }
         environment.log(1, .mon, "mds: resetting beacon timeouts: no tick for \(now - lastTick)")
         for gid in lastBeacons.keys { lastBeacons[gid]?.time = now }
     }
 
     /// Whether any MDS has sent a beacon recently. If none has, the fault may be the monitor's.
-    private func othersAreHeard(at now: Duration) -> Bool {
+    private func hasRecentBeacon(at now: Duration) -> Bool {
         let latest = lastBeacons.values.map(\.time).max() ?? .zero
         return now - latest < max(settings.beaconInterval, settings.beaconGrace * 0.5)
     }
@@ -101,7 +101,7 @@ extension MDSMapService {
                     better.joinFSCID == fscid
                     || (better.joinFSCID == MDSInfo.none && info.joinFSCID != MDSInfo.none)
                 guard isBetter else { continue }
-                giveWay(info, to: better, &work)
+                replace(info, with: better, &work)
                 break
             }
         }
@@ -112,7 +112,7 @@ extension MDSMapService {
         return pending.replacement(for: MDSRole(fscid: filesystem.fscid, rank: info.rank))
     }
 
-    private func giveWay(_ info: MDSInfo, to better: MDSInfo, _ work: inout TickWork) {
+    private func replace(_ info: MDSInfo, with better: MDSInfo, _ work: inout TickWork) {
         let isFollower = info.state == .standbyReplay
         monitor.clusterLog(
             .info,

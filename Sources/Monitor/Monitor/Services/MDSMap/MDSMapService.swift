@@ -44,9 +44,10 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     public static var commands: [Command] {
         [
-            serverReadCommands, filesystemReadCommands, serverWriteCommands,
-            filesystemCommands, filesystemNameCommands, filesystemSettingCommands, filesystemFeatureCommands,
-            filesystemPoolCommands, mirrorCommands,
+            MDSReadCommands.commands, MDSWriteCommands.commands, FSReadCommands.commands,
+            FSNewCommand.commands,
+            FSLifecycleCommands.commands, FSRenameCommands.commands, FSSettingCommands.commands,
+            FSFeatureCommands.commands, FSPoolCommands.commands, FSMirrorCommands.commands,
         ].flatMap(\.self)
     }
 
@@ -65,8 +66,8 @@ public final class MDSMapService: ServiceState, PaxosService {
         let problems = settings.skipsSanity ? [] : decoded.problems()
         guard problems.isEmpty else {
             throw MonitorStartError(
-                "\(key) cannot be gone on with: \(problems.joined(separator: "; ")) "
-                    + "(with mon_mds_skip_sanity = true it is taken as it is)")
+                "\(key) is inconsistent: \(problems.joined(separator: "; ")) "
+                    + "(set mon_mds_skip_sanity = true to use it anyway)")
         }
         map = decoded
         environment.log(0, .mon, "mds e\(map.epoch) new map")
@@ -101,7 +102,7 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     public func dumpReport(to formatter: inout CephFormatter) { dump(map, to: &formatter) }
 
-    /// A map, and the number of stored versions.
+    /// Dumps a map and the range of stored versions.
     func dump(_ map: FSMap, to formatter: inout CephFormatter) {
         formatter.dump("fsmap", map)
         formatter.int("mdsmap_first_committed", firstCommitted)
@@ -109,6 +110,9 @@ public final class MDSMapService: ServiceState, PaxosService {
     }
 
     // MARK: Pending state
+
+    /// The first version is the empty map from ``createPending()``.
+    public func createInitial() throws {}
 
     public func createPending() throws {
         pending = map
@@ -153,10 +157,17 @@ public final class MDSMapService: ServiceState, PaxosService {
         encodeMetadata(into: &transaction)
     }
 
+    public func read(_ proposal: StoreTransaction) throws {
+        if let next = try next(FSMap.self, in: proposal) {
+            try ReferenceCheck(service: osdMaps).checkPools(of: next, before: map)
+        }
+        _ = try proposal.record(MDSMetadata.self, Self.metadataPrefix, Self.metadataKey)
+    }
+
     private func encodeHealth(of servers: CephMap<UInt64, MDSInfo>, into transaction: inout StoreTransaction)
     {
-        for (gid, complaints) in pendingHealth where servers.contains(gid) && health[gid] != complaints {
-            transaction.put(Self.healthPrefix, String(gid), monitor.encoded(complaints))
+        for (gid, metrics) in pendingHealth where servers.contains(gid) && health[gid] != metrics {
+            transaction.put(Self.healthPrefix, String(gid), monitor.encoded(metrics))
         }
         for gid in health.keys where !servers.contains(gid) {
             transaction.erase(Self.healthPrefix, String(gid))

@@ -18,6 +18,6 @@ struct MDSMapSettings {
     var maxEpochs: UInt64 { options.int("mon_max_mdsmap_epochs") }
     /// The first version to keep; 0 for no such limit.
     var forcedTrimTarget: UInt64 { options.int("mon_mds_force_trim_to") }
-    /// Whether to go on with an inconsistent map.
+    /// Whether to accept an inconsistent map.
     var skipsSanity: Bool { options.bool("mon_mds_skip_sanity") }
 }

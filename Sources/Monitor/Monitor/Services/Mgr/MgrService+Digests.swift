@@ -25,7 +25,7 @@ extension MgrService {
     /// Sends digests immediately when the health checks change.
     public func postPaxosUpdate() {
         guard digestTimer != nil, isActive else { return }
-        if monitor.service(HealthService.self).report.checks != toldHealth { sendDigests() }
+        if monitor.service(HealthService.self).report.checks != sentHealth { sendDigests() }
     }
 
     /// Sends digests to all subscribers, again every `mon_mgr_digest_period`.
@@ -33,12 +33,12 @@ extension MgrService {
         cancelDigests()
         let receivers = monitor.sessions.values.filter { $0.subscriptions["mgrdigest"] != nil }
         guard !receivers.isEmpty else {
-            toldHealth = nil
+            sentHealth = nil
             return
         }
         if isActive {
             let report = monitor.service(HealthService.self).report
-            toldHealth = report.checks
+            sentHealth = report.checks
             let digest = makeDigest(report)
             for session in receivers { monitor.push(digest, to: session) }
         }

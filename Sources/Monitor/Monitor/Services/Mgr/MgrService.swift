@@ -10,7 +10,7 @@ import NIOCore
 /// | --- | --- | --- |
 /// | `mgr` | version | the map |
 /// | `mgr` | `ever_had_active_mgr` | 1 once there was one |
-/// | `mgr_metadata` | name | what a manager says of itself and its host |
+/// | `mgr_metadata` | name | the metadata of a manager and its host |
 /// | `mgr_command_descs` | (empty) | the commands that the active manager answers |
 public final class MgrService: ServiceState, PaxosService {
     static let metadataPrefix = "mgr_metadata"
@@ -37,8 +37,8 @@ public final class MgrService: ServiceState, PaxosService {
     private(set) var inactiveSince: UTime?
     private(set) var hasEverHadManager = false
     var digestTimer: TimerID?
-    /// The health that managers were last sent.
-    var toldHealth: HealthCheckMap?
+    /// The health checks that were last sent to managers.
+    var sentHealth: HealthCheckMap?
 
     public static var commands: [Command] { mgrCommands }
 
@@ -123,6 +123,8 @@ public final class MgrService: ServiceState, PaxosService {
         }
     }
 
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(MgrMap.self, in: proposal) }
+
     private var pendingHealth: HealthCheckMap {
         var checks = HealthCheckMap()
         if pending.activeGID == 0, downStatus != .ok {
@@ -151,7 +153,7 @@ public final class MgrService: ServiceState, PaxosService {
 
     public func shouldStashFull() -> Bool { false }
 
-    // MARK: Life
+    // MARK: Lifecycle
 
     public func onActive() {
         guard monitor.isLeader else { return }
@@ -168,7 +170,7 @@ public final class MgrService: ServiceState, PaxosService {
 
     public func onShutdown() { cancelDigests() }
 
-    public func newsWasSent() { monitor.manager.mapChanged() }
+    public func didPublish() { monitor.manager.mapChanged() }
 
     // MARK: Metadata
 

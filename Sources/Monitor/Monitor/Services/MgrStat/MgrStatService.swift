@@ -17,7 +17,7 @@ public final class MgrStatService: ServiceState, PaxosService {
 
     var pending = MgrStat()
     private var pendingChecks = HealthCheckMap()
-    /// False from when availability tracking is disabled until it next runs.
+    /// Whether availability tracking has run since it was last disabled.
     var hasTrackedPools = true
     /// When pool availability was last updated, by this monitor's own clock.
     var lastTracking: Duration?
@@ -25,6 +25,9 @@ public final class MgrStatService: ServiceState, PaxosService {
     public static var commands: [Command] { availabilityCommands }
 
     // MARK: State
+
+    /// ``updateFromPaxos()`` reads the full state every time.
+    public func forgetState() {}
 
     public func updateFromPaxos() throws {
         guard lastCommitted > 0, let value = try value(lastCommitted) else { return }
@@ -64,6 +67,8 @@ public final class MgrStatService: ServiceState, PaxosService {
         putLastCommitted(version, into: &transaction)
         encodeHealth(pendingChecks, into: &transaction)
     }
+
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(MgrStat.self, in: proposal) }
 
     /// Old versions are never read, so only a few are kept.
     public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }

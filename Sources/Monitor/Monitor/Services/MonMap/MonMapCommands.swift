@@ -1,125 +1,23 @@
 import CephEncoding
 import CephTypes
-import NIOCore
 
-/// Read-only commands for the monmap.
-extension MonMapService {
-    static let readCommands: [Command] = [
-        .read("mon dump") { (service: MonMapService, call) in
-            let map = try service.map(call)
-            let quorum = service.monitor.quorum.sorted()
-            let status = "dumped monmap epoch \(map.epoch)"
-            guard call.style != nil else {
-                return CommandReply(status: status, output: .streamed(map.text(at: call.level)))
-            }
-            let text = call.text { formatter in
-                formatter.object("monmap") {
-                    map.dump(to: &$0)
-                    $0.ints("quorum", each: "mon", quorum)
-                }
-            }
-            return CommandReply(status: status, output: .streamed(text))
-        },
-        .read("mon stat") { (service: MonMapService, call) in
-            CommandReply(output: .streamed(service.stat(call)))
-        },
-        .read("mon getmap") {
-            (service: MonMapService, call) in
-            let map = try service.map(call)
-            return CommandReply(
-                status: "got monmap epoch \(map.epoch)",
-                output: service.monitor.encoded(map, features: call.session.features))
-        },
-        .read("mon feature ls") { (service: MonMapService, call) in
-            let withValues = try call.arguments.boolOrString("with_value")
-            return CommandReply(output: .streamed(service.features(call, withValues: withValues)))
-        },
-    ]
+/// A family of commands that read or change the monmap.
+protocol MonMapCommands: CommandFamily where Service == MonMapService {}
 
-    /// The map of the requested epoch; 0 is the newest one.
-    private func map(_ call: CommandCall) throws -> MonMap {
-        let epoch = try call.arguments.int("epoch") ?? 0
-        guard epoch != 0 else { return monitor.monmap }
-        guard epoch > 0, let value = try value(UInt64(epoch)) else {
-            throw CommandError(.noEntry, "there is no map for epoch \(epoch)")
-        }
-        return try MonMap.decode(from: value)
+/// The parts that the command families share.
+extension MonMapCommands {
+    /// A reply for a command that changes nothing and needs no proposal.
+    static func unchanged(_ status: String = "") -> RequestOutcome {
+        .reply(CommandReply(status: status, text: ""))
     }
 
-    private func stat(_ call: CommandCall) -> String {
-        let map = monitor.monmap
-        let leader = map.name(ofRank: monitor.leader) ?? ""
-        let quorum = monitor.quorum.sorted()
-        guard call.style != nil else {
-            let excluded = map.disallowedLeaders.joined(separator: ",")
-            let summary = map.summary + (call.level >= .reef ? " disallowed_leaders: {\(excluded)}" : "")
-            return
-                "\(summary), election epoch \(monitor.electionEpoch), leader \(monitor.leader) \(leader)"
-                + ", quorum \(quorum.map(String.init).joined(separator: ","))"
-                + " \(monitor.quorumNames.joined(separator: ","))"
-        }
-        return call.text { formatter in
-            formatter.object("monmap") { section in
-                map.dumpSummary(to: &section)
-                section.string("leader", leader)
-                section.array("quorum") { list in
-                    for rank in quorum {
-                        list.object("mon") {
-                            $0.int("rank", rank)
-                            $0.string("name", map.name(ofRank: rank) ?? "")
-                        }
-                    }
-                }
-            }
-        }
+    func requireMember(_ name: String) throws {
+        guard pending.contains(name) else { throw CommandError(.noEntry, "mon.\(name) does not exist") }
     }
 
-    private func features(_ call: CommandCall, withValues: Bool) -> String {
-        let map = monitor.monmap
-        // All features that a release supports are persistent.
-        let supported = MonFeatures.supported(by: call.level).union(map.persistentFeatures)
-        guard call.style != nil else {
-            func line(_ name: String, _ features: MonFeatures) -> String {
-                "\t\(name): \(features.listed(withValues: withValues))\n"
-            }
-            return "all features\n" + line("supported", supported) + line("persistent", supported)
-                + "\non current monmap (epoch \(map.epoch))\n" + line("persistent", map.persistentFeatures)
-                + line("required", map.requiredFeatures)
-        }
-        func dump(_ name: String, _ features: MonFeatures, to formatter: inout CephFormatter) {
-            if withValues {
-                formatter.object(name) { section in
-                    for (name, feature) in zip(features.names, features.each) {
-                        section.int(name, feature.rawValue)
-                    }
-                }
-            } else {
-                formatter.strings(name, each: "bit_flag", features.names)
-            }
-        }
-        return call.text { formatter in
-            formatter.object("features") { section in
-                section.object("all") {
-                    dump("supported", supported, to: &$0)
-                    dump("persistent", supported, to: &$0)
-                }
-                section.object("monmap") {
-                    dump("persistent", map.persistentFeatures, to: &$0)
-                    dump("optional", map.optionalFeatures, to: &$0)
-                    dump("required", map.requiredFeatures, to: &$0)
-                }
-            }
-        }
-    }
-
-    /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
-    func adoptQuorumFeatures() {
-        guard isWriteable, monitor.quorum.count >= monitor.monmap.count else { return }
-        let features = pending.persistentFeatures.union(monitor.quorumMonFeatures)
-        let release = max(pending.minMonRelease, monitor.quorumMinRelease)
-        guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
-        pending.persistentFeatures = features
-        pending.minMonRelease = release
-        proposeNow()
+    /// The leader's next monmap.
+    var pending: MonMap {
+        get { service.pending }
+        nonmutating set { service.pending = newValue }
     }
 }

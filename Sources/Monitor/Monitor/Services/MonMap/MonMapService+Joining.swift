@@ -12,7 +12,7 @@ struct OwnPlace {
 extension Monitor {
     /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
     public func takePlace(_ words: [String]) throws {
-        ownPlace.location = words.isEmpty ? [:] : try MonMapService.location(words)
+        ownPlace.location = words.isEmpty ? [:] : try MonMemberCommands.location(words)
         ownPlace.isDue = !words.isEmpty && monmap.monitors[name]?.crushLocation != ownPlace.location
     }
 
@@ -38,7 +38,7 @@ extension MonMapService {
             return !join.forceLocation || known.crushLocation == join.crushLocation
         }
         guard monitor.monmap.stretchModeEnabled, join.crushLocation.isEmpty,
-            knownPlace(of: join, in: monitor.monmap).isEmpty
+            knownLocation(of: join, in: monitor.monmap).isEmpty
         else { return false }
         monitor.clusterLog(
             .info,
@@ -48,7 +48,7 @@ extension MonMapService {
     }
 
     /// The location that the map has for a monitor, under its name or at its addresses.
-    private func knownPlace(of join: MMonJoin, in map: MonMap) -> CephMap<String, String> {
+    private func knownLocation(of join: MMonJoin, in map: MonMap) -> CephMap<String, String> {
         let names = join.addresses.addresses.compactMap(map.name(of:)) + [join.name]
         return names.lazy.compactMap { map.monitors[$0]?.crushLocation }.first { !$0.isEmpty } ?? [:]
     }
@@ -57,7 +57,7 @@ extension MonMapService {
     public func prepare(_ request: Request) throws -> RequestOutcome {
         guard let join = request.message.body as? MMonJoin else { return .answered }
         environment.log(0, .mon, "adding/updating mon.\(join.name) at \(join.addresses)")
-        let place = knownPlace(of: join, in: pending)
+        let location = knownLocation(of: join, in: pending)
         for address in join.addresses.addresses {
             guard let other = pending.name(of: address), other != join.name else { continue }
             // A placeholder is the same monitor, which keeps its rank.
@@ -70,8 +70,8 @@ extension MonMapService {
             pending.add(MonInfo(name: join.name, publicAddresses: join.addresses))
             pending.update(join.name) { $0.added = environment.now }
         }
-        let isNewPlace = !join.crushLocation.isEmpty && (join.forceLocation || place.isEmpty)
-        pending.update(join.name) { $0.crushLocation = isNewPlace ? join.crushLocation : place }
+        let isNewLocation = !join.crushLocation.isEmpty && (join.forceLocation || location.isEmpty)
+        pending.update(join.name) { $0.crushLocation = isNewLocation ? join.crushLocation : location }
         pending.lastChanged = environment.now
         return .changed()
     }

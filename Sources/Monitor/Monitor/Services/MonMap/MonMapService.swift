@@ -10,7 +10,10 @@ public final class MonMapService: ServiceState, PaxosService {
     public var pending = MonMap()
 
     public static var commands: [Command] {
-        readCommands + memberCommands + electionCommands + stretchCommands + cipherCommands
+        [
+            MonMapReadCommands.commands, MonMemberCommands.commands, MonElectionCommands.commands,
+            MonStretchCommands.commands, MonCipherCommands.commands,
+        ].flatMap(\.self)
     }
 
     /// The version that this monitor reports depends on the other monitors' stored metadata.
@@ -19,7 +22,7 @@ public final class MonMapService: ServiceState, PaxosService {
     public func updateFromPaxos() throws {
         guard lastCommitted > 0 else { return }
         if UInt64(monitor.monmap.epoch) < lastCommitted { monitor.adopt(try committedMap()) }
-        // The rest is also due if the monitor has taken this map from a peer's probe reply already.
+        // The remaining steps are needed even if the monitor has already adopted this map from a probe reply.
         guard monitor.state != .initializing else { return }
         // The release and the features decide which options exist.
         try monitor.service(ConfigService.self).reload()
@@ -45,7 +48,7 @@ public final class MonMapService: ServiceState, PaxosService {
         if !monitor.options.bool("mon_debug_no_initial_persistent_features") {
             pending.persistentFeatures = .supported(by: monitor.level)
         }
-        monitor.environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
+        environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
     }
 
     public func createPending() throws {
@@ -71,6 +74,11 @@ public final class MonMapService: ServiceState, PaxosService {
         encodeHealth(pending.healthChecks, into: &transaction)
     }
 
+    public func read(_ proposal: StoreTransaction) throws {
+        guard let map = try next(MonMap.self, in: proposal), map.ranks.isEmpty else { return }
+        throw MonitorStartError("the monmap would have no monitor")
+    }
+
     public func onActive() {
         // Makes sure that this monitor never forms a quorum of its own again with an old initial map.
         if lastCommitted >= 1, !monitor.hasEverJoined { monitor.markJoined() }
@@ -79,7 +87,18 @@ public final class MonMapService: ServiceState, PaxosService {
         adoptQuorumFeatures()
     }
 
-    /// `monmap`: the newest map, once there is one that the session lacks.
+    /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
+    private func adoptQuorumFeatures() {
+        guard isWriteable, monitor.quorum.count >= monitor.monmap.count else { return }
+        let features = pending.persistentFeatures.union(monitor.quorumMonFeatures)
+        let release = max(pending.minMonRelease, monitor.quorumMinRelease)
+        guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
+        pending.persistentFeatures = features
+        pending.minMonRelease = release
+        proposeNow()
+    }
+
+    /// Sends a `monmap` subscriber the newest map if it lacks that map.
     public func checkSubscriptions(of session: Session) {
         let epoch = UInt64(monitor.monmap.epoch)
         guard let subscription = session.subscriptions["monmap"], subscription.next <= epoch else { return }

@@ -78,7 +78,7 @@ extension NVMeofGroupChange {
             timers[member]?.timers.removeValue(forKey: gateway.groupID)
         }
         forgetUnusedLocation(gateway.administration.location)
-        tell()
+        notifyGateways()
     }
 
     private mutating func forgetUnusedLocation(_ location: String) {

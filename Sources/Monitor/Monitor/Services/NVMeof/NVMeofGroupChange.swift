@@ -21,7 +21,7 @@ struct NVMeofGroupChange {
     let blocklist: ([EntityAddress]) -> UInt32
 
     /// Whether the gateways must be notified of this change.
-    private(set) var isNews = false
+    private(set) var mustNotify = false
     /// The OSD map epochs that blocklist the clients of the gateways that went down in this change.
     private var blocklisted: [String: UInt32] = [:]
 
@@ -53,14 +53,14 @@ struct NVMeofGroupChange {
         if state == .active { gateways[name]?.blocklistings[group]?.osdEpoch = 0 }
     }
 
-    /// The gateway that is in a state for an ANA group.
+    /// The gateway that has the given state for an ANA group.
     func gateway(_ state: NVMeofGateway.GroupState, _ group: UInt32) -> String? {
         gateways.first { $0.value.states[group] == state }?.key
     }
 
     private func isLost(_ location: String) -> Bool { disasters[location] == false }
 
-    mutating func tell() { isNews = true }
+    mutating func notifyGateways() { mustNotify = true }
 
     // MARK: Timers
 
@@ -88,7 +88,7 @@ struct NVMeofGroupChange {
     }
 }
 
-// MARK: - A gateway goes
+// MARK: - Failover
 
 extension NVMeofGroupChange {
     /// Fails over the ANA groups of a gateway that is silent or reports itself unavailable.
@@ -112,7 +112,7 @@ extension NVMeofGroupChange {
             }
             set(.standby, of: name, group)
         }
-        tell()
+        notifyGateways()
     }
 
     /// Handles a gateway that is running but has no listener, and so cannot serve.
@@ -124,7 +124,7 @@ extension NVMeofGroupChange {
             if state == .awaitsBlocklist { stopTimer(of: name, group) }
             set(.standby, of: name, group)
         }
-        tell()
+        notifyGateways()
     }
 
     private mutating func cancelReturn(from name: String, _ group: UInt32) {
@@ -141,7 +141,7 @@ extension NVMeofGroupChange {
             ?? leastBusy(except: name) { _ in true }
         set(.standby, of: name, group)
         guard let next else { return }
-        tell()
+        notifyGateways()
         guard old.availability != .created, let epoch = blocklistClients(of: name) else {
             return set(.active, of: next, group)
         }
@@ -177,7 +177,7 @@ extension NVMeofGroupChange {
     }
 }
 
-// MARK: - A gateway comes
+// MARK: - Failback
 
 extension NVMeofGroupChange {
     /// Handles a gateway that reports itself available.
@@ -192,7 +192,7 @@ extension NVMeofGroupChange {
             guard gateway.blocklistings[group]?.osdEpoch ?? 0 <= osdEpoch else { continue }
             set(.active, of: name, group)
             stopTimer(of: name, group)
-            tell()
+            notifyGateways()
         }
     }
 
@@ -204,7 +204,7 @@ extension NVMeofGroupChange {
         guard gateways.contains(where: { $0.value.states[group] ?? .standby != .standby }) else {
             guard !isLost(location) else { return }
             set(.active, of: name, group)
-            return tell()
+            return notifyGateways()
         }
         // If the group is failing over, that must finish first.
         guard let holder = gateway(.active, group), holder != name else { return }
@@ -216,7 +216,7 @@ extension NVMeofGroupChange {
         set(.returns, of: holder, group)
         set(.awaitsReturn, of: name, group)
         startTimer(of: holder, group, seconds: Self.returnPatience)
-        tell()
+        notifyGateways()
     }
 
     /// Completes a failback when its timer expires, unless one of the two gateways still lacks the current map
@@ -230,7 +230,7 @@ extension NVMeofGroupChange {
         stopTimer(of: holder, group)
         set(.standby, of: holder, group)
         if let owner { set(isThere ? .active : .standby, of: owner, group) }
-        tell()
+        notifyGateways()
     }
 
     /// Looks for ANA groups that no gateway serves, and for gateways whose own group is served by another
@@ -258,7 +258,7 @@ extension NVMeofGroupChange {
         let served = present.reduce(0) { $0 + $1.value.states.count { $0.value == .active } }
         guard served != members.count else {
             disasters.removeValue(forKey: location)
-            return tell()
+            return notifyGateways()
         }
         for (_, gateway) in members where gateway.availability != .available {
             guard let holder = self.gateway(.active, gateway.groupID),
@@ -273,7 +273,7 @@ extension NVMeofGroupChange {
         let present = gateways.filter {
             $0.value.administration.location == location && $0.value.availability == .available
         }
-        // One move at a time, so that the groups that each has can be counted.
+        // Move one ANA group at a time, so that each gateway's count is accurate.
         guard present.values.allSatisfy(\.isSettled) else { return nil }
         return present.min { $0.value.activeCount < $1.value.activeCount }?.key
     }

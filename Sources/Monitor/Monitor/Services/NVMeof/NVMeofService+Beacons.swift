@@ -48,25 +48,25 @@ extension NVMeofService {
         return new != old
     }
 
-    private func watch(_ beacon: MNVMeofGwBeacon, _ change: (inout Watch) -> Void) {
-        change(&watched[Place(group: beacon.group, name: beacon.gateway), default: Watch()])
+    private func watch(_ beacon: MNVMeofGwBeacon, _ change: (inout LeaderState) -> Void) {
+        change(&leaderStates[GatewayID(group: beacon.group, name: beacon.gateway), default: LeaderState()])
     }
 
     /// Handles the beacon of a gateway that has just started and serves nothing yet.
     private func handleStart(_ beacon: MNVMeofGwBeacon, _ request: Request) -> MNVMeofGwMap {
         let (key, name) = (beacon.group, beacon.gateway)
-        let place = Place(group: key, name: name)
+        let gatewayID = GatewayID(group: key, name: name)
         let wasServing = pending.groups[key]?.gateways[name]?.availability == .available
         if wasServing {
             // The gateway restarted before its failure was noticed. Its groups wait for it.
             change(key) { $0.gatewayHasNothing(name) }
             keepQuiet(key)
         } else if pending.groups[key]?.gateways[name]?.hasStarted == false {
-            change(key) { $0.tell() }
+            change(key) { $0.notifyGateways() }
             let interval = monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
             let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")
             // In a rolling restart, only the first gateway's groups fail over.
-            if let wentDown = watched[place]?.wentDown,
+            if let wentDown = leaderStates[gatewayID]?.wentDown,
                 environment.monotonicTime - wentDown + grace < interval
             {
                 keepQuiet(key)
@@ -76,7 +76,7 @@ extension NVMeofService {
         pending.groups[key]?.gateways[name]?.hasStarted = true
         pending.groups[key]?.gateways[name]?.subsystems = []
         pending.groups[key]?.gateways[name]?.administration.subsystemChanges = NVMeofSubsystemChanges()
-        setAddress(Self.address(of: request.session), of: place)
+        setAddress(Self.address(of: request.session), of: gatewayID)
         watch(beacon) {
             $0.lastBeacon = environment.monotonicTime
             // Subsystems of a starting gateway are not kept, so later differences would have no basis.
@@ -90,15 +90,15 @@ extension NVMeofService {
         _ beacon: MNVMeofGwBeacon, _ gateway: NVMeofGateway, _ request: Request
     ) -> MNVMeofGwMap? {
         let (key, name) = (beacon.group, beacon.gateway)
-        let place = Place(group: key, name: name)
+        let gatewayID = GatewayID(group: key, name: name)
         let epoch = map.groupEpochs[key] ?? map.epoch
         guard gateway.availability != .unavailable || gateway.hasStarted else {
             // Its groups have failed over and its clients are blocklisted, so the gateway must restart.
             return MNVMeofGwMap(epoch: epoch)
         }
-        let verdict = checkSequence(of: beacon, at: place)
+        let verdict = checkSequence(of: beacon, at: gatewayID)
         guard verdict != .outOfOrder else { return askForEverything(beacon) }
-        setAddress(Self.address(of: request.session), of: place)
+        setAddress(Self.address(of: request.session), of: gatewayID)
         adoptSubsystems(of: beacon, all: verdict == .complete)
         pending.groups[key]?.gateways[name]?.isUpToDate = epoch == beacon.mapEpoch
         // The gateway has ignored the map that asked for the complete list, so its next one is due.
@@ -106,7 +106,7 @@ extension NVMeofService {
             pending.groups[key]?.gateways[name]?.beaconIndex = 0
         }
         let availability = availability(after: beacon)
-        follow(availability, of: beacon, at: place)
+        follow(availability, of: beacon, at: gatewayID)
         change(key) { $0.expireTimers() }
         switch availability {
         case .available: return acknowledgement(of: beacon)
@@ -117,25 +117,26 @@ extension NVMeofService {
     }
 
     /// The format of the beacon counts, not the map's setting: gateways switch only after they have seen the map.
-    private func checkSequence(of beacon: MNVMeofGwBeacon, at place: Place) -> BeaconSequence.Verdict {
+    private func checkSequence(of beacon: MNVMeofGwBeacon, at gatewayID: GatewayID) -> BeaconSequence.Verdict
+    {
         guard beacon.isDifferential else {
             watch(beacon) { $0.sequence = BeaconSequence() }
             return .complete
         }
-        return watched[place, default: Watch()].sequence.accept(beacon.sequence)
+        return leaderStates[gatewayID, default: LeaderState()].sequence.accept(beacon.sequence)
     }
 
     private func follow(
-        _ availability: NVMeofGateway.Availability, of beacon: MNVMeofGwBeacon, at place: Place
+        _ availability: NVMeofGateway.Availability, of beacon: MNVMeofGwBeacon, at gatewayID: GatewayID
     ) {
         if availability == .available {
             watch(beacon) { $0.lastBeacon = environment.monotonicTime }
-            change(place.group) { $0.gatewayIsAlive(place.name, osdEpoch: beacon.osdEpoch) }
-        } else if watched[place]?.lastBeacon != nil {
+            change(gatewayID.group) { $0.gatewayIsAlive(gatewayID.name, osdEpoch: beacon.osdEpoch) }
+        } else if leaderStates[gatewayID]?.lastBeacon != nil {
             watch(beacon) { $0.lastBeacon = nil }
-            change(place.group) {
+            change(gatewayID.group) {
                 availability == .unavailable
-                    ? $0.gatewayWentDown(place.name) : $0.gatewayHasNothing(place.name)
+                    ? $0.gatewayWentDown(gatewayID.name) : $0.gatewayHasNothing(gatewayID.name)
             }
         }
     }
@@ -159,15 +160,16 @@ extension NVMeofService {
         return message(for: name, key, of: map)
     }
 
-    private func setAddress(_ address: EntityAddressVector, of place: Place) {
-        guard pending.groups[place.group]?.gateways[place.name]?.addresses != address else { return }
-        for (name, gateway) in pending.groups[place.group]?.gateways ?? [:] where gateway.addresses == address
-        {
+    private func setAddress(_ address: EntityAddressVector, of gatewayID: GatewayID) {
+        guard pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.addresses != address else { return }
+        for (name, gateway) in pending.groups[gatewayID.group]?.gateways ?? [:]
+        where gateway.addresses == address {
             // Gateways that restart at once may get each other's old ports.
-            pending.groups[place.group]?.gateways[name]?.addresses = EntityAddressVector([EntityAddress()])
+            pending.groups[gatewayID.group]?.gateways[name]?.addresses = EntityAddressVector([EntityAddress()]
+            )
         }
-        pending.groups[place.group]?.gateways[place.name]?.addresses = address
-        change(place.group) { $0.tell() }
+        pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.addresses = address
+        change(gatewayID.group) { $0.notifyGateways() }
     }
 
     private func adoptSubsystems(of beacon: MNVMeofGwBeacon, all: Bool) {
@@ -177,7 +179,8 @@ extension NVMeofService {
         if isPlausible { gateway.adoptSubsystems(of: beacon, replacing: all) }
         guard isPlausible, gateway.isPlausible else {
             return environment.log(
-                0, .mon, "nvmeofgw: \(beacon.gateway) says that it has more than any gateway")
+                0, .mon,
+                "nvmeofgw: \(beacon.gateway) reports too many subsystems or namespaces; beacon ignored")
         }
         // With differential beacons, the client addresses are taken from the subsystems instead.
         gateway.nonces = beacon.isDifferential ? [:] : gateway.noncesByGroup
@@ -222,15 +225,15 @@ extension NVMeofGateway {
         if all { (subsystems, kinds) = ([], []) }
         kinds += Array(repeating: .added, count: max(0, subsystems.count - kinds.count))
         for (index, subsystem) in beacon.subsystems.enumerated() {
-            let told = beacon.changes.kinds
-            let kind = told.indices.contains(index) ? told[index] : .added
-            let place = subsystems.firstIndex { $0.name == subsystem.name }
+            let reportedKinds = beacon.changes.kinds
+            let kind = reportedKinds.indices.contains(index) ? reportedKinds[index] : .added
+            let position = subsystems.firstIndex { $0.name == subsystem.name }
             if kind == .deleted {
-                guard let place else { continue }
-                subsystems.remove(at: place)
-                kinds.remove(at: place)
-            } else if let place {
-                (subsystems[place], kinds[place]) = (subsystem, kind)
+                guard let position else { continue }
+                subsystems.remove(at: position)
+                kinds.remove(at: position)
+            } else if let position {
+                (subsystems[position], kinds[position]) = (subsystem, kind)
             } else {
                 // One subsystem above the limit is enough for the caller to reject the list.
                 guard subsystems.count <= Self.mostSubsystems else { return }

@@ -4,7 +4,7 @@ import CephTypes
 /// The leader's periodic work.
 extension NVMeofService {
     public func onRestart() {
-        (watched, quietUntil, lastTick) = ([:], [:], nil)
+        (leaderStates, failoversSuspendedUntil, lastTick) = ([:], [:], nil)
         pending = NVMeofMap()
     }
 
@@ -14,10 +14,14 @@ extension NVMeofService {
         let now = environment.monotonicTime
         for (key, group) in map.groups {
             for (name, gateway) in group.gateways {
-                let place = Place(group: key, name: name)
-                guard watched[place] == nil else { continue }
-                if gateway.availability == .available { watched[place] = Watch(lastBeacon: now) }
-                if gateway.availability == .deleting { watched[place] = Watch(beganDeletion: now) }
+                let gatewayID = GatewayID(group: key, name: name)
+                guard leaderStates[gatewayID] == nil else { continue }
+                if gateway.availability == .available {
+                    leaderStates[gatewayID] = LeaderState(lastBeacon: now)
+                }
+                if gateway.availability == .deleting {
+                    leaderStates[gatewayID] = LeaderState(beganDeletion: now)
+                }
             }
         }
         // Enable differential beacons once all monitors support them, unless an operator has decided.
@@ -34,8 +38,8 @@ extension NVMeofService {
         let now = environment.monotonicTime
         if let lastTick, now - lastTick > monitor.options.duration("mon_tick_interval") * 2 {
             // The delay was caused by this monitor or by a long election, not by the gateways.
-            for place in watched.keys where watched[place]?.lastBeacon != nil {
-                watched[place]?.lastBeacon = now
+            for gatewayID in leaderStates.keys where leaderStates[gatewayID]?.lastBeacon != nil {
+                leaderStates[gatewayID]?.lastBeacon = now
             }
         }
         lastTick = now
@@ -56,12 +60,12 @@ extension NVMeofService {
         let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")
         for (key, group) in pending.groups {
             for name in group.gateways.keys {
-                let place = Place(group: key, name: name)
-                guard let last = watched[place]?.lastBeacon, now - last > grace else { continue }
-                environment.log(1, .mon, "nvmeofgw: no beacon of \(name) for \(now - last)")
-                watched[place]?.lastBeacon = nil
-                watched[place]?.wentDown = now
-                watched[place]?.sequence = BeaconSequence()
+                let gatewayID = GatewayID(group: key, name: name)
+                guard let last = leaderStates[gatewayID]?.lastBeacon, now - last > grace else { continue }
+                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(now - last)")
+                leaderStates[gatewayID]?.lastBeacon = nil
+                leaderStates[gatewayID]?.wentDown = now
+                leaderStates[gatewayID]?.sequence = BeaconSequence()
                 change(key) { $0.gatewayWentDown(name) }
             }
         }
@@ -78,7 +82,7 @@ extension NVMeofService {
                 if gateway.availability == .unavailable {
                     down.append("NVMeoF Gateway '\(name)' is unavailable.")
                 } else if gateway.availability == .deleting,
-                    let began = watched[Place(group: key, name: name)]?.beganDeletion,
+                    let began = leaderStates[GatewayID(group: key, name: name)]?.beganDeletion,
                     environment.monotonicTime - began > grace
                 {
                     deleting.append("NVMeoF Gateway '\(name)' is in deleting state.")

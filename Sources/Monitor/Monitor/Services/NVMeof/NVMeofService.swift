@@ -11,13 +11,13 @@ public final class NVMeofService: ServiceState, PaxosService {
     typealias GroupKey = NVMeofMap.GroupKey
 
     /// Identifies a gateway by group and name.
-    struct Place: Hashable {
+    struct GatewayID: Hashable {
         var group: GroupKey
         var name: String
     }
 
     /// The state of a gateway that only the leader keeps.
-    struct Watch {
+    struct LeaderState {
         /// The time of the last beacon; nil while the gateway serves nothing.
         var lastBeacon: Duration?
         var wentDown: Duration?
@@ -28,9 +28,9 @@ public final class NVMeofService: ServiceState, PaxosService {
     /// The committed map.
     public private(set) var map = NVMeofMap()
     var pending = NVMeofMap()
-    var watched: [Place: Watch] = [:]
+    var leaderStates: [GatewayID: LeaderState] = [:]
     /// For each gateway group, the time until which failovers are suspended.
-    var quietUntil: [GroupKey: Duration] = [:]
+    var failoversSuspendedUntil: [GroupKey: Duration] = [:]
     var lastTick: Duration?
 
     public static var commands: [Command] { gatewayCommands }
@@ -49,6 +49,9 @@ public final class NVMeofService: ServiceState, PaxosService {
         map = try CephDecoder.decode(NVMeofMap.self, from: value, named: "nvmeofgw/\(lastCommitted)")
     }
 
+    /// The first version is the empty map from ``createPending()``.
+    public func createInitial() throws {}
+
     public func createPending() throws {
         let old = pending
         pending = map
@@ -61,6 +64,9 @@ public final class NVMeofService: ServiceState, PaxosService {
             }
         }
     }
+
+    /// The leader does not decode this service's proposals before it commits them.
+    public func read(_ proposal: StoreTransaction) throws {}
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
         for key in pending.groups.keys where pending.groupEpochs[key] == nil {
@@ -91,7 +97,7 @@ public final class NVMeofService: ServiceState, PaxosService {
             gateways: pending.groups[key]?.gateways ?? [:], timers: pending.timers[key]?.gateways ?? [:],
             disasters: pending.disasters[key] ?? [:],
             now: UInt64(now.seconds) * 1000 + UInt64(now.nanoseconds) / 1_000_000,
-            allowsFailover: quietUntil[key] ?? .zero <= environment.monotonicTime
+            allowsFailover: failoversSuspendedUntil[key] ?? .zero <= environment.monotonicTime
         ) { addresses in
             defer { osdMaps.proposeNow() }
             return osdMaps.blocklist(
@@ -101,7 +107,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         pending.groups[key, default: NVMeofGroup()].gateways = change.gateways
         pending.timers[key, default: NVMeofTimers()].gateways = change.timers
         pending.disasters[key] = change.disasters.isEmpty ? nil : change.disasters
-        if change.isNews { pending.groupEpochs[key, default: pending.epoch] &+= 1 }
+        if change.mustNotify { pending.groupEpochs[key, default: pending.epoch] &+= 1 }
         if change.gateways.isEmpty {
             pending.groups[key] = nil
             pending.timers[key] = nil
@@ -113,7 +119,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     /// Suspends failovers for a while, because gateways may be restarting and each move stalls their clients.
     func keepQuiet(_ key: GroupKey, for time: Duration? = nil) {
         let time = time ?? monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
-        quietUntil[key] = environment.monotonicTime + time
+        failoversSuspendedUntil[key] = environment.monotonicTime + time
     }
 
     // MARK: Subscriptions
@@ -155,7 +161,9 @@ public final class NVMeofService: ServiceState, PaxosService {
         state.epoch = epoch
         state.availability = gateway.availability
         state.tellsDifferences = map.tellsDifferences
-        if let watch = watched[Place(group: key, name: name)] { state.sequence = watch.sequence.last }
+        if let watch = leaderStates[GatewayID(group: key, name: name)] {
+            state.sequence = watch.sequence.last
+        }
         let groups = MNVMeofGwMap.GroupStates(gateway.exportedStates)
         state.subsystems = CephMap(gateway.subsystems.map { ($0.name, groups) })
         return MNVMeofGwMap(epoch: epoch, groups: [key: [name: state]])

@@ -5,6 +5,10 @@ import CephTypes
 // Messages for the OSD map: their senders' rights, and their handlers.
 
 extension OSDMapService {
+    private var boots: OSDBootHandler { OSDBootHandler(service: self) }
+    private var osdMessages: OSDMessageHandler { OSDMessageHandler(service: self) }
+    private var poolOps: PoolOpHandler { PoolOpHandler(service: self) }
+
     public func handles(_ message: any CephMessage) -> Bool {
         switch message {
         case is MMonGetOSDMap, is MOSDMarkMeDown, is MOSDMarkMeDead, is MOSDFull, is MOSDFailure, is MOSDBoot,
@@ -19,43 +23,43 @@ extension OSDMapService {
     /// - Returns: whether the request was handled.
     public func preprocess(_ request: Request) throws -> Bool {
         switch request.message.body {
-        case let message as MMonGetOSDMap: try answerGetMap(message, request)
-        case let message as MMonGetPurgedSnaps: try answerPurgedSnaps(message, request)
-        case let message as MPoolOp: return try preprocess(message, request)
-        case let message as MRemoveSnaps: return try preprocess(message, request)
-        case let message as MOSDBoot: return try preprocess(message, request)
-        default: return try answerOSD(request)
+        case let message as MMonGetOSDMap: try publisher.replyToGetMap(message, request)
+        case let message as MMonGetPurgedSnaps: try snapshots.replyWithPurgedSnaps(message, request)
+        case let message as MPoolOp: return try poolOps.preprocess(message, request)
+        case let message as MRemoveSnaps: return try poolOps.preprocess(message, request)
+        case let message as MOSDBoot: return try boots.preprocess(message, request)
+        default: return try preprocessFromOSD(request)
         }
         return true
     }
 
-    private func answerOSD(_ request: Request) throws -> Bool {
+    private func preprocessFromOSD(_ request: Request) throws -> Bool {
         switch request.message.body {
-        case let message as MOSDMarkMeDown: try preprocess(message, request)
-        case let message as MOSDMarkMeDead: try preprocess(message, request)
-        case let message as MOSDFull: try preprocess(message, request)
-        case let message as MOSDFailure: try preprocess(message, request)
-        case let message as MOSDAlive: try preprocess(message, request)
-        case let message as MOSDPGTemp: try preprocess(message, request)
-        case let message as MOSDPGReadyToMerge: preprocess(message)
+        case let message as MOSDMarkMeDown: try osdMessages.preprocess(message, request)
+        case let message as MOSDMarkMeDead: try osdMessages.preprocess(message, request)
+        case let message as MOSDFull: try osdMessages.preprocess(message, request)
+        case let message as MOSDFailure: try failures.preprocess(message, request)
+        case let message as MOSDAlive: try osdMessages.preprocess(message, request)
+        case let message as MOSDPGTemp: try osdMessages.preprocess(message, request)
+        case let message as MOSDPGReadyToMerge: osdMessages.preprocess(message)
         default: false
         }
     }
 
     public func prepare(_ request: Request) throws -> RequestOutcome {
         switch request.message.body {
-        case let message as MOSDMarkMeDown: prepare(message, request)
-        case let message as MOSDMarkMeDead: prepare(message)
-        case let message as MOSDFull: prepare(message, request)
-        case let message as MOSDFailure: prepare(message, request)
-        case let message as MOSDBoot: try prepare(message, request)
-        case let message as MOSDAlive: prepare(message, request)
-        case let message as MOSDPGCreated: prepare(message, request)
-        case let message as MOSDPGReadyToMerge: prepare(message, request)
-        case let message as MOSDPGTemp: prepare(message, request)
-        case let message as MOSDBeacon: try prepare(message, request)
-        case let message as MPoolOp: try prepare(message, request)
-        case let message as MRemoveSnaps: try prepare(message, request)
+        case let message as MOSDMarkMeDown: osdMessages.prepare(message, request)
+        case let message as MOSDMarkMeDead: osdMessages.prepare(message)
+        case let message as MOSDFull: osdMessages.prepare(message, request)
+        case let message as MOSDFailure: failures.prepare(message, request)
+        case let message as MOSDBoot: try boots.prepare(message, request)
+        case let message as MOSDAlive: osdMessages.prepare(message, request)
+        case let message as MOSDPGCreated: osdMessages.prepare(message, request)
+        case let message as MOSDPGReadyToMerge: osdMessages.prepare(message, request)
+        case let message as MOSDPGTemp: osdMessages.prepare(message, request)
+        case let message as MOSDBeacon: try osdMessages.prepare(message, request)
+        case let message as MPoolOp: try poolOps.prepare(message, request)
+        case let message as MRemoveSnaps: try poolOps.prepare(message, request)
         default: .answered
         }
     }
@@ -77,11 +81,11 @@ extension OSDMapService {
         map.clientAddresses.indices.contains(Int(osd)) ? map.clientAddresses[Int(osd)] : EntityAddressVector()
     }
 
-    // MARK: Answers
+    // MARK: Replies
 
     /// Proposes, and sends the maps since `epoch` after the commit.
     func changed(answering request: Request, withMapsFrom epoch: UInt32) -> RequestOutcome {
-        .changed { [self] in try sendLatest(request, from: epoch) }
+        .changed { [self] in try publisher.sendLatest(request, from: epoch) }
     }
 }
 

@@ -9,114 +9,122 @@ import NIOCore
 /// `osdmap` holds an incremental and a full map for each epoch, both written by the leader, so that all monitors have
 /// the same bytes. Other prefixes hold OSD metadata (`osd_metadata`), PGs to create (`osd_pg_creating`), and purged
 /// snapshots (`osd_snap`).
+///
+/// The service holds the committed and the pending map. Its components (``OSDMapComponent``) keep their
+/// own state, and the hooks delegate to them.
 public final class OSDMapService: ServiceState, PaxosService {
-    /// The map as it is committed.
+    /// The committed map.
     public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
+    /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
+    public var pending = OSDMap.Incremental()
     private var knownFacts: MapFacts?
+    private var pendingClaims = PendingClaims()
+
+    /// The features that each peer type needs in order to use the map.
+    private(set) var requirements: [EntityType: CephFeatures] = [:] {
+        didSet { if requirements != oldValue { onRequirementsChanged?(requirements) } }
+    }
+    public var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
+
+    // MARK: Components
+
+    private(set) lazy var erasureCodes = ErasureCodes(service: self)
+    private lazy var priorityUpgrade = RecoveryPriorityUpgrade(service: self)
+    private(set) lazy var failures = FailureDetector(service: self)
+    private(set) lazy var timeouts = OSDTimeouts(service: self)
+    lazy var storeGuard = StaleStoreGuard(service: self)
+    private(set) lazy var metadataStore = OSDMetadataStore(service: self)
+    private(set) lazy var history = OSDMapHistory(service: self)
+    private(set) lazy var publisher = OSDMapPublisher(service: self)
+    private(set) lazy var encoder = OSDMapEncoder(service: self)
+    private(set) lazy var pgCreation = PGCreation(service: self)
+    private(set) lazy var snapshots = RemovedSnapshots(service: self)
+    private(set) lazy var stretch = StretchMode(service: self)
+
+    var poolCreation: PoolCreation { PoolCreation(service: self) }
+    var poolRules: PoolRules { PoolRules(service: self) }
+    var crushValidator: CrushValidator { CrushValidator(service: self) }
+    var policy: OSDStatePolicy { OSDStatePolicy(service: self) }
+    var secretStore: OSDSecretStore { OSDSecretStore(service: self) }
+
+    public static var commands: [Command] {
+        [
+            OSDMapReadCommands.commands, PGMappingCommands.commands, OSDMetadataCommands.commands,
+            OSDStateCommands.commands, OSDLifecycleCommands.commands, OSDFlagCommands.commands,
+            PlacementCommands.commands, UpmapPrimaryCommands.commands, BlocklistCommands.commands,
+            ErasureProfileCommands.commands, PoolReadCommands.commands, PoolCommands.commands,
+            PoolSetCommand.commands, PoolStretchCommands.commands, SnapshotCommands.commands,
+            PoolApplicationCommands.commands, TierCommands.commands, OSDMapSettingCommands.commands,
+            CrushTreeCommands.commands, CrushReadCommands.commands, CrushRuleCommands.commands,
+            CrushMapCommands.commands, CrushBucketCommands.commands, CrushDeviceCommands.commands,
+            CrushClassCommands.commands, CrushTunableCommands.commands, CrushWeightSetCommands.commands,
+        ].flatMap(\.self)
+    }
+
+    // MARK: Committed state
+
+    var settings: OSDMapSettings { OSDMapSettings(options: monitor.options) }
+
     var facts: MapFacts {
         let facts = knownFacts ?? MapFacts(map)
         knownFacts = facts
         return facts
     }
-    /// The leader's next incremental. Commands of other services (CRUSH, file systems) change it too.
-    public var pending = OSDMap.Incremental()
-    var pendingClaims = PendingClaims()
-
-    /// Changes of the other prefixes that come with the next epoch.
-    var pendingMetadata: CephMap<Int32, ByteBuffer> = [:]
-    var pendingMetadataRemovals: Set<Int32> = []
-    /// Snapshot numbers that were never used, to be recorded as purged.
-    var pendingPseudoPurgedSnaps: CephMap<Int64, CephSet<UInt64>> = [:]
-
-    /// PGs that OSDs are to create.
-    public internal(set) var creating = CreatingPGs()
-    /// PGs that OSDs have created since the last commit.
-    var pendingCreatedPGs: [PGID] = []
-    /// PGs that `osd force-create-pg` adds with the next epoch.
-    var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
-    /// The full maps that are kept when others are pruned.
-    var manifest: OSDMapManifest?
-    /// The first epoch after the last trim that this leader has handed to Paxos.
-    var queuedTrim: UInt64 = 0
-    /// Whether this process has already converted the pools' legacy recovery priorities as leader.
-    var hasConvertedPriorities = false
-
-    var failures = FailureReports()
-    var sessionFailures = SessionFailureReports()
-    /// When each OSD last reported, and the interval of its beacons in seconds.
-    var lastReports: [Int32: (time: UTime, interval: Int32)] = [:]
-    /// The epoch of each OSD's map.
-    var osdEpochs: [Int32: UInt32] = [:]
-    var lastEpochClean = LastEpochClean()
-    /// When OSDs went down that are not marked out yet.
-    var downPendingOut: [Int32: UTime] = [:]
-    /// When this monitor first saw the stretch cluster in recovery.
-    var recoveringSince: Duration?
-    /// The version of the manager's report at the leader's last check of that recovery.
-    var seenDigest: UInt64?
-    /// The map that this leader proposed last.
-    var committedNext: CommittedNext?
-    var writer = OSDMapWriter()
-    /// The last epoch whose upmaps this leader has checked, and the last one whose full map it has read.
-    var soundUpmaps: UInt32?
-    var readableMap: UInt32?
-    /// The OSDs with FileStore among those that had booted when the map had this epoch.
-    var fileStoreOSDs: (epoch: UInt32, osds: Set<Int32>) = (0, [])
-    /// Plug-ins that Ceph would have loaded by now. Ceph mentions the first use of any other.
-    var loadedPlugins = ErasureCode.preloadedPlugins
-
-    var newerOSDs = NewerOSDs()
-    var unseen = UnseenEpochs()
-
-    public static var commands: [Command] {
-        [
-            readCommands, mapCommands, daemonInfoCommands, daemonCommands, daemonLifeCommands, flagCommands,
-            placementCommands, primaryCommands, blocklistCommands, profileCommands, poolReadCommands,
-            poolCommands, poolStretchCommands, snapshotCommands, applicationCommands, tierCommands,
-            settingCommands, crushTreeCommands,
-            crushReadCommands, crushRuleCommands, crushMapCommands, crushBucketCommands,
-            crushDeviceCommands, crushClassCommands, crushTunableCommands, crushWeightSetCommands,
-        ].flatMap(\.self)
-    }
-
-    /// PGs to create, by OSD and by the epoch in which they were assigned.
-    var creates: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
-    var createsEpoch: UInt32 = 0
-    var createsScan: UInt32 = 0
-
-    /// The features that each peer type needs in order to use the map.
-    var requirements: [EntityType: CephFeatures] = [:] {
-        didSet { if requirements != oldValue { onRequirementsChanged?(requirements) } }
-    }
-    public var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
-
-    /// The size of the newest incremental in bytes.
-    var incrementSize = 0
-    var news = OSDMapNews()
-    /// The last epoch that was sent to an OSD unasked.
-    var sharedEpoch: UInt32 = 0
-    /// Whether a timer will send more maps to subscribers that lag.
-    var isCatchUpScheduled = false
 
     public var isLarge: Bool { map.maxOSD >= 200 }
+
+    func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
+
+    /// The stored metadata of all OSDs.
+    func allMetadata() throws -> [Int32: CephMap<String, String>] { try metadataStore.allMetadata() }
+
+    public func forgetState() {
+        map = OSDMap()
+        history.forgetState()
+        pgCreation.forgetState()
+        metadataStore.forgetState()
+        failures.forgetState()
+        encoder.forgetState()
+        publisher.dropCachedMessages()
+    }
+
+    /// Makes the messenger refuse new peers that could not read the map (`update_msgr_features`).
+    func noteRequirements() {
+        let ofClients = map.requiredFeatures(of: .client).features
+        requirements = [
+            .osd: map.requiredFeatures(of: .osd).features, .client: ofClients, .mds: ofClients,
+            .mon: ofClients,
+        ]
+    }
+
+    /// The health checks for the OSD map.
+    public func healthChecks() -> HealthCheckMap {
+        var options = settings.health
+        options.fileStoreOSDs = metadataStore.reportedFileStoreOSDs()
+        return map.healthChecks(options)
+    }
 
     // MARK: Pending state
 
     public func createPending() throws {
         pending = OSDMap.Incremental(epoch: map.epoch &+ 1, fsid: monitor.monmap.fsid)
         pendingClaims = PendingClaims()
-        pendingMetadata = [:]
-        pendingMetadataRemovals = []
-        pendingPseudoPurgedSnaps = [:]
-        pendingForcedPGs = [:]
+        metadataStore.createPending()
+        snapshots.createPending()
+        pgCreation.createPending()
         // Maps of old clusters may lack these ratios.
         if map.backfillFullRatio <= 0 { pending.newBackfillFullRatio = settings.backfillFullRatio }
         if map.fullRatio <= 0 { pending.newFullRatio = settings.fullRatio }
         if map.nearFullRatio <= 0 { pending.newNearFullRatio = settings.nearFullRatio }
     }
 
+    public func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
+
     /// The map with the pending changes applied.
     public func pendingMap() throws -> OSDMap { try map.applying(pending) }
+
+    /// Whether the next epoch changes the CRUSH map.
+    var hasPendingCrush: Bool { pending.crush.readableBytes > 0 }
 
     /// The CRUSH map with the pending changes applied.
     public func pendingCrush() throws -> CrushMap {
@@ -134,27 +142,81 @@ public final class OSDMapService: ServiceState, PaxosService {
         pending.withPool(number, of: map, body)
     }
 
-    /// The health checks for the OSD map.
-    public func healthChecks() -> HealthCheckMap {
-        var options = settings.health
-        options.fileStoreOSDs = reportedFileStoreOSDs()
-        return map.healthChecks(options)
+    // MARK: Admitting requests
+
+    public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
+        storeGuard.outcome(of: request, thatHasSeen: version)
     }
+
+    public func mayChange(_ request: Request) throws -> Bool {
+        guard try storeGuard.admits(request) else { return false }
+        if let claim = RoundClaim(request) { try admit(claim) }
+        return true
+    }
+
+    /// Defers a request to the next round if its claim conflicts with a pending change.
+    private func admit(_ claim: RoundClaim) throws(Retry) {
+        pendingClaims.update(with: changers)
+        // These waiters are woken in order and before later arrivals, so none of them starves.
+        if pendingClaims.conflicts(with: claim) { throw .whenReadable(self, lastCommitted + 1) }
+    }
+
+    /// For commands of other services that validate against the committed pools, and then change them.
+    func mustHaveSettledPools() throws(Retry) {
+        try mustBeWriteable()
+        try admit(.parts([]))
+    }
+
+    // MARK: Proposals
 
     /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     public func proposalDelay() -> Duration? {
         pending.fullMap.readableBytes > 0 ? .zero : gatheringDelay
     }
 
-    public func onRestart() {
-        (soundUpmaps, readableMap) = (nil, nil)
-        queuedTrim = 0
-        lastReports = [:]
-        seenDigest = nil
-        forgetNewerOSDs()
-        news.replace()
-    }
-
     /// Full maps are written with every epoch.
     public func shouldStashFull() -> Bool { false }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        try encoder.encodePending(into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws { try encoder.verify(proposal) }
+
+    public func trimTarget() throws -> UInt64 { try history.trimTarget() }
+
+    public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
+        try history.encodeTrimExtra(into: &transaction, first: first)
+    }
+
+    // MARK: Subscriptions
+
+    public func checkSubscriptions(of session: Session) { publisher.checkSubscriptions(of: session) }
+
+    public func didPublish() { publisher.shareWithRandomOSD() }
+
+    public var publishingCost: Duration { publisher.cost }
+
+    /// Sends a session the first message of the maps from an epoch on.
+    func pushMaps(to session: Session, from epoch: UInt32) { publisher.pushMaps(to: session, from: epoch) }
+
+    // MARK: Lifecycle
+
+    public func onActive() {
+        if monitor.isLeader { monitor.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
+        monitor.endSessionsFromOtherSites()
+        priorityUpgrade.convertRecoveryPriorities()
+        stretch.reconcileSites()
+    }
+
+    public func tickAsMember() { failures.resubmitReports() }
+
+    public func onRestart() {
+        encoder.onRestart()
+        history.onRestart()
+        timeouts.onRestart()
+        stretch.onRestart()
+        storeGuard.forgetNewerOSDs()
+        publisher.dropCachedMessages()
+    }
 }

@@ -38,6 +38,8 @@ public final class PGMapService: ServiceState, PaxosService {
 
     // MARK: State
 
+    public func forgetState() { (map, knownDigest) = (PGMap(), nil) }
+
     public func updateFromPaxos() throws {
         guard isAwake, map.version != lastCommitted else { return }
         let source = StoredReports(store: store)
@@ -60,6 +62,9 @@ public final class PGMapService: ServiceState, PaxosService {
         guard isAwake, let value = try value(lastCommitted) else { return }
         _ = try CephDecoder.decode(PGMapStorage.Change.self, from: value, named: "pgmap/\(lastCommitted)")
     }
+
+    /// Never called: the service has no initial state.
+    public func createInitial() throws {}
 
     public func createPending() throws {
         pending = PGMap.Incremental(version: map.version + 1)
@@ -86,6 +91,10 @@ public final class PGMapService: ServiceState, PaxosService {
         var next = map
         try next.apply(pending)
         encodeHealth(health(of: next), into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws {
+        _ = try next(PGMapStorage.Change.self, in: proposal)
     }
 
     private func health(of map: PGMap) -> HealthCheckMap {

@@ -21,7 +21,7 @@ struct CrushTree: Sendable {
     private(set) var touched: Set<Int32> = []
 
     /// The maximum number of times that one bucket's contents are shown.
-    private static let mostPlaces = 100
+    private static let maxExpansions = 100
 
     /// - Parameters:
     ///   - roots: the nodes to begin with.
@@ -42,9 +42,9 @@ struct CrushTree: Sendable {
             while var node = waiting.popLast() {
                 touched.insert(node.id)
                 // A cycle ends when the depth exceeds the number of buckets.
-                // Where buckets hold each other in several ways, nodes would double with each level.
+                // The expansion limit bounds buckets with several parents, which double the nodes at each level.
                 if let bucket = crush.bucket(node.id), node.depth <= crush.buckets.count,
-                    expanded[node.id, default: 0] < Self.mostPlaces
+                    expanded[node.id, default: 0] < Self.maxExpansions
                 {
                     expanded[node.id, default: 0] += 1
                     for (item, weight) in Self.sorted(bucket, in: crush, isShown).reversed() {
@@ -63,18 +63,18 @@ struct CrushTree: Sendable {
         _ bucket: CrushBucket, in crush: CrushMap, _ isShown: (Int32) -> Bool
     ) -> [(Int32, UInt32)] {
         if let inOrder = sortedDevices(bucket, in: crush, isShown) { return inOrder }
-        var places: [(key: String, position: Int)] = []
+        var locations: [(key: String, position: Int)] = []
         for (position, item) in bucket.items.enumerated() where isShown(item) {
-            places.append((key(of: item, in: crush), position))
+            locations.append((key(of: item, in: crush), position))
         }
-        places.sort { left, right in
+        locations.sort { left, right in
             if String.precedes(left.key, right.key) { return true }
             return left.position < right.position && !String.precedes(right.key, left.key)
         }
         var sorted: [(Int32, UInt32)] = []
         var last: String?
         // Only an imported map can have items with the same key; the first one wins.
-        for (key, position) in places where last.map({ String.precedes($0, key) }) ?? true {
+        for (key, position) in locations where last.map({ String.precedes($0, key) }) ?? true {
             sorted.append((bucket.items[position], bucket.itemWeight(at: position)))
             last = key
         }
@@ -123,9 +123,9 @@ struct CrushTree: Sendable {
     func setWeights(of node: Node, in args: CrushChooseArgs) -> [UInt32]? {
         guard let parent = crush.bucket(node.parent),
             let sets = args[bucket: node.parent]?.weightSets, !sets.isEmpty,
-            let place = parent.items.firstIndex(of: node.id)
+            let position = parent.items.firstIndex(of: node.id)
         else { return nil }
-        return sets.map { $0.indices.contains(place) ? $0[place] : 0 }
+        return sets.map { $0.indices.contains(position) ? $0[position] : 0 }
     }
 
     /// A weight as `weightf_t` prints it.

@@ -9,12 +9,12 @@ struct FailureReports {
     /// The last election epoch in which this monitor led.
     private var electionEpoch: UInt32 = 0
 
-    /// The OSDs that are reported, in order.
+    /// The OSDs that are reported as failed, in ascending order.
     var targets: [Int32] { silentSince.keys.sorted() }
 
     func reporters(of target: Int32) -> [Int32] { silentSince[target]?.keys.sorted() ?? [] }
 
-    /// Since when the target has been silent for all of its reporters; nil if nobody reports it.
+    /// Since when the target has been silent for all of its reporters; nil if no OSD reports it.
     func failedSince(_ target: Int32) -> Duration? { silentSince[target]?.values.max() }
 
     mutating func add(_ target: Int32, by reporter: Int32, since time: Duration) {

@@ -16,7 +16,7 @@ struct OSDSecrets {
         // Silently ignoring names in the wrong case would leave the OSD without keys.
         let names = ["cephx_secret", "cephx_lockbox_secret", "dmcrypt_key"]
         for name in parameters.keys where !names.contains(name) && names.contains(name.lowercased()) {
-            throw CommandError(.invalid, "'\(name)' is to be written \(name.lowercased())")
+            throw CommandError(.invalid, "'\(name)' must be in lower case: \(name.lowercased())")
         }
         self.osd = osd
         self.uuid = uuid

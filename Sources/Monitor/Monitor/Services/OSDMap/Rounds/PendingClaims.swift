@@ -23,18 +23,3 @@ struct PendingClaims {
         return isExclusive || !parts.isDisjoint(with: claimed)
     }
 }
-
-extension OSDMapService {
-    /// Defers a request to the next round if its claim conflicts with a pending change.
-    func admit(_ claim: RoundClaim) throws(Retry) {
-        pendingClaims.update(with: changers)
-        // These waiters are woken in order and before later arrivals, so none of them starves.
-        if pendingClaims.conflicts(with: claim) { throw .whenReadable(self, lastCommitted + 1) }
-    }
-
-    /// For commands of other services that validate against the committed pools, and then change them.
-    func mustHaveSettledPools() throws(Retry) {
-        try mustBeWriteable()
-        try admit(.parts([]))
-    }
-}

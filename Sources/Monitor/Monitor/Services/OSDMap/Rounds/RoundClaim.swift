@@ -74,7 +74,7 @@ enum RoundClaim: Equatable {
 
     /// Returns nil unless every name is that of a single OSD.
     private static func osds(_ names: [String], _ part: (Int32) -> Part) -> Set<Part>? {
-        let numbers = names.compactMap { try? OSDMapService.parseOSD($0).get() }
+        let numbers = names.compactMap { try? OSDName.parse($0).get() }
         return numbers.count == names.count ? Set(numbers.map(part)) : nil
     }
 }

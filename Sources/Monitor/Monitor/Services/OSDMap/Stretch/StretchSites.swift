@@ -44,10 +44,10 @@ extension Monitor {
             return false
         }
         let (map, osd) = (osdMap, Int32(clamping: session.name.number))
-        guard let theirs = map.crush.ancestor(of: osd, type: map.stretchModeBucket) else { return false }
-        let ours = monmap.monitors[name]?.crushLocation[siteType].flatMap { map.crush.item(named: $0) }
-        session.isAtHome = ours == theirs
-        return ours != theirs
+        guard let osdSite = map.crush.ancestor(of: osd, type: map.stretchModeBucket) else { return false }
+        let ownSite = monmap.monitors[name]?.crushLocation[siteType].flatMap { map.crush.item(named: $0) }
+        session.isAtHome = ownSite == osdSite
+        return ownSite != osdSite
     }
 
     /// Closes the sessions of OSDs from other sites, as needed after entering stretch mode
@@ -58,7 +58,8 @@ extension Monitor {
     }
 
     func endFromOtherSite(_ session: Session) {
-        environment.log(5, .mon, "\(session.name) is of another site, and has to talk to the monitors there")
+        environment.log(
+            5, .mon, "closing the session of \(session.name): it must use its own site's monitors")
         end(session)
     }
 }

@@ -1,0 +1,30 @@
+/// Related commands of one service, such as those for CRUSH buckets.
+///
+/// A family is a struct that holds only its service. It is made for each call, which allocates nothing.
+protocol CommandFamily: ServiceComponent, SendableMetatype {
+    init(service: Service)
+    static var commands: [Command] { get }
+}
+
+extension CommandFamily {
+    /// A command that reads the service's state.
+    static func read(
+        _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> CommandReply
+    ) -> Command {
+        .read(prefix) { (service: Service, call) in try body(Self(service: service), call) }
+    }
+
+    /// A command that reads the service's state and may have a long reply (``Documents``).
+    static func document(
+        _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> Documents.Writer
+    ) -> Command {
+        .document(prefix) { (service: Service, call) in try body(Self(service: service), call) }
+    }
+
+    /// A command that changes the service's pending state.
+    static func write(
+        _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> RequestOutcome
+    ) -> Command {
+        .write(prefix) { (service: Service, call) in try body(Self(service: service), call) }
+    }
+}

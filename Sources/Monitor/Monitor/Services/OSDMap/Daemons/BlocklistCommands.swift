@@ -1,0 +1,89 @@
+import CephEncoding
+import CephTypes
+
+/// Commands that change the blocklist, the list of clients that OSDs refuse.
+struct BlocklistCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        write("osd blocklist") { try $0.changeBlocklist($1) },
+        write("osd blacklist") { try $0.changeBlocklist($1) },
+        write("osd blocklist clear") { handler, _ in
+            handler.clearBlocklist()
+        },
+        write("osd blacklist clear") { handler, _ in
+            handler.clearBlocklist()
+        },
+    ]
+
+    private func clearBlocklist() -> RequestOutcome {
+        pending.newBlocklist.removeAll()
+        pending.oldBlocklist += map.blocklist.map(\.address)
+        pending.newRangeBlocklist.removeAll()
+        pending.oldRangeBlocklist += map.rangeBlocklist.keys
+        return .propose(" removed all blocklist entries")
+    }
+
+    private func changeBlocklist(_ call: CommandCall) throws -> RequestOutcome {
+        let text = try call.arguments.required("addr")
+        let isRange = call.arguments.has("range")
+        guard try !isRange || call.arguments.string("range") == "range" else {
+            throw CommandError(.invalid, "Did you mean to specify \"osd blocklist range\"?")
+        }
+        let address = try isRange ? range(text) : single(text)
+        let operation =
+            try call.arguments.string("blocklistop") ?? call.arguments.string("blacklistop") ?? ""
+        switch operation {
+        case "add":
+            let seconds = try call.arguments.float("expire") ?? settings.blocklistExpiry
+            let expires = environment.now.advanced(by: Duration(seconds: seconds))
+            if isRange {
+                pending.newRangeBlocklist[address] = expires
+                pending.oldRangeBlocklist.removeAll { $0 == address }
+            } else {
+                pending.newBlocklist[address] = expires
+                pending.oldBlocklist.removeAll { $0 == address }
+            }
+            return .propose(
+                "blocklisting \(address) until \(expires) (\(CephNumber.general(seconds)) sec)")
+        case "rm": return remove(address, isRange: isRange)
+        default: throw CommandError.plain(.invalid)
+        }
+    }
+
+    private func remove(_ address: EntityAddress, isRange: Bool) -> RequestOutcome {
+        let isListed = isRange ? map.rangeBlocklist.contains(address) : map.blocklist.contains(address)
+        let isPending =
+            isRange ? pending.newRangeBlocklist.contains(address) : pending.newBlocklist.contains(address)
+        guard isListed || isPending else { return .reply("\(address) isn't blocklisted") }
+        switch (isListed, isRange) {
+        case (true, true): pending.oldRangeBlocklist.append(address)
+        case (true, false): pending.oldBlocklist.append(address)
+        case (false, true): pending.newRangeBlocklist[address] = nil
+        case (false, false): pending.newBlocklist[address] = nil
+        }
+        return .propose("un-blocklisting \(address)")
+    }
+
+    private func single(_ text: String) throws -> EntityAddress {
+        guard let address = EntityAddress(text) else {
+            throw CommandError(.invalid, "unable to parse address \(text)")
+        }
+        return service.blocklistForm(of: address)
+    }
+
+    /// Parses a range such as `10.0.0.0/8`. The prefix length is stored in the address's nonce.
+    private func range(_ text: String) throws -> EntityAddress {
+        guard let given = EntityAddress(text, defaultKind: .msgr2) else {
+            throw CommandError(.invalid, "unable to parse address \(text)")
+        }
+        guard given.nonce > 0, given.socket.port == 0 else {
+            throw CommandError(
+                .invalid, "You specified a range command, but \(given) does not parse as a CIDR range")
+        }
+        guard given.nonce <= UInt32(given.socket.host.count * 8) else {
+            throw CommandError(.invalid, "Too many bits in range for that protocol!")
+        }
+        return given.with(kind: .cidr)
+    }
+}

@@ -1,0 +1,212 @@
+import CephEncoding
+import CephTypes
+import NIOCore
+
+/// Commands that create, destroy and purge OSDs.
+struct OSDLifecycleCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        write("osd lost") { try $0.markLost($1) },
+        write("osd destroy-actual") { handler, call in
+            try handler.remove(call, how: .destroy)
+        },
+        write("osd purge-new") { handler, call in
+            try handler.remove(call, how: .purgeNew)
+        },
+        write("osd purge-actual") { handler, call in
+            try handler.remove(call, how: .purge)
+        },
+        write("osd create") { try $0.create($1) },
+        write("osd new") { try $0.newOSD($1) },
+    ]
+
+    private func markLost(_ call: CommandCall) throws -> RequestOutcome {
+        let osd = try call.requiredOSD()
+        guard try call.isSure() else {
+            throw CommandError(
+                .operationNotPermitted,
+                "are you SURE?  this might mean real, permanent data loss.  pass --yes-i-really-mean-it if"
+                    + " you really do.")
+        }
+        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard map.isDown(osd) else { throw CommandError(.busy, "osd.\(osd) is not down") }
+        let epoch = map.osdInfos[Int(osd)].downAt
+        pending.newLost[osd] = epoch
+        return .propose("marked osd lost in epoch \(epoch)")
+    }
+
+    // MARK: Destroying and purging
+
+    private enum Removal { case destroy, purge, purgeNew }
+
+    private func remove(_ call: CommandCall, how: Removal) throws -> RequestOutcome {
+        let osd = try call.requiredOSD()
+        guard try call.isSure() else {
+            throw CommandError(
+                .operationNotPermitted,
+                "Are you SURE?  Did you verify with 'ceph osd safe-to-destroy'?  This will mean real,"
+                    + " permanent data loss, as well as deletion of cephx and lockbox keys. Pass"
+                    + " --yes-i-really-mean-it if you really do.")
+        }
+        guard map.exists(osd) else { return .reply("osd.\(osd) does not exist") }
+        guard !map.isUp(osd) else { throw CommandError(.busy, "osd.\(osd) is not `down`.") }
+        if how == .destroy, map.isDestroyed(osd) { return .reply("destroyed osd.\(osd)") }
+        if how == .purgeNew, !map.state(of: osd).contains(.new) {
+            throw CommandError(.operationNotPermitted, "osd.\(osd) is not new")
+        }
+        if how == .destroy {
+            try destroy(osd)
+            return .propose(CommandReply(status: "destroyed osd.\(osd)"), now: true)
+        }
+        var crush = try service.pendingCrush()
+        do {
+            try crush.removeItem(osd)
+        } catch let error as CrushEditError where error.code == .notFound {
+            // The OSD was never in the tree.
+        } catch {
+            throw CommandError(.invalid, "error removing osd.\(osd) from crush")
+        }
+        if !map.isDestroyed(osd) { try destroy(osd) }
+        _ = removeFromMap(osd)
+        service.setPendingCrush(crush)
+        return .propose(CommandReply(status: "purged osd.\(osd)"), now: true)
+    }
+
+    /// Removes the keys and the UUID of an OSD. Its id stays in use.
+    private func destroy(_ osd: Int32) throws {
+        try service.secretStore.removeSecrets(of: osd, uuid: map.osdUUIDs[Int(osd)])
+        pending.newState[osd] = .destroyed
+        pending.newUUID[osd] = .zero
+    }
+
+    // MARK: Creating
+
+    /// `osd create`, the command that `osd new` replaced in luminous.
+    private func create(_ call: CommandCall) throws -> RequestOutcome {
+        let given = try call.osd()
+        if let given, given < 0 { throw CommandError(.invalid, "invalid osd id value '\(given)'") }
+        var uuid = CephUUID.zero
+        // Without a UUID the id is ignored.
+        var id: Int32?
+        if let text = try call.arguments.string("uuid") {
+            guard let parsed = CephUUID(text) else {
+                throw CommandError(.invalid, "invalid uuid value '\(text)'")
+            }
+            uuid = parsed
+            id = given
+        }
+        if let id, map.isDestroyed(id) {
+            throw CommandError(
+                .invalid, "ceph osd create has been deprecated. Please use ceph osd new instead.")
+        }
+        if let existing = try existingOSD(id, uuid, mustNotExist: true) {
+            return .reply(created(existing, call))
+        }
+        let osd = try add(id ?? allocateID(), uuid)
+        return .propose(created(osd, call))
+    }
+
+    private func newOSD(_ call: CommandCall) throws -> RequestOutcome {
+        guard let text = try call.arguments.string("uuid") else {
+            throw CommandError(.invalid, "requires the OSD's UUID to be specified.")
+        }
+        guard let uuid = CephUUID(text), !uuid.isZero else {
+            throw CommandError(.invalid, "invalid UUID value '\(text)'.")
+        }
+        let wanted = try call.osd()
+        if let wanted, wanted < 0 {
+            throw CommandError(.invalid, "invalid OSD id; must be greater or equal than zero.")
+        }
+        let input = String(decoding: call.input.readableBytesView, as: UTF8.self)
+        let parameters = try FieldText.fields(in: input, of: "the file")
+        let isRecreated = wanted.map(map.isDestroyed) ?? false
+        if let existing = try existingOSD(wanted, uuid, mustNotExist: !isRecreated) {
+            // This is a retry if the secrets match.
+            try service.secretStore.checkSecrets(
+                OSDSecrets(parameters, osd: existing, uuid: uuid), areKnown: true)
+            return .reply(created(existing, call))
+        }
+        if let wanted, map.exists(wanted), !isRecreated {
+            throw CommandError(.invalid, "OSD \(wanted) has not yet been destroyed")
+        }
+        let osd = wanted ?? allocateID()
+        try checkNumber(osd)
+        let secrets = try OSDSecrets(parameters, osd: osd, uuid: uuid)
+        try service.secretStore.checkSecrets(secrets, areKnown: false)
+        try service.secretStore.addSecrets(secrets)
+        if isRecreated {
+            pending.setPendingState(osd, .destroyed)
+            if !map.state(of: osd).contains(.new) { pending.setPendingState(osd, .new) }
+            // Some clusters have the `up` bit set for OSDs that do not exist.
+            if map.state(of: osd).contains(.up) { pending.setPendingState(osd, .up) }
+            pending.newUUID[osd] = uuid
+        } else {
+            _ = try add(osd, uuid)
+            try setDeviceClass(of: osd, to: parameters["crush_device_class"] ?? "")
+        }
+        return .propose(created(osd, call), now: true)
+    }
+
+    private func created(_ osd: Int32, _ call: CommandCall) -> CommandReply {
+        call.byLinesIfPlain(
+            call.reply(plain: String(osd)) { formatter in
+                formatter.object("created_osd") { $0.int("osdid", osd) }
+            })
+    }
+
+    /// The existing OSD that matches the request (`validate_osd_create`).
+    private func existingOSD(_ id: Int32?, _ uuid: CephUUID, mustNotExist: Bool) throws -> Int32? {
+        guard !uuid.isZero else { return nil }
+        if pending.osd(withUUID: uuid) != nil { throw Retry.whenCommitted }
+        if let existing = map.osd(withUUID: uuid) {
+            if let id, id != existing {
+                throw CommandError(.exists, "uuid \(uuid) already in use for different id \(existing)")
+            }
+            return existing
+        }
+        guard let id else { return nil }
+        if pending.newState.contains(id) { throw Retry.whenCommitted }
+        if mustNotExist, map.exists(id) {
+            throw CommandError(.invalid, "id \(id) already in use and does not match uuid \(uuid)")
+        }
+        return nil
+    }
+
+    /// The lowest free OSD id (`_allocate_osd_id`).
+    private func allocateID() -> Int32 {
+        let map = map
+        let free = map.osdNumbers.first { osd in
+            !map.exists(osd) && pending.newUpClient[osd] == nil
+                && !(pending.newState[osd]?.contains(.exists) ?? false) && pending.newWeight[osd] == nil
+        }
+        return free ?? (pending.newMaxOSD < 0 ? map.maxOSD : pending.newMaxOSD)
+    }
+
+    private func add(_ osd: Int32, _ uuid: CephUUID) throws -> Int32 {
+        try checkNumber(osd)
+        if map.maxOSD <= osd, pending.newMaxOSD <= osd { pending.newMaxOSD = osd &+ 1 }
+        // Having a weight makes the OSD exist.
+        pending.newWeight[osd] = OSDWeight.in
+        pending.setPendingState(osd, .new)
+        if !uuid.isZero { pending.newUUID[osd] = uuid }
+        return osd
+    }
+
+    /// Rejects very high OSD ids: the map has an entry for every id below the highest.
+    private func checkNumber(_ osd: Int32) throws {
+        guard Int64(osd) >= settings.maxOSD, osd >= map.maxOSD else { return }
+        throw CommandError(
+            .invalid, "osd.\(osd) is out of range: mon_max_osd allows numbers below \(settings.maxOSD)")
+    }
+
+    private func setDeviceClass(of osd: Int32, to name: String) throws {
+        guard !name.isEmpty else { return }
+        var crush = try service.pendingCrush()
+        crush.maxDevices = max(crush.maxDevices, osd &+ 1)
+        if !crush.itemExists(osd) { crush.itemNames[osd] = "osd.\(osd)" }
+        // An OSD that has a class already keeps it: this may be a retry.
+        guard (try? crush.setDeviceClass(of: osd, to: name)) ?? false else { return }
+        service.setPendingCrush(crush)
+    }
+}

@@ -1,0 +1,89 @@
+import CephEncoding
+import CephTypes
+
+/// Commands that show the OSD map.
+struct OSDMapReadCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        read("osd stat") { handler, call in
+            call.byLinesIfPlain(
+                call.reply(plain: handler.map.summaryText(at: handler.environment.now, withEpoch: true)) {
+                    formatter in
+                    formatter.object("osdmap") { handler.map.dumpSummary(to: &$0) }
+                })
+        },
+        document("osd dump") { handler, call in
+            let (map, form) = (try handler.shownMap(call), call.form)
+            return { form.reply(plain: map.printed(at: form.level)) { $0.dump("osdmap", map) }.byLines() }
+        },
+        read("osd ls") { handler, call in
+            _ = try handler.chosenMap(call)
+            // From the present map, whatever epoch is requested.
+            let osds = handler.map.osdNumbers.filter(handler.map.exists)
+            return call.reply(plain: osds.map(String.init).joined(separator: "\n")) {
+                $0.ints("osds", each: "osd", osds)
+            }.byLines()
+        },
+        read("osd info") { handler, call in
+            let map = handler.map
+            guard let osd = try call.osd() else {
+                let lines = map.osdNumbers.filter(map.exists).map { map.printedOSD($0) + "\n" }
+                return call.reply(plain: lines.joined()) { map.dumpOSDs(to: &$0) }.byLines()
+            }
+            guard map.exists(osd) else { throw CommandError(.invalid, "osd.\(osd) does not exist") }
+            return call.reply(plain: map.printedOSD(osd) + "\n") { formatter in
+                formatter.object("osd_info") { map.dumpOSD(osd, to: &$0) }
+            }.byLines()
+        },
+        read("osd getmap") { handler, call in
+            let (map, bytes) = try handler.chosenMap(call)
+            return CommandReply(status: "got osdmap epoch \(map.epoch)", output: bytes)
+        },
+        read("osd getmaxosd") { handler, call in
+            let map = handler.map
+            return call.byLinesIfPlain(
+                call.reply(plain: "max_osd = \(map.maxOSD) in epoch \(map.epoch)") { formatter in
+                    formatter.object("getmaxosd") {
+                        $0.int("epoch", map.epoch)
+                        $0.int("max_osd", map.maxOSD)
+                    }
+                })
+        },
+        read("osd utilization") { handler, call in
+            guard let utilization = handler.map.utilization else { return CommandReply() }
+            return call.reply(plain: utilization.text) { $0.dump("utilization", utilization) }
+        },
+        read("osd get-require-min-compat-client") { handler, _ in
+            CommandReply(text: "\(handler.map.requireMinCompatClient)\n")
+        },
+        blocklistList("osd blocklist ls"),
+        blocklistList("osd blacklist ls"),
+    ]
+
+    private static func blocklistList(_ prefix: String) -> Command {
+        read(prefix) { handler, call in
+            let map = handler.map
+            func text(_ address: EntityAddress, _ time: UTime) -> String { "\(address) \(time)\n" }
+            var reply = call.reply(
+                plain: map.blocklist.map { text($0.address, $0.time) }.joined()
+                    + map.rangeBlocklist.map { text($0.key, $0.value) }.joined()
+            ) { formatter in
+                func list(_ name: String, _ key: String, _ entries: [(EntityAddress, UTime)]) {
+                    formatter.array(name) { list in
+                        for (address, time) in entries {
+                            list.object("entry") {
+                                $0.string(key, address.addressAndNonce)
+                                $0.stream("until", time)
+                            }
+                        }
+                    }
+                }
+                list("blocklist", "addr", map.blocklist.map { ($0.address, $0.time) })
+                list("range_blocklist", "range", map.rangeBlocklist.map { ($0.key, $0.value) })
+            }
+            reply.status = "listed \(map.blocklist.count + map.rangeBlocklist.count) entries"
+            return reply
+        }
+    }
+}

@@ -1,0 +1,42 @@
+import CephEncoding
+import CephTypes
+
+/// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
+extension OSDMapService {
+    public func reportParts() -> [DocumentPart] {
+        let (map, metadata) = (map, reportedMetadata())
+        return [
+            .large { formatter in
+                formatter.dump("osdmap", map)
+                formatter.array("osd_metadata", of: map.osdNumbers) { list, osd in
+                    guard map.exists(osd) else { return }
+                    list.object("osd") { item in
+                        item.int("id", osd)
+                        for (name, value) in metadata[osd] ?? [:] { item.string(name, value) }
+                    }
+                }
+            },
+            .small { formatter in
+                formatter.object("osdmap_clean_epochs") { self.history.dumpCleanEpochs(to: &$0) }
+                formatter.int("osdmap_first_committed", self.firstCommitted)
+                formatter.int("osdmap_last_committed", self.lastCommitted)
+            },
+            .large { formatter in formatter.object("crushmap") { map.crush.dump(to: &$0) } },
+            .small { formatter in
+                guard let manifest = self.history.manifest else { return }
+                formatter.object("osdmap_manifest") { manifest.dump(to: &$0) }
+            },
+        ]
+    }
+
+    /// The metadata of all OSDs. If it is unreadable, the report shows only their ids.
+    private func reportedMetadata() -> [Int32: CephMap<String, String>] {
+        func note(_ error: any Error) { environment.log(0, .mon, "\(error)") }
+        do {
+            return try metadataStore.allMetadata(onUnreadable: note)
+        } catch {
+            note(error)
+            return [:]
+        }
+    }
+}

@@ -1,0 +1,73 @@
+import CephEncoding
+import CephTypes
+
+/// Commands that choose a PG's primary among its OSDs (`pg-upmap-primary`), since 18.
+struct UpmapPrimaryCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        write("osd pg-upmap-primary") { try $0.setPrimary($1) },
+        write("osd rm-pg-upmap-primary") { handler, call in
+            try handler.checkClientsKnowPrimaries()
+            let pg = try handler.existingPG(call).pg
+            // An existing entry can be removed even from an erasure coded pool.
+            if handler.map.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
+            try handler.checkNoPrimaryPending(pg)
+            handler.pending.oldPGUpmapPrimary.insert(pg)
+            return .propose("clear \(pg) pg_upmap_primary mapping")
+        },
+        write("osd rm-pg-upmap-primary-all") { handler, _ in
+            try handler.checkClientsKnowPrimaries()
+            for pg in handler.map.pgUpmapPrimaries.keys { handler.pending.oldPGUpmapPrimary.insert(pg) }
+            return .propose("cleared all pg_upmap_primary mappings")
+        },
+    ]
+
+    private func checkClientsKnowPrimaries() throws {
+        guard map.requireMinCompatClient >= .reef else {
+            throw CommandError(
+                .operationNotPermitted,
+                "min_compat_client \(map.requireMinCompatClient) < reef, which is required for"
+                    + " pg-upmap-primary. Try 'ceph osd set-require-min-compat-client reef' before using the new"
+                    + " interface")
+        }
+    }
+
+    /// Rejects erasure coded pools: an OSD's position identifies its shard, so changing the primary would swap two.
+    private func checkIsReplicated(_ pg: PGID) throws {
+        guard map.pools[pg.pool]?.isReplicated ?? false else {
+            throw CommandError(.invalid, "pg-upmap-primary is only supported for replicated pools")
+        }
+    }
+
+    private func checkNoPrimaryPending(_ pg: PGID) throws {
+        guard pending.newPGUpmapPrimary[pg] == nil, !pending.oldPGUpmapPrimary.contains(pg) else {
+            throw Retry.whenCommitted
+        }
+    }
+
+    private func setPrimary(_ call: CommandCall) throws -> RequestOutcome {
+        try checkClientsKnowPrimaries()
+        let (pg, pool) = try existingPG(call)
+        try checkIsReplicated(pg)
+        try checkNoPrimaryPending(pg)
+        let osd = try call.requiredOSD()
+        try checkExists(osd)
+        let placement = map.placement(of: pg)
+        guard let position = placement.acting.firstIndex(of: osd) else {
+            throw CommandError(.invalid, "osd.\(osd) is not in acting set for pg \(pg)")
+        }
+        guard placement.actingPrimary != osd else {
+            throw CommandError(.invalid, "osd.\(osd) is already primary for pg \(pg)")
+        }
+        // A rule may place the first replica on different devices from the rest, such as faster ones.
+        var (acting, rules) = (placement.acting, UpmapRules(map.crush))
+        acting.swapAt(0, position)
+        guard rules.allow(acting, rule: Int(pool.crushRule), size: Int(pool.size)) else {
+            throw CommandError(
+                .invalid, "can't change primary for pg \(pg) to osd.\(osd) - illegal pg after the change")
+        }
+        pending.newPGUpmapPrimary[pg] = osd
+        return .propose("change primary for pg \(pg) to osd.\(osd)")
+    }
+}

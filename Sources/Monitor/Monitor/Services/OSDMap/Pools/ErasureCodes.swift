@@ -1,0 +1,69 @@
+import CephEncoding
+import CephTypes
+
+/// Resolves erasure code profiles to their codes.
+final class ErasureCodes: OSDMapComponent {
+    unowned let service: OSDMapService
+
+    /// The plug-ins that Ceph would have loaded by now. Its replies mention the first use of any other.
+    private var loadedPlugins = ErasureCode.preloadedPlugins
+
+    init(service: OSDMapService) { self.service = service }
+
+    /// The erasure code of a committed profile. A pending one has to wait for its commit.
+    func erasureCode(_ profile: String) throws -> ErasureCode {
+        if pending.addsProfile(profile) { throw Retry.whenCommitted }
+        let fields = map.erasureCodeProfiles[profile] ?? [:]
+        guard fields.contains("plugin") else {
+            throw CommandError(
+                .invalid,
+                "cannot determine the erasure code plugin because there is no 'plugin' entry in the"
+                    + " erasure_code_profile \(fields.inBraces)")
+        }
+        return try code(of: fields)
+    }
+
+    func code(of profile: CephMap<String, String>) throws -> ErasureCode {
+        do {
+            let code = try ErasureCode(
+                profile: profile, directory: settings.pluginDirectory, level: monitor.level)
+            // OSDs can be newer than the monitors' release, and the plug-ins of 20.2 load fewer profiles.
+            if monitor.level < .tentacle, hasTentacleOSDs {
+                _ = try ErasureCode(profile: profile, level: .tentacle)
+            }
+            return code
+        } catch {
+            throw CommandError(erasureCode: error)
+        }
+    }
+
+    private var hasTentacleOSDs: Bool {
+        map.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
+    }
+
+    func stripeWidth(of code: ErasureCode) -> UInt32 {
+        let unit =
+            code.profile["stripe_unit"].flatMap { try? CephNumberText.bytes($0, as: Int64.self) }
+            ?? monitor.options.int("osd_pool_erasure_code_stripe_unit")
+        let stripe = Int(clamping: unit).multipliedReportingOverflow(by: code.dataChunks).partialValue
+        let chunk = code.chunkSize(stripeWidth: stripe)
+        return UInt32(clamping: chunk.multipliedReportingOverflow(by: code.dataChunks).partialValue)
+    }
+
+    /// The default erasure code profile (`get_erasure_code_profile_default`).
+    var defaultProfile: CephMap<String, String> {
+        get throws(CommandError) {
+            let option = "osd_pool_default_erasure_code_profile"
+            return CephMap(inAnyOrder: Array(try FieldText.fields(in: settings.defaultProfile, of: option)))
+        }
+    }
+
+    func addProfile(_ name: String, _ profile: CephMap<String, String>) {
+        environment.log(20, .mon, "erasure code profile set \(name)=\(profile.inBraces)")
+        pending.setProfile(name, profile)
+    }
+
+    /// Records the use of a plug-in.
+    /// - Returns: whether Ceph would load the plug-in now.
+    func noteUse(ofPlugin plugin: String) -> Bool { loadedPlugins.insert(plugin).inserted }
+}
