@@ -333,6 +333,13 @@ if !Context.packageDirectory.contains("/checkouts/") {
     }
 }
 
+// The bugs that `monsim --plant` injects are compiled only into debug builds, or on request. A released monitor has none.
+let wantsFaults = Context.environment["SWIFT_CEPH_MON_FAULTS"] == "1"
+for target in package.targets where ["Monitor", "MonitorSimulation"].contains(target.name) {
+    let define = SwiftSetting.define("FAULT_INJECTION", wantsFaults ? nil : .when(configuration: .debug))
+    target.swiftSettings = (target.swiftSettings ?? []) + [define]
+}
+
 // SwiftPM compiles the plugins of all dependencies with every build, so only tools/docs asks for this one.
 if Context.environment["SWIFT_CEPH_MON_DOCS"] != nil {
     package.dependencies.append(

@@ -4,10 +4,10 @@ import MonitorSimulation
 
 /// The options from which the commands build the plan for a seed.
 struct PlanOptions: ParsableArguments {
-    @Option(help: "The number of monitors, 1 to 9; 0: three or five, depending on the seed.")
+    @Option(help: "The number of monitors, 1 to 9. With 0, odd seeds use three and even seeds five.")
     var monitors = 0
 
-    @Option(help: "Virtual seconds with faults; a quiet minute or less follows.")
+    @Option(help: "For how many virtual seconds faults are injected. A recovery period follows.")
     var seconds = 120
 
     @Option(help: "The number of clients that read and write.")
@@ -15,14 +15,14 @@ struct PlanOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "Which kinds of faults, separated by commas, `all` or `none`.",
+            "The kinds of faults to inject: a comma-separated list, `all` or `none`.",
             discussion: "Kinds: \(PlannedFault.Kind.allCases.map(\.rawValue).joined(separator: ", "))."))
     var faults = "all"
 
     @Option(
         help: ArgumentHelp(
-            "A mistake to plant into every monitor.",
-            discussion: "One of \(PlantedFault.allCases.map(\.rawValue).joined(separator: ", "))."))
+            "A bug to inject into every monitor. Needs a debug build, or one made with SWIFT_CEPH_MON_FAULTS=1.",
+            discussion: "One of \(InjectedFault.allCases.map(\.rawValue).joined(separator: ", "))."))
     var plant: String?
 
     func validate() throws {
@@ -30,7 +30,7 @@ struct PlanOptions: ParsableArguments {
         guard seconds > 0, seconds < 1_000_000 else { throw ValidationError("--seconds takes 1 to 999999") }
         guard (0...100).contains(clients) else { throw ValidationError("--clients takes 0 to 100") }
         _ = try kinds()
-        _ = try planted()
+        _ = try injectedFaults()
     }
 
     private func kinds() throws -> Set<PlannedFault.Kind> {
@@ -41,18 +41,19 @@ struct PlanOptions: ParsableArguments {
             return Set(
                 try faults.split(separator: ",").map { name in
                     guard let kind = PlannedFault.Kind(rawValue: String(name)) else {
-                        throw ValidationError("there is no kind of fault «\(name)»")
+                        throw ValidationError("unknown fault '\(name)' for --faults; --help lists the faults")
                     }
                     return kind
                 })
         }
     }
 
-    private func planted() throws -> Set<PlantedFault> {
+    private func injectedFaults() throws -> Set<InjectedFault> {
         guard let plant else { return [] }
-        guard let fault = PlantedFault(rawValue: plant) else {
-            throw ValidationError("there is no fault «\(plant)» to plant")
+        guard let fault = InjectedFault(rawValue: plant) else {
+            throw ValidationError("unknown bug '\(plant)' for --plant; --help lists the bugs")
         }
+        guard InjectedFault.isCompiledIn else { throw ValidationError("\(FaultInjectionUnavailable())") }
         return [fault]
     }
 
@@ -73,7 +74,7 @@ struct PlanOptions: ParsableArguments {
         let count = monitors > 0 ? monitors : seed % 2 == 0 ? 5 : 3
         var plan = SimulationPlan(
             seed: seed, monitors: count, seconds: seconds, clients: clients, kinds: try kinds())
-        plan.faults = try planted()
+        plan.faults = try injectedFaults()
         return plan
     }
 }

@@ -23,13 +23,13 @@ struct Replay: ParsableCommand {
     @Flag(help: "Print a page with a sequence diagram and the trace (HTML).")
     var html = false
 
-    @Option(help: "Show from this virtual second on.")
+    @Option(help: "Show events from this virtual second.")
     var from = 0.0
 
-    @Option(help: "Show up to this virtual second.")
+    @Option(help: "Show events up to this virtual second.")
     var to = 1e9
 
-    @Option(help: "The monitors' own log lines up to this level are shown.")
+    @Option(help: "Show the monitors' log lines up to this debug level.")
     var logLevel = 0
 
     func run() throws {
@@ -53,14 +53,14 @@ struct Replay: ParsableCommand {
 /// `monsim shrink SEED`
 struct Shrink: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Find the fewest faults of a seed that still break an invariant.")
+        abstract: "Find the fewest faults of a seed that still violate an invariant.")
 
     @Argument(help: "The seed.")
     var seed: UInt64
 
     @OptionGroup var options: PlanOptions
 
-    @Flag(help: "Print the trace of the small run.")
+    @Flag(help: "Print the trace of the reduced run.")
     var trace = false
 
     func run() throws {
@@ -80,18 +80,18 @@ struct Shrink: ParsableCommand {
 /// `monsim failover`
 struct Failover: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Measure how long no write succeeds after the loss of a monitor.")
+        abstract: "Measure the write outage after a monitor fails.")
 
-    @Option(help: "The number of losses.")
+    @Option(help: "The number of failures to measure.")
     var runs = 500
 
     @Option(help: "The number of monitors.")
     var monitors = 3
 
-    @Option(help: "How it is lost: \(MonitorLoss.allCases.map(\.rawValue).joined(separator: ", ")).")
+    @Option(help: "How the monitor fails: \(MonitorLoss.allCases.map(\.rawValue).joined(separator: ", ")).")
     var by = MonitorLoss.death
 
-    @Flag(help: "Lose a peon instead of the leader.")
+    @Flag(help: "Fail a peon instead of the leader.")
     var peon = false
 
     @Flag(help: "Show the events.")

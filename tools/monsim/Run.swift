@@ -5,9 +5,9 @@ import MonitorSimulation
 /// `monsim run --seeds A..B`
 struct Run: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Run seeds until one breaks an invariant, and print that one.")
+        abstract: "Run seeds until one violates an invariant, and print that seed.")
 
-    @Option(help: "A seed, or a range of them: 1..2000.")
+    @Option(help: "A seed, or a range of seeds such as 1..2000.")
     var seeds: SeedRange
 
     @OptionGroup var options: PlanOptions
@@ -15,7 +15,7 @@ struct Run: ParsableCommand {
     @Flag(help: "Print each seed with the hash of its trace.")
     var hashes = false
 
-    @Flag(help: "Go on after a seed that breaks an invariant.")
+    @Flag(help: "Continue after a seed that violates an invariant.")
     var keepGoing = false
 
     func run() throws {

@@ -11,7 +11,7 @@ struct Sites: ParsableCommand {
             "Fail whole sites of stretch clusters, and check that writes continue and the cluster recovers.",
         discussion: "Each cluster has two sites with two monitors and two OSDs each, and a tiebreaker.")
 
-    @Option(help: "A seed, or a range of them: 1..200.")
+    @Option(help: "A seed, or a range of seeds such as 1..200.")
     var seeds: SeedRange
 
     @Option(help: "How many times a site is lost in each run.")
@@ -27,7 +27,7 @@ struct Sites: ParsableCommand {
     private struct Tally {
         var next: UInt64
         var gaps: [Double] = []
-        var heals: [Double] = []
+        var recoveries: [Double] = []
         var done = 0
         var broken = 0
     }
@@ -46,7 +46,7 @@ struct Sites: ParsableCommand {
                 let (times, violation) = lose(seed)
                 tally.withLock { tally in
                     tally.gaps += times.withoutWrites
-                    tally.heals += times.untilHealthy
+                    tally.recoveries += times.untilHealthy
                     tally.done += 1
                     tally.broken += violation == nil ? 0 : 1
                     if let violation { print("seed \(seed): \(violation)") }
@@ -57,10 +57,10 @@ struct Sites: ParsableCommand {
             }
         }
         let spent = (clock.now - start).components.seconds
-        let (gaps, heals, broken) = tally.withLock { ($0.gaps, $0.heals, $0.broken) }
+        let (gaps, recoveries, broken) = tally.withLock { ($0.gaps, $0.recoveries, $0.broken) }
         print(
             "\(seeds.range.count) seeds in \(spent) s, \(broken) broken; writes resumed after: \(Self.text(gaps));"
-                + " healthy after a return: \(Self.text(heals))")
+                + " healthy after a return: \(Self.text(recoveries))")
         if broken > 0 { throw ExitCode(1) }
     }
 

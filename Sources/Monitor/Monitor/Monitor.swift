@@ -1,14 +1,15 @@
 import CephEncoding
 import CephMessages
 import CephTypes
-import DequeModule
 import MonitorStore
 import NIOCore
 
 /// One monitor as a state machine (src/mon/Monitor.h). It does no I/O: everything comes in as a message, a
 /// timer or the completion of a write, and goes out through its ``Environment``. Each such input is one turn:
-/// first the requests that it woke are carried out, then services encode their changes, then Paxos proposes
+/// first the requests that it woke are executed, then services encode their changes, then Paxos proposes
 /// all of them together.
+///
+/// This class holds the monitor's identity and monmap, and connects the components that do the work.
 ///
 /// Not thread-safe: one thread or one event loop owns it.
 public final class Monitor {
@@ -23,149 +24,94 @@ public final class Monitor {
         case shutdown
     }
 
+    // MARK: Identity and state
+
     public let environment: any Environment
     public let name: String
+    /// The monotonic time at which this monitor was created.
+    let began: Duration
     public internal(set) var state = State.initializing {
-        didSet {
-            let wasInQuorum = oldValue == .leader || oldValue == .peon
-            if isInQuorum { leftQuorum = nil } else if wasInQuorum { leftQuorum = environment.monotonicTime }
-        }
+        didSet { sessionTable.quorumChanged(wasInQuorum: oldValue == .leader || oldValue == .peon) }
     }
-    /// When this monitor was last in a quorum; nil while it is in one, and before the first.
-    private(set) var leftQuorum: Duration?
     public internal(set) var monmap: MonMap {
         didSet {
             addressesByRank = monmap.addressesByRank
             mapChanged(from: oldValue)
         }
     }
+    /// The monmap in use, encoded.
+    private(set) var encodedMonMap: ByteBuffer
     /// The monitors' addresses, cached from the monmap because they are read for every peer message.
     private(set) var addressesByRank: [EntityAddressVector]
     /// The rank in the monmap; -1 if this monitor is not in it.
     public internal(set) var rank: Int
-    public internal(set) var tunables: MonitorTunables
-    /// The addresses at which this monitor listens, set before it starts. If the monmap differs, the monitor
-    /// asks the leader to update it. An empty vector disables that comparison.
-    public var listeningAddresses = EntityAddressVector()
-    /// The addresses that this monitor had before it moved, and the clients that still use them.
-    public var formerAddresses = FormerAddresses()
+    /// Whether this monitor has ever been in a quorum.
+    public private(set) var hasEverJoined = false
     /// The CRUSH location given at startup for stretch mode, which is copied into the monmap. May be empty.
     var ownPlace = OwnPlace()
-    public internal(set) var options: MonitorOptions
-
-    // The quorum, as the last election left it.
-    public internal(set) var quorum: Set<Int> = []
-    public internal(set) var leader = -1
-    public internal(set) var electionEpoch: UInt32 {
-        get { elector.epoch }
-        set { elector.epoch = newValue }
-    }
-    /// The monotonic time at which this monitor was created.
-    let began: Duration
-    /// When the quorum was formed.
-    public internal(set) var quorumSince = Duration.zero
-    public internal(set) var leaderSince = UTime.zero
-    /// Feature bits that every member's connection has.
-    public internal(set) var quorumConnectionFeatures = CephFeatures.all
-    public internal(set) var quorumMonFeatures = MonFeatures.supported
-    public internal(set) var quorumMinRelease = CephRelease.pacific
-    /// On the leader: the newest release that every member supports. The cluster may run an older release.
-    public internal(set) var quorumReach = CephRelease.newest
-    /// On the leader: the members' metadata from their votes, by rank.
-    public internal(set) var quorumMetadata: [Int: DaemonMetadata] = [:]
-    /// The on-disk features of this store.
-    public internal(set) var features = CompatSet.monitorInitial
-    /// Connection features that a peer needs to join.
-    public internal(set) var requiredFeatures: CephFeatures = []
-    /// Whether this monitor has ever been in a quorum.
-    public internal(set) var hasEverJoined = false
-
-    /// Names of the monmap's members that were seen while there was no quorum.
-    public internal(set) var outsideQuorum: Set<String> = []
-    /// Monitors that have probed this one and are not in the monmap.
-    var extraProbePeers: Set<EntityAddressVector> = []
-    /// The results of probes since this monitor was last in a quorum.
-    var probeAnswers: [EntityAddressVector: ProbeAnswer] = [:]
-    var probeTimer: TimerID?
-    /// When the log last said that there is no quorum.
-    var saidNoQuorum: Duration?
-    var isBootstrapDue = false
-    var isElectionDue = false
-    /// Ranks whose connections broke since the quorum was formed.
-    var suspects: Set<Int> = []
+    var quorumState = QuorumState()
     var shortLease = ShortLease()
-    /// The monmap in use, encoded.
-    var encodedMonMap: ByteBuffer
-    var commandDescriptionBytes: ByteBuffer?
+    private(set) var featureRequirements = FeatureRequirements()
+    public internal(set) var counters = MonitorCounters()
 
-    private(set) var elector: Elector!
-    private(set) var sync: StoreSync!
-    /// Set while this monitor only copies a peer's store, to replace its corrupt one.
-    var rebuild: StoreRebuild?
-    private(set) var timeCheck: TimeCheck!
-    private(set) var scrub: StoreScrub!
-    /// The session with the active manager.
-    public private(set) var manager: ManagerClient!
-    public private(set) var paxos: Paxos!
-    public private(set) var services: [any PaxosService] = []
-    /// The types of `services`, in the same order.
-    private var serviceKinds: [ObjectIdentifier] = []
-    /// The store prefixes that have version counters: one for each service, and one for Paxos.
-    private(set) lazy var prefixesWithCounters = Set(services.map(\.name)).union([Paxos.prefix])
-    /// The commands of the cluster's release.
-    public internal(set) var commands: CommandRegistry
-    public internal(set) var sessions: [ConnectionID: Session] = [:] {
-        didSet { sortedSessions = nil }
-    }
-    private var sortedSessions: [Session]?
-    /// Set by a service that finds in `updateFromPaxos` that the monmap has changed.
-    public var mustBootstrap = false
+    // MARK: Configuration
 
-    // The turn under way, see `Monitor+Turns.swift`.
-    var isInTurn = false
-    var turnTimes = LongestTurn()
-    var redispatches = Deque<Request>()
-    /// The request being handled, to which the services attribute their changes.
-    var handledRequest: Request?
-    /// The actions to run at the end of the turn, by phase.
-    var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
-    /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
-    /// round.
-    public var isGathering = false {
-        didSet { if !isGathering { proposeGathered() } }
-    }
-    /// Whether a proposal is waiting for `isGathering` to be cleared.
-    var hasGathered = false
-    private var tickTimer: TimerID?
-    /// Commands that wait for a quorum.
-    var waitingForQuorum = Waiters()
-    var isRefreshing = false
-    var logSequence: UInt64 = 0
-
-    // Requests of this monitor's clients that were forwarded to the leader.
-    var routed: [UInt64: RoutedRequest] = [:]
-    var lastRequestNumber: UInt64 = 0
-    /// The outcome of requests up to this number is unknown, because a full sync skipped their marks.
-    var lastUnknownMark: UInt64 = 0
-    /// On the leader: the requests that peons forwarded in this election epoch.
-    var forwardsSeen = ForwardsSeen()
-
+    public internal(set) var options: MonitorOptions
+    public package(set) var tunables: MonitorTunables
     /// The Ceph version that this monitor reports.
     public internal(set) var version = ProgramVersion.typical(of: .pacific)
-    public internal(set) var counters = MonitorCounters()
-    /// The cache of large command replies.
-    let documents = Documents()
-    /// Requests under way.
-    public let operations: OperationTracker
-    /// Handles `ceph tell` commands for this process (``receiveTell(_:_:)``).
+    /// The program that this monitor presents itself as to its peers.
+    package var program = MonitorProgram.own
+    /// Handles `ceph tell` commands for this process.
     public var onTell: TellHandler?
     /// Called when options have changed, by the cluster's configuration or by a command to this monitor
     /// alone.
     public var onOptionsChanged: (() -> Void)?
-    /// The program that this monitor presents itself as to its peers.
-    package var program = MonitorProgram.own
-    /// Faults injected by tests; empty in production.
-    package var faults: Set<PlantedFault> = []
+    #if FAULT_INJECTION
+        /// The bugs that the simulator has injected.
+        package var faults: Set<InjectedFault> = []
+    #endif
+
+    // MARK: Components
+
+    // Consensus, which sees the monitor only through the protocols in `Monitor+ConsensusHost.swift`.
+    public private(set) lazy var paxos = Paxos(host: self)
+    private(set) lazy var elector = Elector(host: self, paxos: paxos)
+    private(set) lazy var sync = StoreSync(host: self, paxos: paxos)
+
+    // Forming and watching the quorum.
+    private(set) lazy var prober = Prober(monitor: self)
+    private(set) lazy var ownEntry = OwnMonMapEntry(monitor: self)
+    private(set) lazy var elections = ElectionCoordinator(monitor: self)
+    private(set) lazy var failureDetector = PeerFailureDetector(monitor: self)
+    private(set) lazy var timeCheck = TimeCheck(monitor: self)
+    private(set) lazy var scrub = StoreScrub(monitor: self)
+    /// Set while this monitor only copies a peer's store, to replace its corrupt one.
+    var rebuild: StoreRebuild?
+
+    // Clients and their requests.
+    private(set) lazy var turns = TurnRunner(monitor: self)
+    private(set) lazy var sessionTable = SessionTable(monitor: self)
+    private(set) lazy var formerAddressKeeper = FormerAddressKeeper(monitor: self)
+    private(set) lazy var gate = RequestGate(monitor: self)
+    private(set) lazy var forwarder = RequestForwarder(monitor: self)
+    /// The requests in progress.
+    public let operations: OperationTracker
+    /// The commands of the cluster's release.
+    public internal(set) var commands: CommandRegistry {
+        didSet { cachedCommandDescriptions = nil }
+    }
+    private var cachedCommandDescriptions: ByteBuffer?
+    /// The cache of large command replies.
+    let documents = Documents()
+
+    // Services.
+    private(set) lazy var serviceSet = ServiceSet(monitor: self)
+    private(set) lazy var proposer = ServiceProposer(monitor: self)
+    private(set) lazy var clusterLogWriter = ClusterLogWriter(monitor: self)
+    /// The session with the active manager.
+    public private(set) lazy var manager = ManagerClient(monitor: self)
+    private lazy var tickTimer = OneShotTimer(self)
 
     /// - Parameters:
     ///   - name: `a` for `mon.a`.
@@ -189,22 +135,10 @@ public final class Monitor {
         rank = monmap.rank(of: name) ?? -1
         commands = CommandRegistry.ofMonitor[self.options.level]
         operations = OperationTracker(environment: environment, limits: .init(self.options))
-        paxos = Paxos(monitor: self)
-        elector = Elector(monitor: self)
-        sync = StoreSync(monitor: self)
-        timeCheck = TimeCheck(monitor: self)
-        scrub = StoreScrub(monitor: self)
-        manager = ManagerClient(monitor: self)
         let more = moreServices(self)
-        services = makeServices() + more
-        serviceKinds = services.map { ObjectIdentifier(type(of: $0)) }
+        serviceSet.create(adding: more)
         for service in more { commands.add(type(of: service).commands) }
     }
-
-    public var isLeader: Bool { state == .leader }
-    public var isPeon: Bool { state == .peon }
-    public var isInQuorum: Bool { isLeader || isPeon }
-    public var quorumNames: [String] { quorum.sorted().compactMap { monmap.name(ofRank: $0) } }
 
     // MARK: Lifecycle
 
@@ -216,24 +150,19 @@ public final class Monitor {
 
     private func loadStore() throws {
         hasEverJoined = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "joined")) != nil
-        try loadFeatures()
+        commands = commands.matching(monmap)
+        try featureRequirements.load(from: environment.store, monmap: monmap, program: program)
         try elector.load()
-        calculateRequiredFeatures()
         _ = try storedMonitorMetadata()
         chooseVersion()
-        guard try !sync.hasRemains() || hasFault(.resumeHalfSync) else { return }
-        try loadMaps()
+        var isComplete = try !sync.needsFullSync()
+        if hasFault(.resumeHalfSync) { isComplete = true }
+        if isComplete { try loadMaps() }
     }
 
     private func loadMaps() throws {
         try paxos.load()
-        for service in services {
-            try MonitorStartError.naming("service \(service.name): ") {
-                try service.reread()
-                try service.checkStored()
-            }
-        }
-        for service in services { service.afterRefresh() }
+        try serviceSet.load()
         rank = monmap.rank(of: name) ?? -1
     }
 
@@ -242,10 +171,10 @@ public final class Monitor {
         turn {
             scheduleTick()
             do {
-                restrictNewMembers()
-                let isHalf = try sync.hasRemains()
+                InitialMembers(monitor: self).restrictToConfigured()
+                let wasIncomplete = try sync.needsFullSync()
                 try sync.recover { [self] in
-                    if isHalf { reload() }
+                    if wasIncomplete { reload() }
                     manager.mapChanged()
                     bootstrap()
                 }
@@ -255,7 +184,7 @@ public final class Monitor {
         }
     }
 
-    /// Reads everything again after the store was replaced.
+    /// Reads Paxos and all services again after the store was replaced.
     func reload() {
         do {
             try loadMaps()
@@ -270,18 +199,18 @@ public final class Monitor {
         guard state != .shutdown else { return }
         state = .shutdown
         operations.stop()
-        if let tickTimer { environment.cancel(tickTimer) }
-        cancelProbeTimer()
+        tickTimer.cancel()
+        prober.cancelTimer()
         elector.stop()
         elector.stopPinging()
         sync.resetRequester()
-        sync.provided.removeAll()
+        sync.serving.removeAll()
         timeCheck.stop()
         scrub.stop()
         manager.shutDown()
         paxos.shutDown()
         for service in services { service.shutDown() }
-        for waiter in waitingForQuorum.takeAll() { waiter(.cancelled) }
+        gate.wakeQuorumWaiters(.cancelled)
     }
 
     /// Shuts the monitor down after an error that may leave memory and store inconsistent.
@@ -301,75 +230,88 @@ public final class Monitor {
     }
 
     private func scheduleTick() {
-        tickTimer = environment.schedule(after: tunables.tickInterval) { [self] in
+        tickTimer.start(after: tunables.tickInterval) { [self] in
             guard state != .shutdown else { return }
-            turn {
-                tick()
-                scheduleTick()
-            }
+            tick()
+            scheduleTick()
         }
     }
 
     private func tick() {
-        sync.trim(at: environment.monotonicTime)
-        tickSessions()
+        sync.serving.trim(at: environment.monotonicTime)
+        sessionTable.tick()
         guard isInQuorum else { return }
-        for service in services {
-            if isLeader { service.tick() }
-            service.tickAsMember()
-            service.trimIfDueOnTick()
+        serviceSet.tick()
+        MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
+    }
+
+    // MARK: The monmap
+
+    /// Switches to a committed monmap that is newer than the current one.
+    func adopt(_ map: MonMap) {
+        let old = monmap
+        replaceMap(map)
+        if isInQuorum { applyFeatures() }
+        // The members of a new cluster are already in a quorum when they commit its first monmap.
+        if isInQuorum, rank >= 0, !hasEverJoined { markJoined() }
+        if state == .initializing {
+            rank = ownEntry.rankInMonMap
+        } else if map.requiresElection(after: old) || ownEntry.rankInMonMap != rank {
+            serviceSet.requestBootstrap()
         }
-        proposeFingerprintIfMissing()
     }
 
-    // MARK: Refresh
-
-    /// All sessions, the oldest first: an order that is the same in every run.
-    var sessionsInOrder: [Session] {
-        if let sortedSessions { return sortedSessions }
-        let sorted = sessions.values.sorted { $0.connection.rawValue < $1.connection.rawValue }
-        sortedSessions = sorted
-        return sorted
+    func replaceMap(_ map: MonMap) {
+        ownEntry.noteMove(to: map)
+        monmap = map
+        encodedMonMap = encoded(map)
+        featureRequirements.monmapChanged(to: map)
     }
 
-    /// Lets the services whose prefixes have changed read the committed changes.
-    /// - Parameter changes: nil if the changes are not known, which refreshes every service.
-    /// - Returns: whether the monitor must bootstrap; nil if it has failed because a value cannot be read.
-    func refreshServices(_ changes: CommittedChanges? = nil) -> Bool? {
-        mustBootstrap = false
-        isRefreshing = true
-        defer { isRefreshing = false }
-        service(HealthService.self).take(changes)
-        let changed = services.filter { changes?.prefixes.contains($0.name) ?? true }
-        for service in changed {
-            do {
-                documents.forget(service)
-                try service.refresh(changes)
-            } catch {
-                fail("service \(service.name) cannot read what was committed: \(error)")
-                return nil
-            }
+    /// Records that this monitor has been in a quorum (`monitor/joined`). It now has a committed monmap, so
+    /// the monmap from `mkfs` is erased.
+    func markJoined() {
+        hasEverJoined = true
+        var transaction = StoreTransaction()
+        transaction.put(MonitorKeys.prefix, "joined", version: 1)
+        transaction.erase(MonitorKeys.mkfs, "monmap")
+        writeOutsidePaxos(transaction)
+    }
+
+    /// Records in the store the features that the quorum and the monmap require.
+    func applyFeatures() {
+        if let change = featureRequirements.raise(for: monmap, quorumFeatures: quorumConnectionFeatures) {
+            writeOutsidePaxos(change)
         }
-        for service in services { service.afterRefresh() }
-        atEndOfTurn(.publish) { for service in changed { service.checkSubscriptions() } }
-        return mustBootstrap
     }
 
-    /// Returns the service of the given type. There is one instance of each type.
-    public func service<S: PaxosService>(_ type: S.Type = S.self) -> S {
-        guard let found: ServiceState = service(ofKind: ObjectIdentifier(type)) else {
-            preconditionFailure("makeServices() makes one \(type)")
+    private func writeOutsidePaxos(_ transaction: StoreTransaction) {
+        environment.submit(transaction, sync: true) { [self] error in
+            if let error { fail("the store cannot be written: \(error)") }
         }
-        return unsafeDowncast(found, to: type)
     }
 
-    func service(ofKind kind: ObjectIdentifier) -> (any PaxosService)? {
-        serviceKinds.firstIndex(of: kind).map { services[$0] }
+    /// The leader's command descriptions, encoded for its peons.
+    var encodedCommandDescriptions: ByteBuffer {
+        if let cachedCommandDescriptions { return cachedCommandDescriptions }
+        let bytes = encoded(LeaderCommands(commands.commands.map(\.description)))
+        cachedCommandDescriptions = bytes
+        return bytes
     }
 }
 
 extension MonMap {
     fileprivate var addressesByRank: [EntityAddressVector] {
         ranks.map { monitors[$0]?.publicAddresses ?? EntityAddressVector() }
+    }
+
+    /// Whether replacing `old` with this map requires a new election. Majorities of two monmaps that differ by
+    /// one monitor overlap, but after two such changes they need not. Each change therefore ends the quorum.
+    fileprivate func requiresElection(after old: MonMap) -> Bool {
+        ranks != old.ranks || monitors != old.monitors || strategy != old.strategy
+            || disallowedLeaders != old.disallowedLeaders || stretchModeEnabled != old.stretchModeEnabled
+            || tiebreakerMonitor != old.tiebreakerMonitor
+            // The quorum's common features are negotiated in an election.
+            || level != old.level
     }
 }

@@ -5,14 +5,14 @@ import Monitor
 import NIOCore
 import SeededRandom
 
-/// Connections between the processes, and between clients and processes: in order unless a fault says otherwise.
+/// The connections between processes and to clients. They preserve order unless a fault reorders messages.
 final class Network {
     unowned let simulation: Simulation
     private var random: SeededRandom
     /// The blocked directions between hosts.
-    private var shut: Set<Way> = []
+    private var blocked: Set<Direction> = []
     /// The deliveries that wait for a blocked direction, like packets that are being retransmitted.
-    private var stuck: [Way: [() -> Void]] = [:]
+    private var stuck: [Direction: [() -> Void]] = [:]
     /// Whether messages wait while their direction is blocked. Otherwise they are lost.
     var keepsStuck = false
     /// The rates of loss, duplication and reordering, in parts per million.
@@ -21,13 +21,13 @@ final class Network {
     var reordering = 0
     var delay: ClosedRange<Int64> = 100_000...1_000_000
     /// The arrival time of the last in-order message in each direction.
-    private var lastArrival: [Way: Int64] = [:]
+    private var lastArrival: [Direction: Int64] = [:]
     private var nextConnection: UInt64 = 1
     /// A direction from one host or client to another. Clients are numbered from 100.
-    private struct Way: Hashable, Comparable {
+    private struct Direction: Hashable, Comparable {
         let number: Int
         init(_ from: Int, _ to: Int) { number = from << 16 | to }
-        static func < (left: Way, right: Way) -> Bool { left.number < right.number }
+        static func < (left: Direction, right: Direction) -> Bool { left.number < right.number }
     }
     /// The remote end of a connection.
     private enum Peer {
@@ -44,13 +44,13 @@ final class Network {
 
     // MARK: Partitions
 
-    func shut(_ from: Int, _ to: Int) { shut.insert(Way(from, to)) }
-    func isShut(_ from: Int, _ to: Int) -> Bool { !shut.isEmpty && shut.contains(Way(from, to)) }
+    func block(_ from: Int, _ to: Int) { blocked.insert(Direction(from, to)) }
+    func isBlocked(_ from: Int, _ to: Int) -> Bool { !blocked.isEmpty && blocked.contains(Direction(from, to)) }
 
-    var isOpen: Bool { shut.isEmpty }
+    var isOpen: Bool { blocked.isEmpty }
 
     func openAll() {
-        shut = []
+        blocked = []
         let waiting = stuck.sorted { $0.key < $1.key }.flatMap(\.value)
         stuck = [:]
         for action in waiting { action() }
@@ -66,9 +66,9 @@ final class Network {
     private func arrival(_ from: Int, _ to: Int, inOrder: Bool = false) -> Int64 {
         let time = simulation.now + Int64.random(in: delay, using: &random)
         if !inOrder, chance(reordering) { return time }
-        let way = Way(from, to)
-        let arrival = max(time, (lastArrival[way] ?? 0) + 1)
-        lastArrival[way] = arrival
+        let direction = Direction(from, to)
+        let arrival = max(time, (lastArrival[direction] ?? 0) + 1)
+        lastArrival[direction] = arrival
         return arrival
     }
 
@@ -76,14 +76,14 @@ final class Network {
 
     func send(_ message: MessageEnvelope, from process: SimulatedProcess, to addresses: EntityAddressVector) {
         guard let host = simulation.host(at: addresses) else { return }
-        carry(message, process, host)
+        transmit(message, process, host)
     }
 
     func send(_ message: MessageEnvelope, from process: SimulatedProcess, on connection: ConnectionID) {
         switch peers[connection] {
         case .process(let serial):
             guard let other = simulation.process(serial) else { return }
-            carry(message, process, other.host)
+            transmit(message, process, other.host)
         case .client(let client):
             simulation.schedule(at: arrival(process.host.index, 100 + client.number)) {
                 client.receive(message, from: process)
@@ -92,7 +92,7 @@ final class Network {
         }
     }
 
-    private func carry(_ message: MessageEnvelope, _ process: SimulatedProcess, _ host: SimulatedHost) {
+    private func transmit(_ message: MessageEnvelope, _ process: SimulatedProcess, _ host: SimulatedHost) {
         let (from, to) = (process.host.index, host.index)
         simulation.note(.sent(from, to, message.body))
         if simulation.drops(message.body, from, to) || chance(loss) {
@@ -110,9 +110,9 @@ final class Network {
     ) {
         let (from, to) = (process.host.index, host.index)
         simulation.schedule(at: time) { [self] in
-            guard !isShut(from, to) else {
+            guard !isBlocked(from, to) else {
                 guard keepsStuck else { return simulation.note(.lost(from, to, message.body)) }
-                return stuck[Way(from, to), default: []].append { [self] in
+                return stuck[Direction(from, to), default: []].append { [self] in
                     deliver(message, process, host, at: arrival(from, to, inOrder: message.body is MMonSync))
                 }
             }
@@ -159,7 +159,7 @@ final class Network {
             guard let other = simulation.process(serial), other.isAlive else { continue }
             guard let back = other.connections.removeValue(forKey: process.serial) else { continue }
             peers[back] = nil
-            guard !isShut(host.index, other.host.index) else { continue }
+            guard !isBlocked(host.index, other.host.index) else { continue }
             let time = simulation.now + Int64.random(in: delay, using: &random)
             other.wake(at: time) {
                 other.monitor.sessionClosed(back)
@@ -190,7 +190,7 @@ final class Network {
         let (from, to) = (process.host.index, host.index)
         let there = simulation.now + Int64.random(in: delay, using: &random)
         simulation.schedule(at: there) { [self] in
-            guard !isShut(from, to), !isShut(to, from) else {
+            guard !isBlocked(from, to), !isBlocked(to, from) else {
                 return process.wake(at: simulation.now + 3_000_000_000) { completion(.unknown) }
             }
             let result: PeerReachability = host.process == nil ? .refused : .connected

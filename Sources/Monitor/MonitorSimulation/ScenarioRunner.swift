@@ -3,7 +3,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// Carries out the commands of a ``ScenarioScript``.
+/// Executes the commands of a ``ScenarioScript``.
 final class ScenarioRunner {
     private var simulation: Simulation?
     private var shown = 0
@@ -117,8 +117,8 @@ final class ScenarioRunner {
         guard sides.count == 2 else { throw ScenarioError(description: "cut NAME… | NAME…") }
         for one in try sides[0].map({ try host($0) }) {
             for other in try sides[1].map({ try host($0) }) {
-                try cluster().network.shut(one.index, other.index)
-                try cluster().network.shut(other.index, one.index)
+                try cluster().network.block(one.index, other.index)
+                try cluster().network.block(other.index, one.index)
             }
         }
     }
@@ -129,11 +129,11 @@ final class ScenarioRunner {
             try cluster().messageFilter = nil
             return
         }
-        func index(behind word: String) throws -> Int? {
-            guard let place = words.firstIndex(of: word), place + 1 < words.count else { return nil }
-            return try host(words[place + 1]).index
+        func index(after word: String) throws -> Int? {
+            guard let position = words.firstIndex(of: word), position + 1 < words.count else { return nil }
+            return try host(words[position + 1]).index
         }
-        let (from, to) = (try index(behind: "from"), try index(behind: "to"))
+        let (from, to) = (try index(after: "from"), try index(after: "to"))
         try cluster().messageFilter = { message, sender, receiver in
             Self.kind(message) == what && (from ?? sender) == sender && (to ?? receiver) == receiver
         }
@@ -176,12 +176,12 @@ final class ScenarioRunner {
 
     /// Sends a request without waiting for the reply: `ask write r1 text via b`, `ask read r1 via b`.
     private func ask(_ words: [String]) throws {
-        guard let place = words.firstIndex(of: "via"), place + 1 < words.count, place >= 2 else {
+        guard let position = words.firstIndex(of: "via"), position + 1 < words.count, position >= 2 else {
             throw ScenarioError(
                 description: "ask write REGISTER TEXT via NAME, or ask read REGISTER via NAME")
         }
-        guard let process = try host(words[place + 1]).process else {
-            throw ScenarioError(description: "mon.\(words[place + 1]) is down")
+        guard let process = try host(words[position + 1]).process else {
+            throw ScenarioError(description: "mon.\(words[position + 1]) is down")
         }
         let simulation = try cluster()
         let asker = simulation.clients[client % simulation.clients.count]
@@ -189,8 +189,8 @@ final class ScenarioRunner {
         client += 1
         let operation: ClientRequest.Operation =
             switch words[0] {
-            case "ceph": .command(Self.json(words[1..<place]))
-            case "write" where place > 2: .write(words[1], words[2])
+            case "ceph": .command(Self.json(words[1..<position]))
+            case "write" where position > 2: .write(words[1], words[2])
             default: .read(words[1])
             }
         asker.ask(operation, of: process)
@@ -252,8 +252,8 @@ final class ScenarioRunner {
         if words.count == 1 { logShown = simulation.trace.count }
         return simulation.trace[logShown...].compactMap {
             guard case .clusterLog(index, let line) = $0.what else { return nil }
-            let place = line.firstRange(of: words.dropFirst().joined(separator: " "))
-            return place.map { String(line[..<$0.upperBound]) }
+            let position = line.firstRange(of: words.dropFirst().joined(separator: " "))
+            return position.map { String(line[..<$0.upperBound]) }
         }
     }
 

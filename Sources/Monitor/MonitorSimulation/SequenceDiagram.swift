@@ -1,6 +1,6 @@
 import CephMessages
 
-/// A trace as a picture: a lane for each monitor, an arrow for each message, time downwards.
+/// Renders a trace as text, or as a diagram with a lane for each monitor and an arrow for each message.
 extension Simulation {
     /// Returns the trace within a range of virtual seconds, one line per event.
     public func traceLines(in range: ClosedRange<Double>) -> [String] {

@@ -24,10 +24,10 @@ final class SimulatedClient {
         random = SeededRandom(seed: simulation.seed &* 31 &+ UInt64(number))
     }
 
-    func start() { think() }
+    func start() { scheduleRequest() }
     func stop() { isStopped = true }
 
-    private func think() {
+    private func scheduleRequest() {
         guard !isStopped else { return }
         let pause = Int64.random(in: 0...simulation.plan.thinkTime, using: &random)
         simulation.schedule(at: simulation.now + pause) { [unowned self] in ask() }
@@ -35,7 +35,7 @@ final class SimulatedClient {
 
     private func ask() {
         guard !isStopped else { return }
-        guard let process = chosenProcess() else { return think() }
+        guard let process = chosenProcess() else { return scheduleRequest() }
         authenticate(at: process)
         tid += 1
         let register = "r\(Int.random(in: 0..<3, using: &random))"
@@ -45,10 +45,10 @@ final class SimulatedClient {
 
     /// Takes a new global id, as a short-lived client does.
     private func authenticate(at process: SimulatedProcess) {
-        process.run { [judge = simulation.judge] in
+        process.run { [checker = simulation.checker] in
             process.monitor.turn {
                 process.monitor.service(AuthService.self).allocateGlobalID { [host = process.host] id in
-                    if let id { judge?.issued(globalID: id, by: host) }
+                    if let id { checker?.issued(globalID: id, by: host) }
                 }
             }
         }
@@ -64,7 +64,7 @@ final class SimulatedClient {
     private func send(_ operation: ClientRequest.Operation, to process: SimulatedProcess) {
         let asked = ClientRequest(
             client: number, tid: tid, operation: operation, begun: simulation.now,
-            floor: simulation.judge.newestSeen)
+            floor: simulation.checker.newestSeen)
         request = asked
         let json =
             switch operation {
@@ -88,7 +88,7 @@ final class SimulatedClient {
     private func giveUp() {
         request = nil
         detach()
-        think()
+        scheduleRequest()
     }
 
     private func chosenProcess() -> SimulatedProcess? {
@@ -117,9 +117,9 @@ final class SimulatedClient {
         let texts = [ack.resultString, String(buffer: ack.data)].filter { !$0.isEmpty }
         simulation.note(
             .answered(process.host.index, number, "\(ack.result) \(texts.joined(separator: "\n"))"))
-        simulation.judge.ended(request, ack)
+        simulation.checker.checkReply(request, ack)
         if ack.result != 0 { detach() }
-        think()
+        scheduleRequest()
     }
 }
 

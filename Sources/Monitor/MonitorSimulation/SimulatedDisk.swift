@@ -145,7 +145,7 @@ final class SimulatedDisk: KeyValueReader {
         }
     }
 
-    /// Bytes at an address that stays, for views that a cursor gives out.
+    /// A buffer with a stable address, for the views that a cursor returns.
     private final class UnsafeBytes {
         private var storage = UnsafeMutableRawBufferPointer.allocate(byteCount: 256, alignment: 8)
         private var count = 0

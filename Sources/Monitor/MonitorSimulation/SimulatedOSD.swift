@@ -32,7 +32,7 @@ final class SimulatedOSD {
     }
 
     /// Exchanges heartbeats and reports to a monitor. Called every two seconds.
-    func beat(at now: Int64) {
+    func heartbeat(at now: Int64) {
         guard isRunning else {
             (lastHeard, reported, session) = ([:], [], nil)
             return
@@ -42,15 +42,15 @@ final class SimulatedOSD {
         }
         guard let process = sites.monitor(ofSite: site) else { return }
         let map = process.monitor.service(OSDMapService.self).map
-        guard map.isUp(number) else { return tell(boot(map), process) }
+        guard map.isUp(number) else { return send(boot(map), process) }
         for peer in sites.osds where peer !== self && map.isUp(peer.number) {
             let silence = now - (lastHeard[peer.number] ?? now)
             if lastHeard[peer.number] == nil { lastHeard[peer.number] = now }
             if silence > 20_000_000_000 {
                 reported.insert(peer.number)
-                tell(report(peer, map, [.failed], silence), process)
+                send(report(peer, map, [.failed], silence), process)
             } else if reported.remove(peer.number) != nil {
-                tell(report(peer, map, [], silence), process)
+                send(report(peer, map, [], silence), process)
             }
         }
     }
@@ -77,7 +77,7 @@ final class SimulatedOSD {
             epoch: map.epoch, flags: flags, failedFor: Int32(clamping: silence / 1_000_000_000))
     }
 
-    private func tell(_ message: any CephMessage, _ process: SimulatedProcess) {
+    private func send(_ message: any CephMessage, _ process: SimulatedProcess) {
         process.run { [self] in
             // A monitor ends sessions when it has been out of the quorum for too long.
             if session?.process != process.serial

@@ -17,7 +17,7 @@ final class SimulatedSites {
     private let copyTime: Int64
     private var copyingSince: [Int32: Int64] = [:]
     private var isStopped = false
-    private var beats = 0
+    private var heartbeats = 0
     private var manager: (process: Int, connection: ConnectionID)?
 
     init(_ simulation: Simulation) {
@@ -26,12 +26,12 @@ final class SimulatedSites {
         osds = (0..<4).map { SimulatedOSD(self, number: $0, site: Int($0) / 2) }
     }
 
-    func start() { beat() }
+    func start() { heartbeat() }
     func stop() { isStopped = true }
 
     /// Whether two sites can reach each other, judging by the link between their first monitors.
     func isLinked(_ one: Int, _ other: Int) -> Bool {
-        one == other || !simulation.network.isShut(Self.hosts[one].lowerBound, Self.hosts[other].lowerBound)
+        one == other || !simulation.network.isBlocked(Self.hosts[one].lowerBound, Self.hosts[other].lowerBound)
     }
 
     /// The monitor that OSDs of a site talk to.
@@ -49,14 +49,14 @@ final class SimulatedSites {
     /// The leader's osdmap.
     var map: OSDMap? { leader?.monitor.service(OSDMapService.self).map }
 
-    private func beat() {
+    private func heartbeat() {
         guard !isStopped else { return }
         let now = simulation.now
         writeData(at: now)
-        for osd in osds { osd.beat(at: now) }
-        beats += 1
-        if beats % 3 == 0 { reportDigest() }
-        simulation.schedule(at: now + 2_000_000_000) { [weak self] in self?.beat() }
+        for osd in osds { osd.heartbeat(at: now) }
+        heartbeats += 1
+        if heartbeats % 3 == 0 { reportDigest() }
+        simulation.schedule(at: now + 2_000_000_000) { [weak self] in self?.heartbeat() }
     }
 
     // MARK: Data
@@ -78,7 +78,7 @@ final class SimulatedSites {
         let linked = up.allSatisfy { one in up.allSatisfy { isLinked(one.site, $0.site) } }
         guard linked, up.allSatisfy(\.isRunning), Self.serves(pool, up, map) else { return }
         guard up.contains(where: { !$0.isStale }) else {
-            return simulation.judge.accuse(
+            return simulation.checker.report(
                 .newestData,
                 "OSDs \(up.map(\.number)) serve in epoch \(map.epoch), and lack what others wrote")
         }

@@ -50,7 +50,7 @@ extension Simulation {
         guard host.hasLostStore, let monmap = host.savedMonMap else { return }
         if host.corruption != nil { (host.keptStore, host.corruption) = (host.disk.copy(), nil) }
         host.isRebuilding = true
-        judge.forgetNumbers(of: host)
+        checker.forgetNumbers(of: host)
         host.disk.wipe()
         host.disk.apply(Monitor.storeToRebuild(monmap), sync: true)
     }

@@ -28,19 +28,19 @@ extension Simulation {
         }
         let lost = simulation.seconds
         simulation.isTracing = show != nil
-        let newest = simulation.judge.newestCommitted
+        let newest = simulation.checker.newestCommitted
         switch loss {
         case .death: simulation.takeDown(host)
         case .hang: host.pausedUntil = simulation.now + 120_000_000_000
         case .cut:
             for other in simulation.hosts where other !== host {
-                simulation.network.shut(host.index, other.index)
-                simulation.network.shut(other.index, host.index)
+                simulation.network.block(host.index, other.index)
+                simulation.network.block(other.index, host.index)
             }
         }
-        simulation.run(seconds: 60) { simulation.judge.newestCommitted > newest + 1 }
+        simulation.run(seconds: 60) { simulation.checker.newestCommitted > newest + 1 }
         if let show { for line in simulation.traceLines(in: 0...1e9) { show(line) } }
         if let violation = simulation.violation { throw violation }
-        return Double(simulation.judge.lastCommitTime) / 1e9 - lost
+        return Double(simulation.checker.lastCommitTime) / 1e9 - lost
     }
 }

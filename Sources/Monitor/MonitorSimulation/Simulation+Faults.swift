@@ -6,11 +6,11 @@ import SeededRandom
 
 /// Injecting faults, and ending them.
 extension Simulation {
-    func carryOut(_ fault: PlannedFault) {
-        guard !isMended, !isBusyRecovering else { return }
+    func inject(_ fault: PlannedFault) {
+        guard !haveFaultsEnded, !isBusyRecovering else { return }
         let host = hosts[fault.host]
         let other = hosts[fault.other % hosts.count]
-        note(.fault(fault.words(names)))
+        note(.fault(fault.summary(names)))
         switch fault.kind {
         case .crash:
             restartAfter[host.index] = fault.span
@@ -26,7 +26,7 @@ extension Simulation {
             later(fault.span) { $0.network.openAll() }
         case .oneWay:
             network.keepsStuck = fault.amount % 2 == 0
-            network.shut(host.index, other.index)
+            network.block(host.index, other.index)
             later(fault.span) { $0.network.openAll() }
         case .flap: flap(host, other, until: now + fault.span)
         case .pause: host.pausedUntil = max(host.pausedUntil, now + fault.span)
@@ -52,17 +52,17 @@ extension Simulation {
             crash(host)
             // A new cluster takes its release from its first monitors, so programs change only after the
             // first commit.
-            if host.process == nil, judge.newestCommitted > 0 { install(fault.amount, on: host) }
+            if host.process == nil, checker.newestCommitted > 0 { install(fault.amount, on: host) }
         case .crashAgain:
             restartAfter[host.index] = fault.span
             crash(host)
-            troubleAtWrite(of: host, fault)
+            interruptAtWrite(of: host, fault)
         }
     }
 
     private func later(_ span: Int64, _ action: @escaping (Simulation) -> Void) {
         schedule(at: now + span) { [unowned self] in
-            guard !isMended else { return }
+            guard !haveFaultsEnded else { return }
             action(self)
         }
     }
@@ -76,7 +76,7 @@ extension Simulation {
     }
 
     /// Plans a crash or pause during a restarted monitor's first writes, which may belong to a store sync.
-    private func troubleAtWrite(of host: SimulatedHost, _ fault: PlannedFault) {
+    private func interruptAtWrite(of host: SimulatedHost, _ fault: PlannedFault) {
         let write = fault.amount / 4 % 60 + 1
         if fault.amount % 4 < 2 {
             deathAtWrite[host.index] = (write, fault.amount % 2 == 0)
@@ -88,15 +88,15 @@ extension Simulation {
     private func split(_ side: Int) {
         for one in hosts.indices {
             for other in hosts.indices where one != other && side >> one & 1 != side >> other & 1 {
-                network.shut(one, other)
+                network.block(one, other)
             }
         }
     }
 
     private func flap(_ one: SimulatedHost, _ other: SimulatedHost, until end: Int64) {
-        guard now < end, one !== other, !isMended else { return network.openAll() }
-        network.shut(one.index, other.index)
-        network.shut(other.index, one.index)
+        guard now < end, one !== other, !haveFaultsEnded else { return network.openAll() }
+        network.block(one.index, other.index)
+        network.block(other.index, one.index)
         let pause = Int64.random(in: 10_000_000...1_500_000_000, using: &random)
         later(pause) { $0.network.openAll() }
         later(pause * 2) { $0.flap(one, other, until: end) }
@@ -106,7 +106,7 @@ extension Simulation {
     /// because a committed value may no longer be on a majority of disks.
     private var isBusyRecovering: Bool {
         guard let index = recovering else { return false }
-        if isWhole, hosts[index].process?.monitor.isInQuorum == true { recovering = nil }
+        if hasFullQuorum, hosts[index].process?.monitor.isInQuorum == true { recovering = nil }
         return recovering != nil
     }
 
@@ -146,7 +146,7 @@ extension Simulation {
         takeDown(host)
         (host.isRetired, host.isRebuilding, host.corruption) = (false, false, nil)
         host.program = .own
-        judge.forgetNumbers(of: host)
+        checker.forgetNumbers(of: host)
         host.disk.wipe()
         host.disk.apply(fresh, sync: true)
         start(host)
@@ -154,7 +154,7 @@ extension Simulation {
 
     /// Recreates a joining monitor with the current monmap, as an operator would, if all the members that it
     /// knew have left.
-    func introduceStrangers() {
+    func recreateOrphanedMonitors() {
         guard let members = newestMap else { return }
         for host in hosts {
             guard let monitor = host.process?.monitor, !members.contains(host.name) else { continue }
@@ -163,7 +163,7 @@ extension Simulation {
     }
 
     private func loseDisk(of host: SimulatedHost, _ fault: PlannedFault) {
-        guard isWhole, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else { return }
+        guard hasFullQuorum, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else { return }
         if fault.kind == .oldStore, oldDisks[host.index] == nil {
             // The first such fault on a host only saves the snapshot that later ones restore.
             oldDisks[host.index] = host.disk.copy()
@@ -172,20 +172,20 @@ extension Simulation {
         recovering = host.index
         (deathAtWrite, pauseAtWrite) = ([:], [:])
         takeDown(host)
-        judge.forgetNumbers(of: host)
+        checker.forgetNumbers(of: host)
         if fault.kind == .oldStore, let old = oldDisks[host.index] {
             host.disk.restore(old)
         } else {
             host.disk.wipe()
             if let fresh = try? mkfs(newestMap, on: host) { host.disk.apply(fresh, sync: true) }
         }
-        if fault.amount % 3 == 0 { troubleAtWrite(of: host, fault) }
+        if fault.amount % 3 == 0 { interruptAtWrite(of: host, fault) }
         schedule(at: now + fault.span) { [unowned self] in start(host) }
     }
 
     /// Ends all faults.
-    func mend() {
-        isMended = true
+    func endFaults() {
+        haveFaultsEnded = true
         note(.fault("all faults end"))
         network.openAll()
         (network.loss, network.duplication, network.reordering) = (0, 0, 0)

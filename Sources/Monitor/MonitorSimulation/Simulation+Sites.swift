@@ -19,35 +19,35 @@ extension Simulation {
         self.sites = sites
         for osd in sites.osds {
             let (number, site) = (osd.number, SimulatedSites.names[osd.site])
-            try order(#"{"prefix":"osd new","uuid":"\#(osd.uuid)"}"#)
-            try order(
+            try runCommand(#"{"prefix":"osd new","uuid":"\#(osd.uuid)"}"#)
+            try runCommand(
                 #"{"prefix":"osd crush add","id":\#(number),"weight":1.0,"#
                     + #""args":["root=default","datacenter=\#(site)","host=host\#(number)"]}"#)
         }
-        try order(
+        try runCommand(
             #"{"prefix":"osd crush rule create-replicated","name":"both","root":"default","type":"datacenter"}"#
         )
-        try order(#"{"prefix":"osd pool create","pool":"data","pg_num":8}"#)
-        try order(#"{"prefix":"mon set election_strategy","strategy":"connectivity"}"#)
+        try runCommand(#"{"prefix":"osd pool create","pool":"data","pg_num":8}"#)
+        try runCommand(#"{"prefix":"mon set election_strategy","strategy":"connectivity"}"#)
         for (host, site) in zip(hosts, ["west", "west", "east", "east", "third"]) {
-            try order(
+            try runCommand(
                 #"{"prefix":"mon set_location","name":"\#(host.name)","args":["datacenter=\#(site)"]}"#)
         }
         sites.start()
         // The PGs must be clean before stretch mode is enabled.
         run(seconds: 120) { sites.map?.upOSDCount == 4 && !sites.osds.contains(where: \.isStale) }
-        try order(
+        try runCommand(
             #"{"prefix":"mon enable_stretch_mode","tiebreaker_mon":"e","new_crush_rule":"both","#
                 + #""dividing_bucket":"datacenter"}"#, isDone: { $0.stretchModeEnabled })
-        run(seconds: 60) { self.isWhole && sites.map?.stretchModeEnabled == true }
+        run(seconds: 60) { self.hasFullQuorum && sites.map?.stretchModeEnabled == true }
     }
 
     /// Sends the leader a command, and retries until it succeeds.
-    private func order(_ json: String, isDone: @escaping (MonMap) -> Bool = { _ in false }) throws {
+    private func runCommand(_ json: String, isDone: @escaping (MonMap) -> Bool = { _ in false }) throws {
         let arguments = try CommandArguments(json: [json])
         var last = "no leader"
         for _ in 0..<30 {
-            run(seconds: 30) { self.isWhole }
+            run(seconds: 30) { self.hasFullQuorum }
             guard let leader = hosts.compactMap(\.process).first(where: { $0.monitor.isLeader }) else {
                 continue
             }
@@ -80,8 +80,8 @@ extension Simulation {
         }
         for index in inside {
             for other in hosts.indices where !inside.contains(other) {
-                network.shut(index, other)
-                network.shut(other, index)
+                network.block(index, other)
+                network.block(other, index)
             }
         }
     }
@@ -111,36 +111,36 @@ extension Simulation {
                 run(seconds: Double.random(in: 0...30, using: &random))
             } else {
                 run(seconds: 90) {
-                    sites.lastWrite > lost + 5_000_000_000 && self.judge.lastWriteTime > sites.lastWrite
+                    sites.lastWrite > lost + 5_000_000_000 && self.checker.lastWriteTime > sites.lastWrite
                 }
-                guard sites.lastWrite > lost + 5_000_000_000, judge.lastWriteTime > lost + 5_000_000_000
+                guard sites.lastWrite > lost + 5_000_000_000, checker.lastWriteTime > lost + 5_000_000_000
                 else {
-                    judge.accuse(
+                    checker.report(
                         .siteLost, "no write for 90 s without \(SimulatedSites.names[site]): \(sites.text)")
                     break
                 }
                 times.withoutWrites.append(Double(now - lost) / 1e9)
-                troubleTheRest(besides: site)
+                disturbSurvivor(besides: site)
                 run(seconds: Double.random(in: 0...60, using: &random))
             }
             returnSites()
             let back = now
             run(seconds: 240) { self.isHealthy }
-            if !isHealthy { judge.accuse(.siteBack, "not healthy after 240 s: \(sites.text)") }
+            if !isHealthy { checker.report(.siteBack, "not healthy after 240 s: \(sites.text)") }
             times.untilHealthy.append(Double(now - back) / 1e9)
         }
-        if violation == nil { _ = judgeEnd() }
+        if violation == nil { _ = finishAndCheck() }
         return times
     }
 
     private var isHealthy: Bool {
-        guard isWhole, let sites, let map = sites.map, map.upOSDCount == 4 else { return false }
+        guard hasFullQuorum, let sites, let map = sites.map, map.upOSDCount == 4 else { return false }
         return map.degradedStretchMode == 0 && !sites.osds.contains(where: \.isStale)
             && hosts.allSatisfy { $0.process?.monitor.monmap.stretchMarkedDownMonitors.isEmpty ?? false }
     }
 
     /// May crash or pause one of the surviving monitors, or shift its clock.
-    private func troubleTheRest(besides site: Int) {
+    private func disturbSurvivor(besides site: Int) {
         let others = hosts.filter { !SimulatedSites.hosts[site].contains($0.index) }
         guard let host = others.randomElement(using: &random) else { return }
         switch Int.random(in: 0..<4, using: &random) {

@@ -18,7 +18,7 @@ extension Simulation {
 
     /// The release that the cluster needs of its monitors.
     public var level: CephRelease {
-        hosts.compactMap { $0.process?.monitor.level }.max() ?? judge.level
+        hosts.compactMap { $0.process?.monitor.level }.max() ?? checker.level
     }
 
     /// Installs another program on a host that is down. Like an operator, it chooses no release below the
@@ -46,13 +46,13 @@ extension Simulation {
     }
 }
 
-extension Judge {
+extension InvariantChecker {
     /// Checks that the cluster's release never falls, and never exceeds what a quorum member supports.
-    func judgeLevel(of monitor: Monitor) {
+    func checkRelease(of monitor: Monitor) {
         let found = monitor.level
         if monitor.monmap.epoch > levelEpoch {
             if found < level {
-                accuse(.level, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(level)")
+                report(.level, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(level)")
             }
             (levelEpoch, level) = (monitor.monmap.epoch, found)
         }
@@ -60,17 +60,17 @@ extension Judge {
             // A monitor that was restarted with another program may be listed although it has not rejoined
             // yet.
             if host.process?.monitor.isInQuorum == true, host.program.newest < found {
-                accuse(
+                report(
                     .level, "the cluster is at \(found), and mon.\(host.name) knows \(host.program.newest)")
             }
         }
     }
 
     /// Checks that, with all monitors up, the cluster has reached the release of its oldest ceph-mon.
-    func judgeFinalLevel() {
+    func checkFinalRelease() {
         let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest)
             .min()
         guard let oldest, level != oldest else { return }
-        accuse(.level, "the cluster stays at \(level), and the oldest of Ceph's monitors is of \(oldest)")
+        report(.level, "the cluster stays at \(level), and the oldest of Ceph's monitors is of \(oldest)")
     }
 }

@@ -8,12 +8,12 @@ extension Simulation {
         plan.thinkTime = 0
         let simulation = try Simulation(plan)
         simulation.startAll()
-        simulation.run(seconds: 10) { simulation.judge.newestCommitted > 20 }
+        simulation.run(seconds: 10) { simulation.checker.newestCommitted > 20 }
         simulation.isTracing = true
-        let first = simulation.judge.newestCommitted
+        let first = simulation.checker.newestCommitted
         simulation.run(seconds: 0.5)
         if let violation = simulation.violation { throw violation }
-        guard simulation.judge.newestCommitted > first + 50 else {
+        guard simulation.checker.newestCommitted > first + 50 else {
             throw Violation(invariant: .progress, text: "there were pauses", time: simulation.seconds)
         }
         return simulation.longestWait

@@ -6,6 +6,16 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 
+/// The error for a plan with injected bugs in a build that does not contain them.
+public struct FaultInjectionUnavailable: Error, CustomStringConvertible {
+    public init() {}
+
+    public var description: String {
+        "cannot inject bugs: this build does not contain them; use a debug build, or build with "
+            + "`SWIFT_CEPH_MON_FAULTS=1 swift build -c release --product monsim`"
+    }
+}
+
 /// A cluster of monitors in virtual time, with clients, injected faults and an invariant checker.
 public final class Simulation {
     public let plan: SimulationPlan
@@ -17,7 +27,7 @@ public final class Simulation {
     private var serial = 0
     private(set) var clients: [SimulatedClient] = []
     private(set) var network: Network!
-    private(set) var judge: Judge!
+    private(set) var checker: InvariantChecker!
     let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: 0xfedc_ba98_7654_3210)
     private var hash = TraceHash()
     private var lastStates: [MonitorState?] = []
@@ -37,15 +47,16 @@ public final class Simulation {
     var oldDisks: [Int: SimulatedDisk.Copy] = [:]
     /// The host that has lost its disk. No other fault is injected until it has caught up.
     var recovering: Int?
-    var isMended = false
+    var haveFaultsEnded = false
     /// The OSDs and the manager of a stretch cluster.
     var sites: SimulatedSites?
 
     public init(_ plan: SimulationPlan) throws {
+        guard plan.faults.isEmpty || InjectedFault.isCompiledIn else { throw FaultInjectionUnavailable() }
         self.plan = plan
         random = SeededRandom(seed: plan.seed)
         network = Network(self)
-        judge = Judge(self)
+        checker = InvariantChecker(self)
         for index in 0..<plan.monitors { hosts.append(SimulatedHost(index: index)) }
         lastStates = hosts.map { _ in nil }
         network.loss = plan.loss
@@ -55,7 +66,7 @@ public final class Simulation {
         for host in hosts { host.disk.apply(try mkfs(on: host), sync: true) }
         chooseFirstPrograms()
         for number in 0..<plan.clients { clients.append(SimulatedClient(self, number)) }
-        for event in plan.events { schedule(at: event.time) { [unowned self] in carryOut(event) } }
+        for event in plan.events { schedule(at: event.time) { [unowned self] in inject(event) } }
     }
 
     /// Returns the contents of a new monitor's store.
@@ -81,9 +92,9 @@ public final class Simulation {
     /// Virtual seconds since the run began.
     public var seconds: Double { Double(now) / 1e9 }
     public var traceHash: UInt64 { hash.value }
-    public var violation: Violation? { judge.violation }
-    public var writes: Int { judge.writesDone }
-    public var reads: Int { judge.readsDone }
+    public var violation: Violation? { checker.violation }
+    public var writes: Int { checker.writesDone }
+    public var reads: Int { checker.readsDone }
     public var messages: Int { network.delivered }
     public var names: [String] { hosts.map(\.name) }
 
@@ -93,47 +104,47 @@ public final class Simulation {
     @discardableResult
     public func run(seconds: Double, until isDone: () -> Bool = { false }) -> Bool {
         let end = now + Int64(seconds * 1e9)
-        while judge.violation == nil, !isDone(), let action = time.next(until: end) {
+        while checker.violation == nil, !isDone(), let action = time.next(until: end) {
             action()
-            judge.countStep()
+            checker.countStep()
         }
-        return judge.violation == nil
+        return checker.violation == nil
     }
 
     /// Runs the whole plan: the faults, then a quiet period, then the final checks.
     public func runPlan() -> Violation? {
         startAll()
         run(seconds: Double(plan.span) / 1e9)
-        return violation ?? judgeEnd()
+        return violation ?? finishAndCheck()
     }
 
     /// Ends all faults, waits for the cluster to recover, and checks its final state.
-    func judgeEnd() -> Violation? {
-        mend()
+    func finishAndCheck() -> Violation? {
+        endFaults()
         let quiet = now
-        run(seconds: 60) { self.judge.lastWriteTime > quiet + 2_000_000_000 && self.isWhole }
+        run(seconds: 60) { self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum }
         guard violation == nil else { return violation }
-        if judge.lastWriteTime <= quiet, !clients.isEmpty {
-            judge.accuse(.progress, "no write within 60 s of quiet: \(stateText)")
+        if checker.lastWriteTime <= quiet, !clients.isEmpty {
+            checker.report(.progress, "no write within 60 s of quiet: \(stateText)")
             return violation
         }
         // A monitor whose sync provider fell silent waits for `mon_sync_timeout`, a minute, before it tries
         // another.
-        for _ in 0..<30 where violation == nil && !isWhole {
-            introduceStrangers()
+        for _ in 0..<30 where violation == nil && !hasFullQuorum {
+            recreateOrphanedMonitors()
             upgradeExcluded()
-            run(seconds: 1) { self.isWhole }
+            run(seconds: 1) { self.hasFullQuorum }
         }
         guard violation == nil else { return violation }
-        if !isWhole {
-            judge.accuse(.progress, "no quorum of all within 90 s of quiet: \(stateText)")
+        if !hasFullQuorum {
+            checker.report(.progress, "no quorum of all within 90 s of quiet: \(stateText)")
             return violation
         }
         for client in clients { client.stop() }
         sites?.stop()
         run(seconds: 25)
-        if violation == nil { judge.judgeFinalLevel() }
-        if violation == nil { judge.compareStores() }
+        if violation == nil { checker.checkFinalRelease() }
+        if violation == nil { checker.compareStores() }
         return violation
     }
 
@@ -150,7 +161,7 @@ public final class Simulation {
     }
 
     /// Whether all monitors that were not removed are in one quorum.
-    var isWhole: Bool {
+    var hasFullQuorum: Bool {
         let staying = hosts.filter { !$0.isRetired }
         guard let leader = staying.compactMap(\.process).first(where: { $0.monitor.isLeader }) else {
             return false
@@ -178,7 +189,7 @@ public final class Simulation {
         do {
             try process.boot()
         } catch {
-            judge.accuse(.stability, "mon.\(host.name) does not start: \(error)")
+            checker.report(.stability, "mon.\(host.name) does not start: \(error)")
         }
     }
 
@@ -240,7 +251,7 @@ public final class Simulation {
         if host.program.newest < level {
             return schedule(at: now + 1_000_000_000) { [weak self] in self?.upgrade(host) }
         }
-        judge.accuse(.stability, "mon.\(host.name): \(reason)")
+        checker.report(.stability, "mon.\(host.name): \(reason)")
     }
 
     /// For scripts: makes the host crash at its `number`th write from now, and stay down.
@@ -252,7 +263,7 @@ public final class Simulation {
     /// For scripts: replaces the host's disk with a new store from `mkfs`.
     func replaceDisk(of host: SimulatedHost) throws {
         takeDown(host)
-        judge.forgetNumbers(of: host)
+        checker.forgetNumbers(of: host)
         host.disk.wipe()
         host.disk.apply(try mkfs(on: host), sync: true)
     }
@@ -277,7 +288,7 @@ public final class Simulation {
 
     func checkState(of process: SimulatedProcess) {
         guard process.isAlive else { return }
-        judge.look(at: process)
+        checker.checkState(at: process)
         guard isTracing else { return }
         let state = MonitorState(process.monitor)
         guard lastStates[process.host.index] != state else { return }
@@ -293,7 +304,7 @@ public final class Simulation {
             if let paxos = message as? MMonPaxos {
                 hash.add(UInt64(paxos.op.rawValue) << 32 | paxos.lastCommitted)
             }
-        case .sent(let from, _, let message): judge.hears(message, from: from)
+        case .sent(let from, _, let message): checker.checkMessage(message, from: from)
         case .crashed(let host), .started(let host): hash.add(UInt64(bitPattern: now) ^ UInt64(host))
         default: break
         }
@@ -313,7 +324,7 @@ public final class Simulation {
                 type: message.body.messageType, version: version.version, compatible: version.compatible,
                 front: front, data: message.body.data)
         else {
-            judge.accuse(.stability, "\(message.body) cannot be decoded")
+            checker.report(.stability, "\(message.body) cannot be decoded")
             return message
         }
         var copy = message

@@ -4,12 +4,12 @@ extension SimulationPlan {
     ///
     /// Removes halves of the faults, then quarters, and so on, as long as the remaining plan still fails.
     public func shrunk() throws -> SimulationPlan? {
-        guard try isBroken() else { return nil }
+        guard try violatesInvariant() else { return nil }
         var best = self
         for (keyPath, value) in [(\SimulationPlan.loss, 0), (\.duplication, 0), (\.reordering, 0)] {
             var simpler = best
             simpler[keyPath: keyPath] = value
-            if try simpler.isBroken() { best = simpler }
+            if try simpler.violatesInvariant() { best = simpler }
         }
         var size = max(1, best.events.count / 2)
         while true {
@@ -17,12 +17,12 @@ extension SimulationPlan {
             while start < best.events.count {
                 var smaller = best
                 smaller.events.removeSubrange(start..<min(start + size, best.events.count))
-                if try smaller.isBroken() { best = smaller } else { start += size }
+                if try smaller.violatesInvariant() { best = smaller } else { start += size }
             }
             guard size > 1 else { return best }
             size /= 2
         }
     }
 
-    private func isBroken() throws -> Bool { try Simulation(self).runPlan() != nil }
+    private func violatesInvariant() throws -> Bool { try Simulation(self).runPlan() != nil }
 }

@@ -51,7 +51,7 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
 }
 
 /// Everything that a run depends on: the same plan gives the same run.
-public struct SimulationPlan: Sendable {
+public struct SimulationPlan {
     public var seed: UInt64
     public var monitors: Int
     /// The nanoseconds during which faults are injected. Afterwards all faults end and the final state is
@@ -60,7 +60,8 @@ public struct SimulationPlan: Sendable {
     public var clients: Int
     /// A client's longest pause between requests, in nanoseconds.
     public var thinkTime: Int64 = 400_000_000
-    public var tunables = MonitorTunables()
+    /// The settings of all monitors. Copies of a plan share this object.
+    public let tunables = MonitorTunables()
     public var events: [PlannedFault] = []
     /// The rates of message loss, duplication and reordering, in parts per million.
     public var loss = 0
@@ -68,12 +69,12 @@ public struct SimulationPlan: Sendable {
     public var reordering = 0
     public var slowestMessage: Int64 = 1_000_000
     /// The bugs that are injected into every monitor.
-    public var faults: Set<PlantedFault> = []
-    /// New monitors know the others' addresses, not their names.
+    public var faults: Set<InjectedFault> = []
+    /// Whether new monitors know only the others' addresses, and not their names.
     public var knowsAddressesOnly = false
     /// Whether a monitor's own invariant checks fail the run. Otherwise an injected bug is allowed to take
     /// effect.
-    public var heedsRules = true
+    public var enforcesMonitorInvariants = true
 
     /// A run without faults.
     public init(seed: UInt64, monitors: Int = 3, seconds: Int = 120, clients: Int = 3) {

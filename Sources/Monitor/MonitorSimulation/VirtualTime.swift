@@ -1,6 +1,6 @@
 import HeapModule
 
-/// Events in the order of virtual time; those of one moment in the order in which they were scheduled.
+/// A queue of events, ordered by virtual time. Simultaneous events keep the order in which they were scheduled.
 struct VirtualTime {
     private struct Event: Comparable {
         let time: Int64

@@ -90,7 +90,7 @@ package struct ClusterPicture {
                     if let skew = skews[Int32(clamping: rank)] { fields.float("skew", skew) }
                     if let latency = latencies[Int32(clamping: rank)] { fields.float("latency", latency) }
                     guard !isMember else { return }
-                    if let answer = monitor.answer(of: name) {
+                    if let answer = monitor.probeResult(of: name) {
                         fields.string("absence", answer.text)
                         fields.bool("silent", answer.isNone)
                         fields.bool("hasQuorum", answer == .hasQuorum)
@@ -121,7 +121,7 @@ package struct ClusterPicture {
     }
 }
 
-extension ProbeAnswer {
+extension ProbeResult {
     fileprivate var isNone: Bool {
         if case .unreachable = self { true } else { false }
     }

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The program as people use it.
+/// Runs the `monsim` program.
 @Suite struct MonsimTests {
     @Test(arguments: [["17"], ["18", "--faults", "power-cut,crash-again"]])
     func `two processes show the same run, byte for byte`(_ arguments: [String]) throws {

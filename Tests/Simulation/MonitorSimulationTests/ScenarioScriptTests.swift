@@ -3,11 +3,11 @@ import MonitorSimulation
 import Testing
 
 @Suite struct ScenarioScriptTests {
-    private static let folder = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
+    private static let directory = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
         .appendingPathComponent("Scripts")
 
     static let names: [String] = {
-        let found = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
+        let found = try? FileManager.default.contentsOfDirectory(atPath: directory.path)
         return (found ?? []).filter { $0.hasSuffix(".txt") }.sorted()
     }()
 
@@ -15,9 +15,9 @@ import Testing
         #expect(Self.names.count >= 15)
     }
 
-    /// REWRITE_SCRIPTS=1 puts what happens into the scripts, to be read before it is committed.
-    @Test(arguments: names) func `a story goes as its script says`(_ name: String) throws {
-        let url = Self.folder.appendingPathComponent(name)
+    /// REWRITE_SCRIPTS=1 replaces the expected output with the actual output. Review the result before committing it.
+    @Test(arguments: names) func `a script produces its expected output`(_ name: String) throws {
+        let url = Self.directory.appendingPathComponent(name)
         let script = ScenarioScript(try String(contentsOf: url, encoding: .utf8))
         let outputs = try script.run()
         if ProcessInfo.processInfo.environment["REWRITE_SCRIPTS"] == "1" {

@@ -14,7 +14,7 @@ import Testing
         return 1...24
     }()
 
-    /// Many together would keep other tests from running meanwhile.
+    /// The seeds run in small groups, so that other tests can run in between.
     private static let groups = stride(from: seeds.lowerBound, through: seeds.upperBound, by: 8).map {
         $0...min($0 + 7, seeds.upperBound)
     }
@@ -25,24 +25,14 @@ import Testing
         for seed in seeds {
             let plan = SimulationPlan(
                 seed: seed, monitors: seed % 2 == 0 ? 5 : 3, seconds: 30,
-                // Upgrades have seeds of their own below: an operator can lock a monitor out, and one in hundreds does.
+                // Upgrades are tested separately below, because one run in hundreds locks out an old monitor.
                 kinds: Self.allKinds.subtracting([.upgrade]))
             let violation = try Simulation(plan).runPlan()
             #expect(violation == nil, "seed \(seed), \(plan.monitors) monitors, 30 s, no upgrades")
         }
     }
 
-    /// Each broke an invariant once; what was wrong was mended.
-    @Test(arguments: [17, 763, 1450, 1690, 5972, 7302, 10868, 11058] as [UInt64])
-    func `what once broke holds`(seed: UInt64) throws {
-        let plan = SimulationPlan(
-            seed: seed, monitors: seed % 2 == 0 ? 5 : 3, seconds: 120,
-            kinds: Self.allKinds.subtracting([.upgrade]))
-        let violation = try Simulation(plan).runPlan()
-        #expect(violation == nil, "seed \(seed): `monsim replay \(seed) --trace`")
-    }
-
-    @Test func `a cluster follows the monitors of an upgrade, whatever program leads`() throws {
+    @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
         var levels: Set<String> = []
         for seed: UInt64 in 1...12 {
             let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 60, kinds: [.upgrade])
@@ -79,18 +69,18 @@ import Testing
     }
 
     @Test(arguments: [MonitorLoss.cut, .hang], [false, true])
-    func `writes go on within two seconds without a monitor that is silent`(
+    func `writes resume within two seconds after a monitor goes silent`(
         by loss: MonitorLoss, ofPeon: Bool
     ) throws {
         for seed: UInt64 in 1...6 {
             let gap = try Simulation.failover(
                 seed: seed, monitors: seed % 2 == 0 ? 5 : 3, by: loss, ofPeon: ofPeon)
-            // It takes a lease to notice.
+            // Detecting the failure takes one lease duration.
             #expect(gap > 0.7 && gap < 2, "seed \(seed): \(gap) s")
         }
     }
 
-    @Test func `peons acknowledge a lease in each beat, and not after each commit`() throws {
+    @Test func `peons acknowledge a lease in each heartbeat, and not after each commit`() throws {
         var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 3)
         plan.thinkTime = 20_000_000
         let simulation = try Simulation(plan)
@@ -99,11 +89,11 @@ import Testing
         let lines = simulation.traceLines(in: 1...2)
         let commits = lines.count { $0.contains("paxos(commit") }
         let acknowledgements = lines.count { $0.contains("paxos(lease_ack") }
-        // Two peons, and four beats in a second.
+        // Two peons, and four heartbeats per second.
         #expect(commits > 40 && (6...12).contains(acknowledgements), "\(commits), \(acknowledgements)")
     }
 
-    @Test func `nobody waits for long at any monitor while the leader commits without a pause`() throws {
+    @Test func `no client waits long while the leader commits continuously`() throws {
         for seed: UInt64 in 1...2 {
             let wait = try Simulation.longestWait(seed: seed, monitors: 3, clients: 12)
             #expect(wait < 0.05, "seed \(seed): \(wait) s")

@@ -66,16 +66,16 @@ import Testing
         }
         let who = "from='admin socket' entity='admin socket'"
         let question = CommandArguments(prefix: "sessions", ["format": "json"])
-        monitor.auditTold(question, .dispatch)
+        monitor.auditTell(question, .dispatch)
         try environment.advance(by: .seconds(2))
         #expect(lines().isEmpty)
         try environment.advance(by: .seconds(5))
         #expect(lines() == ["[DBG] \(who) cmd='sessions' args=[json]: dispatch"])
 
         let change = CommandArguments(prefix: "sync_force", ["yes_i_really_mean_it": .bool(true)])
-        monitor.auditTold(question, .finished)
-        monitor.auditTold(change, .finished)
-        monitor.auditTold(CommandArguments(prefix: "version"), .dispatch)
+        monitor.auditTell(question, .finished)
+        monitor.auditTell(change, .finished)
+        monitor.auditTell(CommandArguments(prefix: "version"), .dispatch)
         try environment.advance(by: .seconds(2))
         #expect(
             lines().dropFirst() == [

@@ -57,8 +57,8 @@ import Testing
         for other in ["v1:10.0.0.2:3300/0", "v1:10.0.0.3:6789/0", "[v2:10.0.0.9:3300/0,v1:10.0.0.2:6789/0]"] {
             #expect(monitor.rank(of: try #require(EntityAddressVector(other))) == nil, "\(other)")
         }
-        monitor.peerAnswered(.waits, at: legacy)
-        #expect(monitor.answer(of: "b") == .waits)
+        monitor.record(.noQuorum, at: legacy)
+        #expect(monitor.probeResult(of: "b") == .noQuorum)
     }
 
     @Test func `who asks says its name, whatever the monitor is doing`() throws {

@@ -124,7 +124,7 @@ import Testing
                 MessageEnvelope(message, tid: 1, source: name), session: session, received: .zero)
             request.number = 7
             request.carriedOut = RequestMark(monitor: "a", number: 7, answer: nil)
-            return monitor.answerIfApplied(request)
+            return monitor.forwarder.answerIfApplied(request)
         }
         let fsid = monitor.monmap.fsid
         #expect(isAnswered(MMonCommand(fsid: fsid, command: [#"{"prefix":"osd set"}"#])))

@@ -214,13 +214,15 @@ import Testing
             let addresses = try #require(EntityAddressVector("[v2:127.0.0.1:\(port)/0]"))
             monitor.monmap.add(MonInfo(name: name, publicAddresses: addresses))
         }
-        let request = Request(MessageEnvelope(MMonGetMap(), tid: 5), session: client, received: .zero)
+        let request = Request(MessageEnvelope(MMonCommand(), tid: 5), session: client, received: .zero)
         monitor.state = .peon
-        monitor.leader = 1
-        monitor.electionEpoch = 6
-        monitor.routed[9] = RoutedRequest(request: request, epoch: 6)
+        let outcome = ElectionOutcome(leader: 1, quorum: [0, 1, 2], terms: monitor.quorumState.terms)
+        monitor.quorumState.form(outcome, at: environment.monotonicTime, leaderSince: .zero)
+        monitor.elector.epoch = 6
+        monitor.forwarder.forward(request)
+        let number = try #require(request.number)
         let ack = MMonCommandAck(resultString: "refused", command: [])
-        let route = MRoute(sessionMonTid: 9, message: EmbeddedMessage(MessageEnvelope(ack, tid: 5)))
+        let route = MRoute(sessionMonTid: number, message: EmbeddedMessage(MessageEnvelope(ack, tid: 5)))
         func answer(from rank: Int64) {
             let peer = Session(
                 connection: ConnectionID(UInt64(30 + rank)), name: EntityName(.mon, rank),
@@ -230,11 +232,11 @@ import Testing
             monitor.receive(MessageEnvelope(route), on: peer.connection)
         }
         answer(from: 2)
-        monitor.electionEpoch = 8
+        monitor.elector.epoch = 8
         answer(from: 1)
         #expect(!told(client).contains(.monCommandAck) && !request.isAnswered)
-        monitor.routed[9]?.epoch = 8
+        monitor.forwarder.forward(request)
         answer(from: 1)
-        #expect(told(client).contains(.monCommandAck) && monitor.routed.isEmpty)
+        #expect(told(client).contains(.monCommandAck) && request.isAnswered)
     }
 }

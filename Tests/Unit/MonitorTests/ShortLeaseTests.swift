@@ -8,14 +8,14 @@ import Testing
     @Test func `who is heard soon after it was taken for lost makes leases longer, and quiet shorter again`()
     {
         var lease = ShortLease()
-        lease.hears(1, at: .seconds(9), majority: 2)
+        lease.heard(from: 1, at: .seconds(9), majority: 2)
         #expect(lease.doublings(at: .seconds(9)) == 0)
         lease.miss([1, 2], at: .seconds(10))
-        lease.hears(1, at: .seconds(11), majority: 2)
-        lease.hears(1, at: .seconds(11), majority: 2)
+        lease.heard(from: 1, at: .seconds(11), majority: 2)
+        lease.heard(from: 1, at: .seconds(11), majority: 2)
         #expect(lease.doublings(at: .seconds(11)) == 1)
         // It was away.
-        lease.hears(2, at: .seconds(20), majority: 2)
+        lease.heard(from: 2, at: .seconds(20), majority: 2)
         #expect(lease.doublings(at: .seconds(70)) == 1)
         #expect(lease.doublings(at: .seconds(72)) == 0)
         lease.double(at: .seconds(100))
@@ -26,25 +26,25 @@ import Testing
     @Test func `Ceph's timers apply where one monitor after the other falls silent and comes back late`() {
         var lease = ShortLease()
         lease.miss([1, 2], at: .seconds(10))
-        lease.hears(1, at: .seconds(15), majority: 2)
-        lease.hears(2, at: .seconds(15), majority: 2)
+        lease.heard(from: 1, at: .seconds(15), majority: 2)
+        lease.heard(from: 2, at: .seconds(15), majority: 2)
         #expect(lease.doublings(at: .seconds(15)) == 0, "both were cut off")
         lease.miss([1], at: .seconds(60))
-        lease.hears(1, at: .seconds(65), majority: 2)
+        lease.heard(from: 1, at: .seconds(65), majority: 2)
         lease.miss([1], at: .seconds(70))
-        lease.hears(1, at: .seconds(75), majority: 2)
+        lease.heard(from: 1, at: .seconds(75), majority: 2)
         #expect(lease.doublings(at: .seconds(75)) == 0, "it is the only one")
         lease.miss([2], at: .seconds(76))
-        lease.hears(2, at: .seconds(80), majority: 2)
+        lease.heard(from: 2, at: .seconds(80), majority: 2)
         #expect(lease.doublings(at: .seconds(80)) == 4)
     }
 
     @Test func `leases are short only where all voters say that they know such ones`() {
-        func doublings(_ patience: UInt64..., program: String? = "swift-ceph-mon") -> Int? {
+        func doublings(_ offers: UInt64..., program: String? = "swift-ceph-mon") -> Int? {
             let metadata = program.map { [Monitor.programKey: $0] as CephMap } ?? [:]
-            let voters = patience.map {
+            let voters = offers.map {
                 Voter(
-                    features: .own, monFeatures: .supported, release: .reef, metadata: metadata, patience: $0)
+                    features: .own, monFeatures: .supported, release: .reef, metadata: metadata, shortLeaseOffer: $0)
             }
             return QuorumTerms(of: voters, at: .reef).leaseDoublings
         }

@@ -42,6 +42,9 @@ public struct CommandCall {
     /// Replies to a command whose handler returned `.later`. Only the first call has an effect.
     public func reply(_ answer: CommandReply) { monitor.reply(to: request, answer) }
 
+    /// Makes the command wait until this monitor is in a quorum.
+    func requireQuorum() throws(Retry) { if !monitor.isInQuorum { throw .whenInQuorum } }
+
     /// Whether the session's caps allow this command.
     func isAllowed(module: String, needs: CapPermissions) -> Bool {
         if session.caps.isUnlimited { return true }

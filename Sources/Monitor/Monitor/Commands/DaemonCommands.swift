@@ -3,27 +3,26 @@ import CephTypes
 import NIOCore
 
 /// Commands that list daemons, their hosts and their versions.
-extension Monitor {
-    private func countMonitors(by property: String, _ call: CommandCall) throws -> CommandReply {
-        let counts = try monMetadata().counts(of: property)
-        return CommandReply(output: .streamed(call.text { counts.dump(property, to: &$0) }))
-    }
+struct DaemonCommands: MonitorComponent {
+    let monitor: Monitor
 
-    static let daemonCommands: [Command] = [
+    private var inventory: DaemonInventory { DaemonInventory(monitor: monitor) }
+
+    static let all: [Command] = [
         .monitor("node ls") { monitor, call in
-            .reply(try monitor.listNodes(try call.arguments.string("type") ?? "all", call))
+            .reply(try Self(monitor: monitor).listNodes(try call.arguments.string("type") ?? "all", call))
         },
-        .monitor("mon metadata") { monitor, call in .reply(try monitor.monMetadata(call)) },
+        .monitor("mon metadata") { monitor, call in .reply(try Self(monitor: monitor).monMetadata(call)) },
         .monitor("mon count-metadata") { monitor, call in
             let property = try call.arguments.string("property") ?? ""
-            return .reply(try monitor.countMonitors(by: property, call))
+            return .reply(try Self(monitor: monitor).countMonitors(by: property, call))
         },
         .monitor("mon versions") {
-            monitor, call in .reply(try monitor.countMonitors(by: "ceph_version", call))
+            monitor, call in .reply(try Self(monitor: monitor).countMonitors(by: "ceph_version", call))
         },
         .monitor("versions") {
             monitor, call in
-            let kinds = try monitor.versionCounts()
+            let kinds = try Self(monitor: monitor).versionCounts()
             return .reply(
                 call.formatted(.jsonPretty) { formatter in
                     formatter.object("version") { section in
@@ -39,25 +38,30 @@ extension Monitor {
         },
     ]
 
-    /// Versions by kind of daemon, in Ceph's order, then those of the services that the manager reports.
+    private func countMonitors(by property: String, _ call: CommandCall) throws -> CommandReply {
+        let counts = try inventory.monitors().counts(of: property)
+        return CommandReply(output: .streamed(call.text { counts.dump(property, to: &$0) }))
+    }
+
+    /// Counts versions by daemon type, in Ceph's order, then those of the services that the manager reports.
     private func versionCounts() throws -> [(kind: String, counts: CephMap<String, Int>)] {
         let field = "ceph_version"
         let daemons = [
-            ("mon", try monMetadata()), ("mgr", try mgrMetadata()), ("osd", try osdMetadata(onlyUp: true)),
-            ("mds", try mdsMetadata()),
+            ("mon", try inventory.monitors()), ("mgr", try inventory.managers()), ("osd", try inventory.osds(onlyUp: true)),
+            ("mds", try inventory.mdsDaemons()),
         ].map { ($0.0, $0.1.counts(of: field)) }
-        let services = service(MgrStatService.self).serviceMap.extraServices
+        let services = monitor.service(MgrStatService.self).serviceMap.extraServices
         return daemons + services.map { ($0.key, $0.value.counts(of: field)) }
     }
 
     private func listNodes(_ type: String, _ call: CommandCall) throws -> CommandReply {
         var kinds: [(String, DaemonCensus)] = []
-        if type == "all" || type == "mon" { kinds.append(("mon", try monMetadata())) }
-        if type == "all" || type == "osd" { kinds.append(("osd", try osdMetadata(onlyUp: false))) }
+        if type == "all" || type == "mon" { kinds.append(("mon", try inventory.monitors())) }
+        if type == "all" || type == "osd" { kinds.append(("osd", try inventory.osds(onlyUp: false))) }
         // Ceph omits the MDS list until some MDS has reported its metadata.
-        let hasServers = try service(MDSMapService.self).hasStoredMetadata
-        if type == "all" && hasServers || type == "mds" { kinds.append(("mds", try mdsMetadata())) }
-        if type == "all" || type == "mgr" { kinds.append(("mgr", try mgrMetadata())) }
+        let hasMDS = try monitor.service(MDSMapService.self).hasStoredMetadata
+        if type == "all" && hasMDS || type == "mds" { kinds.append(("mds", try inventory.mdsDaemons())) }
+        if type == "all" || type == "mgr" { kinds.append(("mgr", try inventory.managers())) }
         func dump(to formatter: inout CephFormatter) {
             for (kind, census) in kinds { Self.dump(census, kind, to: &formatter) }
         }
@@ -81,7 +85,7 @@ extension Monitor {
     }
 
     private func monMetadata(_ call: CommandCall) throws -> CommandReply {
-        let known = try monMetadata().daemons
+        let known = try inventory.monitors().daemons
         func metadata(of name: String) -> DaemonMetadata? { known.first { $0.name == name }?.metadata }
         if let name = try call.arguments.string("id") {
             guard monmap.contains(name) else { throw CommandError(.noEntry, "requested mon not found") }

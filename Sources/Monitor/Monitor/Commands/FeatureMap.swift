@@ -74,24 +74,3 @@ extension CephFeatures {
         return able.first { $0.clientFeatures(at: level) == last } ?? .unknown
     }
 }
-
-extension Monitor {
-    /// The features of this monitor and of the clients and daemons connected to it.
-    var ownFeatureMap: FeatureMap {
-        var map = FeatureMap()
-        map.add(.mon, .all(of: level))
-        for session in sessions.values where session.name.type != .mon {
-            map.add(session.name.type, session.features)
-        }
-        return map
-    }
-
-    /// The sum of the feature maps of all quorum members, as last reported to the leader.
-    var combinedFeatureMap: FeatureMap {
-        paxos.peerFeatureMaps.values.reduce(into: ownFeatureMap) { sum, bytes in
-            if let map = try? CephDecoder.decode(FeatureMap.self, from: bytes, named: "feature_map") {
-                sum.add(map)
-            }
-        }
-    }
-}

@@ -3,8 +3,8 @@ import CephTypes
 import NIOCore
 
 /// Commands that concern a single monitor.
-extension Monitor {
-    static let maintenanceCommands: [Command] = [
+enum MaintenanceCommands {
+    static let all: [Command] = [
         .monitor("compact") { monitor, call in
             let began = monitor.environment.monotonicTime
             monitor.environment.compact(prefixes: nil) { error in

@@ -3,21 +3,23 @@ import CephTypes
 import NIOCore
 
 /// Commands about monitors that need no service.
-extension Monitor {
-    static let quorumCommands: [Command] = [
+struct QuorumCommands: MonitorComponent {
+    let monitor: Monitor
+
+    static let all: [Command] = [
         .monitor("quorum_status") { monitor, call in
-            try monitor.mustBeInQuorum()
+            try call.requireQuorum()
             return .reply(
-                CommandReply(output: .streamed(call.text(.json) { monitor.dumpQuorumStatus(to: &$0) })))
+                CommandReply(output: .streamed(call.text(.json) { StatusReport(monitor: monitor).dumpQuorumStatus(to: &$0) })))
         },
         .monitor("mon_status") { monitor, call in
             .reply(call.formatted(.jsonPretty) { monitor.dumpStatus(to: &$0) })
         },
         .monitor("mon ok-to-stop") { monitor, call in
-            .reply(try monitor.mayStop(try call.arguments.strings("ids")))
+            .reply(try Self(monitor: monitor).mayStop(try call.arguments.strings("ids")))
         },
         .monitor("mon ok-to-add-offline") { monitor, call in
-            guard monitor.quorum.count >= Monitor.majority(of: monitor.monmap.count + 1) else {
+            guard monitor.quorum.count >= majority(of: monitor.monmap.count + 1) else {
                 throw CommandError(
                     .busy, "adding a monitor may break quorum (until that monitor starts)")
             }
@@ -26,31 +28,28 @@ extension Monitor {
                     status: "adding another mon that is not yet online will not break quorum", text: ""))
         },
         .monitor("mon ok-to-rm") { monitor, call in
-            .reply(try monitor.mayRemove(try call.arguments.string("id")))
+            .reply(try Self(monitor: monitor).mayRemove(try call.arguments.string("id")))
         },
         .monitor("features") { monitor, call in
-            try monitor.mustBeInQuorum()
+            try call.requireQuorum()
             // Only the leader has the feature maps of all quorum members.
             guard monitor.isLeader || call.request.isLocal else { return .forward }
             return .reply(call.formatted(.jsonPretty) { $0.dump("features", monitor.combinedFeatureMap) })
         },
     ]
 
-    static func majority(of count: Int) -> Int { count / 2 + 1 }
-
-    /// Makes the calling command wait until this monitor is in a quorum.
-    func mustBeInQuorum() throws(Retry) { if !isInQuorum { throw .whenInQuorum } }
+    private static func majority(of count: Int) -> Int { count / 2 + 1 }
 
     private func mayStop(_ names: [String]) throws -> CommandReply {
         let unknown = names.filter { !monmap.contains($0) }
         // Since release 18, Ceph lists unknown monitors in the status text but still returns success.
-        guard level < .reef || unknown.isEmpty else {
+        guard monitor.level < .reef || unknown.isEmpty else {
             return CommandReply(
                 status: "invalid mon(s) specified: [\(unknown.joined(separator: ","))]", text: "")
         }
-        let left = CephSet(quorumNames.filter { !names.contains($0) }).joined(separator: ",")
+        let left = CephSet(monitor.quorumNames.filter { !names.contains($0) }).joined(separator: ",")
         let list = "[" + names.joined(separator: ",") + "]"
-        guard quorumNames.filter({ !names.contains($0) }).count >= Self.majority(of: monmap.count) else {
+        guard monitor.quorumNames.filter({ !names.contains($0) }).count >= Self.majority(of: monmap.count) else {
             throw CommandError(
                 .busy, "not enough monitors would be available (\(left)) after stopping mons \(list)")
         }
@@ -62,7 +61,7 @@ extension Monitor {
         guard let rank = monmap.rank(of: id) else {
             return CommandReply(status: "mon.\(id) does not exist", text: "")
         }
-        if quorum.contains(rank), quorum.count - 1 < Self.majority(of: monmap.count - 1) {
+        if monitor.quorum.contains(rank), monitor.quorum.count - 1 < Self.majority(of: monmap.count - 1) {
             throw CommandError(.busy, "removing mon.\(id) would break quorum")
         }
         return CommandReply(status: "safe to remove mon.\(id)", text: "")

@@ -4,8 +4,8 @@ import MonitorStore
 import NIOCore
 
 /// Commands that control this monitor's part in the quorum.
-extension Monitor {
-    static let quorumControlCommands: [Command] = [
+enum QuorumControlCommands {
+    static let all: [Command] = [
         .monitor("mon scrub") {
             monitor, call in
             guard monitor.isLeader else { return .forward }
@@ -26,7 +26,7 @@ extension Monitor {
                     "are you SURE? this will mean the monitor store will be erased the next time the monitor"
                         + " is restarted.  pass '--yes-i-really-mean-it' if you really do.")
             }
-            return monitor.forceSync(call)
+            return forceSync(of: monitor, call)
         },
         .monitor("quorum enter") { monitor, _ in
             monitor.enterQuorum()
@@ -39,13 +39,13 @@ extension Monitor {
     ]
 
     /// Marks the store so that this monitor syncs it from another monitor at its next start.
-    private func forceSync(_ call: CommandCall) -> RequestOutcome {
+    private static func forceSync(of monitor: Monitor, _ call: CommandCall) -> RequestOutcome {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.sync, "force_sync", version: 1)
-        transaction.put(MonitorKeys.sync, "latest_monmap", encodedMonMap)
-        environment.submit(transaction, sync: true) { [self] error in
-            turn {
-                if let error { fail("the store cannot be written: \(error)") }
+        transaction.put(MonitorKeys.sync, "latest_monmap", monitor.encodedMonMap)
+        monitor.environment.submit(transaction, sync: true) { error in
+            monitor.turn {
+                if let error { monitor.fail("the store cannot be written: \(error)") }
                 call.reply(
                     call.formatted(.jsonPretty) { formatter in
                         formatter.object("sync_force") { body in
@@ -56,32 +56,5 @@ extension Monitor {
             }
         }
         return .later
-    }
-
-    /// The peons' clock skews as the leader measured them, within an open object.
-    func dumpTimeSync(to formatter: inout CephFormatter) {
-        if !timeCheck.skews.isEmpty {
-            formatter.object("time_skew_status") { list in
-                for (rank, skew) in timeCheck.skews {
-                    guard let name = monmap.name(ofRank: Int(rank)) else { continue }
-                    list.object(name) { dumpSkew(skew, of: rank, to: &$0) }
-                }
-            }
-        }
-        formatter.object("timechecks") { checks in
-            checks.int("epoch", electionEpoch)
-            checks.int("round", timeCheck.round)
-            checks.string("round_status", timeCheck.round % 2 == 1 ? "on-going" : "finished")
-        }
-    }
-
-    private func dumpSkew(_ skew: Double, of rank: Int32, to formatter: inout CephFormatter) {
-        formatter.float("skew", skew)
-        formatter.float("latency", timeCheck.latencies[rank] ?? 0)
-        guard let complaint = timeCheck.complaint(about: skew) else {
-            return formatter.stream("health", HealthStatus.ok)
-        }
-        formatter.stream("health", HealthStatus.warning)
-        formatter.stream("details", complaint)
     }
 }

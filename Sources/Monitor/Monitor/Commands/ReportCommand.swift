@@ -4,16 +4,18 @@ import MonitorStore
 import NIOCore
 
 /// `ceph report`: the state of the whole cluster in one document, for remote support.
-extension Monitor {
-    static let reportCommands: [Command] = [
+struct ReportCommand: MonitorComponent {
+    let monitor: Monitor
+
+    static let all: [Command] = [
         .monitor("report") { monitor, call in
-            try monitor.mustBeInQuorum()
+            try call.requireQuorum()
             // Only the leader knows which osdmap epochs the OSDs have.
             guard monitor.isLeader else { return .forward }
             let tags = try call.arguments.strings("tags")
-            let fingerprint = try monitor.fingerprint()
+            let fingerprint = try MonitorMetadataStore(monitor: monitor).fingerprint()
             let form = AnswerForm(style: call.style ?? .jsonPretty, level: call.level)
-            let write = monitor.reportParts(tags, fingerprint).writer(named: "report", form)
+            let write = Self(monitor: monitor).parts(tags, fingerprint).writer(named: "report", form)
             monitor.environment.compute {
                 let text = write()
                 let checksum = CRC32C.checksum(text, seed: reportSeed)
@@ -29,22 +31,22 @@ extension Monitor {
     /// Ceph seeds the report's checksum with the monitors' old port.
     private static let reportSeed: UInt32 = 6789
 
-    private func reportParts(_ tags: [String], _ fingerprint: CephUUID) -> [DocumentPart] {
-        var parts: [DocumentPart] = [.small { self.dumpReportHead(tags, fingerprint, to: &$0) }]
+    private func parts(_ tags: [String], _ fingerprint: CephUUID) -> [DocumentPart] {
+        var parts: [DocumentPart] = [.small { dumpReportHead(tags, fingerprint, to: &$0) }]
         let order: [any PaxosService] = [
-            service(MonMapService.self), service(OSDMapService.self), service(MDSMapService.self),
-            service(AuthService.self), service(MgrStatService.self), service(LogService.self),
+            monitor.service(MonMapService.self), monitor.service(OSDMapService.self), monitor.service(MDSMapService.self),
+            monitor.service(AuthService.self), monitor.service(MgrStatService.self), monitor.service(LogService.self),
         ]
         for service in order {
             parts += service.reportParts()
-            guard level >= .reef, service is MgrStatService || service is LogService else { continue }
+            guard monitor.level >= .reef, service is MgrStatService || service is LogService else { continue }
             parts.append(
                 .small {
                     $0.int("\(service.name)_first_committed", service.firstCommitted)
                     $0.int("\(service.name)_last_committed", service.lastCommitted)
                 })
         }
-        parts.append(.small { self.dumpPaxos(to: &$0) })
+        parts.append(.small { dumpPaxos(to: &$0) })
         return parts
     }
 
@@ -52,12 +54,12 @@ extension Monitor {
         _ tags: [String], _ fingerprint: CephUUID, to formatter: inout CephFormatter
     ) {
         formatter.stream("cluster_fingerprint", fingerprint)
-        formatter.string("version", version.short)
-        formatter.string("commit", version.commit)
+        formatter.string("version", monitor.version.short)
+        formatter.string("commit", monitor.version.commit)
         formatter.stream("timestamp", environment.now)
         // Ceph drops the last of several tags.
         formatter.string("tag", (tags.count > 1 ? tags.dropLast() : tags[...]).joined(separator: " "))
-        formatter.object("health") { service(HealthService.self).report.dump(to: &$0, withDetail: true) }
+        formatter.object("health") { monitor.service(HealthService.self).report.dump(to: &$0, withDetail: true) }
     }
 
     private func dumpPaxos(to formatter: inout CephFormatter) {

@@ -3,14 +3,14 @@ import CephTypes
 import NIOCore
 
 /// Queries about the whole cluster (`Monitor::handle_command`).
-extension Monitor {
-    static let statusCommands: [Command] = [
+enum StatusCommands {
+    static let all: [Command] = [
         .monitor("status") { monitor, call in
             guard let style = call.style else {
-                return .reply(CommandReply(output: .streamed(monitor.statusText(for: call.session))))
+                return .reply(CommandReply(output: .streamed(StatusReport(monitor: monitor).statusText(for: call.session))))
             }
             var formatter = CephFormatter(style, level: call.level)
-            monitor.dumpClusterStatus(for: call.session, to: &formatter)
+            StatusReport(monitor: monitor).dumpClusterStatus(for: call.session, to: &formatter)
             return .reply(CommandReply(output: CephFormatter.streamed(formatter.output)))
         },
         .monitor("health") { monitor, call in
@@ -28,7 +28,7 @@ extension Monitor {
         .monitor("time-sync-status") { monitor, call in
             .reply(
                 call.formatted(.jsonPretty) { formatter in
-                    formatter.object("time_sync") { monitor.dumpTimeSync(to: &$0) }
+                    formatter.object("time_sync") { StatusReport(monitor: monitor).dumpTimeSync(to: &$0) }
                 })
         },
         .monitor("df") { monitor, call in

@@ -5,7 +5,7 @@ import CephTypes
 /// Detects clock skew between the leader and its peons (`Monitor::timecheck_*`). Skew matters because
 /// ceph-mon measures leases by the wall clock, and because operators compare the monitors' logs.
 final class TimeCheck {
-    unowned let monitor: Monitor
+    private unowned let monitor: Monitor
     /// The round counter, which is odd while replies are outstanding.
     private(set) var round: UInt64 = 0
     private(set) var roundStarted = Duration.zero
@@ -15,7 +15,7 @@ final class TimeCheck {
     private(set) var latencies: CephMap<Int32, Double> = [:]
     /// When each peon that has not yet replied was pinged, by the wall clock and the monotonic clock.
     private var waiting: [Int: (wall: UTime, monotonic: Duration)] = [:]
-    private var timer: TimerID?
+    private lazy var timer = OneShotTimer(monitor)
     /// The number of consecutive rounds that found a skew. Clocks are compared more often while one persists.
     private var roundsWithSkew = 0
 
@@ -31,8 +31,7 @@ final class TimeCheck {
 
     /// Stops at the end of a quorum (`timecheck_finish`).
     func stop() {
-        if let timer { environment.cancel(timer) }
-        timer = nil
+        timer.cancel()
         (round, roundStarted, roundsWithSkew) = (0, .zero, 0)
         (skews, latencies, waiting) = ([:], [:], [:])
     }
@@ -41,7 +40,7 @@ final class TimeCheck {
     func isSkewed(_ skew: Double) -> Bool { abs(skew) > monitor.tunables.clockDriftAllowed.inSeconds }
 
     /// The warning text for a skew; nil if the skew is within the allowed drift (`timecheck_status`).
-    func complaint(about skew: Double) -> String? {
+    func warning(about skew: Double) -> String? {
         guard isSkewed(skew) else { return nil }
         let allowed = monitor.tunables.clockDriftAllowed.inSeconds
         return "clock skew \(CephNumber.general(abs(skew), precision: 6))s"
@@ -52,11 +51,11 @@ final class TimeCheck {
     func check(_ next: inout HealthCheckMap) {
         var (names, detail): ([String], [String]) = ([], [])
         for (rank, skew) in skews {
-            guard let complaint = complaint(about: skew), let name = monitor.monmap.name(ofRank: Int(rank))
+            guard let warning = warning(about: skew), let name = monitor.monmap.name(ofRank: Int(rank))
             else { continue }
             names.append("mon.\(name)")
             let latency = CephNumber.general(latencies[rank] ?? 0, precision: 6)
-            detail.append("mon.\(name) \(complaint) (latency \(latency)s)")
+            detail.append("mon.\(name) \(warning) (latency \(latency)s)")
         }
         guard !names.isEmpty else { return }
         next.add(
@@ -66,14 +65,14 @@ final class TimeCheck {
 
     private func startRound() {
         guard monitor.isLeader, monitor.quorum.count > 1 else { return }
-        // Gives up a round that some peons have not answered.
+        // Abandon the previous round if some peons have not replied.
         if round % 2 == 1 { round += 1 }
         round += 1
         roundStarted = environment.monotonicTime
         waiting = [:]
         skews[Int32(clamping: monitor.rank)] = 0
         latencies[Int32(clamping: monitor.rank)] = 0
-        for peer in monitor.quorum.sorted() where peer != monitor.rank {
+        for peer in monitor.quorumPeers {
             waiting[peer] = (environment.now, environment.monotonicTime)
             monitor.send(
                 MTimeCheck2(op: .ping, epoch: UInt64(monitor.electionEpoch), round: round), toRank: peer)
@@ -82,16 +81,12 @@ final class TimeCheck {
     }
 
     private func schedule(_ delay: Duration) {
-        if let timer { environment.cancel(timer) }
-        timer = monitor.schedule(after: delay) { [self] in
-            timer = nil
-            startRound()
-        }
+        timer.start(after: delay) { [self] in startRound() }
     }
 
     func handle(_ message: MTimeCheck2, from peer: Int) {
         guard message.epoch == UInt64(monitor.electionEpoch), monitor.isInQuorum else { return }
-        monitor.paxos.heard.insert(peer)
+        monitor.paxos.silence.heard(from: peer)
         switch message.op {
         case .ping where monitor.isPeon && peer == monitor.leader:
             monitor.send(
@@ -117,7 +112,7 @@ final class TimeCheck {
         let difference = message.timestamp.since(wall).inSeconds
         let bound = max(abs(difference) - elapsed, 0)
         skews[rank] = difference < 0 && bound > 0 ? -bound : bound
-        if let complaint = complaint(about: bound) { monitor.clusterLog(.warn, "\(peer) \(complaint)") }
+        if let warning = warning(about: bound) { monitor.clusterLog(.warn, "\(peer) \(warning)") }
         if waiting.isEmpty { finishRound() }
     }
 
@@ -126,7 +121,7 @@ final class TimeCheck {
         let report = MTimeCheck2(
             op: .report, epoch: UInt64(monitor.electionEpoch), round: round, skews: skews,
             latencies: latencies)
-        for peer in monitor.quorum.sorted() where peer != monitor.rank { monitor.send(report, toRank: peer) }
+        for peer in monitor.quorumPeers { monitor.send(report, toRank: peer) }
         if skews.contains(where: { isSkewed($0.value) }) {
             roundsWithSkew += 1
             let interval = monitor.tunables.timeCheckSkewInterval * roundsWithSkew

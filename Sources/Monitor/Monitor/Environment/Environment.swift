@@ -86,9 +86,9 @@ public protocol Environment: AnyObject {
     func giveUpMonitors(except known: Set<EntityAddressVector>)
     /// Stops the monitor after a fatal error, such as a store failure. Nothing is called afterwards.
     func shutDown(_ reason: String)
-    /// Whether to continue although an invariant is about to be violated (`Monitor.require`). Only a
+    /// Whether to continue although an invariant is about to be violated (`ConsensusHost.require`). Only a
     /// simulation that studies the consequences returns true.
-    func goesOn(afterBreaking rule: String) -> Bool
+    func shouldContinue(afterViolating invariant: String) -> Bool
     /// Stops the monitor because it was removed from the cluster. Nothing is called afterwards.
     func shutDownAsRemoved(_ reason: String)
     /// The monitor has shut down, and is to start again on another store. Nothing more is called.
@@ -115,7 +115,7 @@ extension Environment {
     public func writeFile(_ name: String, _ text: String) {}
     public func proved(_ connection: ConnectionID) {}
     public func silence(of connection: ConnectionID) -> Duration? { nil }
-    public func goesOn(afterBreaking rule: String) -> Bool { false }
+    public func shouldContinue(afterViolating invariant: String) -> Bool { false }
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     public func corruptStores() -> [String] { [] }
     public func restart(for change: StoreChange) {

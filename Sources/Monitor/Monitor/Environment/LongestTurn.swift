@@ -5,28 +5,24 @@ import CephTypes
 struct LongestTurn {
     private static let window = Duration.seconds(60)
 
-    private var present = Duration.zero
-    private var last = Duration.zero
+    private var current = Duration.zero
+    private var previous = Duration.zero
     private var windowEnd = Self.window
 
     mutating func note(from start: Duration, to end: Duration) {
-        moveOn(to: end)
-        present = max(present, end - start)
+        advance(to: end)
+        current = max(current, end - start)
     }
 
     mutating func value(at now: Duration) -> Duration {
-        moveOn(to: now)
-        return max(present, last)
+        advance(to: now)
+        return max(current, previous)
     }
 
-    private mutating func moveOn(to now: Duration) {
+    private mutating func advance(to now: Duration) {
         guard now >= windowEnd else { return }
-        last = now < windowEnd + Self.window ? present : .zero
-        present = .zero
+        previous = now < windowEnd + Self.window ? current : .zero
+        current = .zero
         windowEnd = now + Self.window
     }
-}
-
-extension Monitor {
-    public var longestTurn: Duration { turnTimes.value(at: environment.monotonicTime) }
 }

@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// A client's command that the manager carries out.
+/// A client's command that the manager executes.
 struct ProxiedCommand {
     let message: MMonCommand
     /// The size of its message in bytes.
@@ -63,19 +63,22 @@ extension ManagerClient {
     }
 }
 
-extension Monitor {
+extension ManagerClient {
+    /// The commands that the active manager has registered.
+    var registeredCommands: [CommandDescription] { monitor.service(MgrService.self).commandDescriptions }
+
     /// The manager command that a call refers to; nil for the monitor's own commands and for callers in this
     /// process.
     /// - Parameter own: the monitor's command of the same name.
-    func managerCommand(_ call: CommandCall, insteadOf own: Command?) -> Command? {
+    func command(for call: CommandCall, insteadOf own: Command?) -> Command? {
         // While OSDs report PG statistics to the monitors, the monitors have better data than a manager.
-        if let own, !own.flags.contains(.manager) || service(PGMapService.self).isAwake { return nil }
+        if let own, !own.flags.contains(.manager) || monitor.service(PGMapService.self).isAwake { return nil }
         guard !call.request.isLocal, !call.prefix.isEmpty else { return nil }
-        let ofMonitor = commands.commands.lazy.filter { !$0.flags.contains(.manager) }
+        let ofMonitor = monitor.commands.commands.lazy.filter { !$0.flags.contains(.manager) }
         guard !ofMonitor.contains(where: { $0.description.signature.hasPrefix(call.prefix) }) else {
             return nil
         }
-        let ofManager = managerCommands.filter { $0.signature.hasPrefix(call.prefix) }
+        let ofManager = registeredCommands.filter { $0.signature.hasPrefix(call.prefix) }
         let exact = ofManager.first { CommandSignature.prefix(of: $0.signature) == call.prefix }
         return (exact ?? ofManager.first).map(Command.ofManager)
     }

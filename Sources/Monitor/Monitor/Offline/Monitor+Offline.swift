@@ -9,13 +9,12 @@ extension Monitor {
         let epoch = try environment.store.version(MonitorKeys.prefix, "election_epoch") ?? 0
         elector.epoch = UInt32(truncatingIfNeeded: epoch)
         rank = monmap.rank(of: name) ?? 0
-        leader = rank
-        quorum = [rank]
-        quorumSince = environment.monotonicTime
-        leaderSince = environment.now
-        quorumConnectionFeatures = .all(of: level)
-        quorumMonFeatures = .supported(by: level).union(monmap.requiredFeatures)
-        quorumMinRelease = level
+        let terms = QuorumTerms(
+            features: .all(of: level), monFeatures: .supported(by: level).union(monmap.requiredFeatures),
+            release: level, reach: quorumReach)
+        quorumState.form(
+            ElectionOutcome(leader: rank, quorum: [rank], terms: terms), at: environment.monotonicTime,
+            leaderSince: environment.now)
         let metadata = try storedMonitorMetadata().monitors[Int32(clamping: rank)]
         if let pretty = metadata?["ceph_version"] { version = ProgramVersion(pretty: pretty) }
         state = .leader
@@ -51,5 +50,17 @@ extension Monitor {
         var answer: CommandReply?
         execute(arguments, session: session) { answer = $0 }
         return answer
+    }
+
+    /// Reads everything that a monitor reads at startup, and changes nothing.
+    /// - Throws: ``MonitorStartError`` with the reason why a monitor would not start.
+    public static func tryStart(on store: any KeyValueReader) throws {
+        let monmap = try MonMap.stored(in: store)
+        let environment = OfflineEnvironment(store: store, now: UTime())
+        let monitor = Monitor(
+            name: monmap.ranks.first ?? "a", monmap: monmap, environment: environment,
+            options: MonitorOptions())
+        try monitor.load()
+        if let reason = environment.errors.first { throw MonitorStartError(reason) }
     }
 }

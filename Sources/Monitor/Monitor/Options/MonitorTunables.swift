@@ -1,9 +1,9 @@
 import CephEncoding
 import CephTypes
 
-/// The options that the state machine reads at every step, in the types that it needs. Each is looked up once, when it is
-/// first read.
-public struct MonitorTunables: Sendable {
+/// The options that the state machine reads often, in the types that it needs. Each is looked up when it is first
+/// read. A monitor replaces this object whenever its options change.
+public final class MonitorTunables {
     private let options: MonitorOptions
 
     public init(_ options: MonitorOptions = MonitorOptions()) { self.options = options }
@@ -102,11 +102,9 @@ public struct MonitorTunables: Sendable {
     public lazy var scrubMaxKeys = max(options.int("mon_scrub_max_keys"), 1)
 
     /// How long a leader waits for `accept`.
-    var acceptTimeout: Duration { mutating get { max(lease.scaled(by: acceptTimeoutFactor), .seconds(1)) } }
+    var acceptTimeout: Duration { max(lease.scaled(by: acceptTimeoutFactor), .seconds(1)) }
     /// How long a leader waits for lease acknowledgements, and a peon for a lease.
-    var leaseAckTimeout: Duration { mutating get { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) } }
+    var leaseAckTimeout: Duration { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) }
     /// The interval at which a leader renews leases.
-    var leaseRenewInterval: Duration {
-        mutating get { lease.scaled(by: min(max(leaseRenewIntervalFactor, 0.05), 0.95)) }
-    }
+    var leaseRenewInterval: Duration { lease.scaled(by: min(max(leaseRenewIntervalFactor, 0.05), 0.95)) }
 }

@@ -4,8 +4,22 @@ import CephTypes
 /// The single path by which a message or command reaches its service and its reply reaches the sender.
 ///
 /// A request that has to wait or be forwarded later takes this path again from the start. It is still
-/// executed only once (``answerIfApplied(_:)``) and gets only one reply (`Request.takeAnswer`).
-extension Monitor {
+/// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (`Request.takeAnswer`).
+final class RequestGate: MonitorComponent {
+    unowned let monitor: Monitor
+    /// The request whose handler is running.
+    private(set) var currentRequest: Request?
+    private var waitingForQuorum = Waiters()
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    /// Whether a request was forwarded in an earlier election epoch. The peon resends such requests itself.
+    func isStale(_ request: Request) -> Bool {
+        request.session.proxy != nil && request.epoch != monitor.electionEpoch
+    }
+
+    func wakeQuorumWaiters(_ reason: WakeReason) { for waiter in waitingForQuorum.takeAll() { waiter(reason) } }
+
     /// Hands a request to a service as soon as the service can handle it.
     /// - Parameters:
     ///   - version: the service's version that the sender has seen; the reply never comes from an older one.
@@ -20,8 +34,8 @@ extension Monitor {
                 return service.isBehind(request, version) ?? .retry(.whenReadable(service, version))
             }
             if let outcome = try read() { return outcome }
-            if answerIfApplied(request) { return .answered }
-            guard isLeader else { return .forward }
+            if monitor.forwarder.answerIfApplied(request) { return .answered }
+            guard monitor.isLeader else { return .forward }
             guard service.isWriteable else { return .retry(.whenWriteable(service)) }
             guard try service.mayChange(request) else { return .later }
             return try change()
@@ -32,23 +46,23 @@ extension Monitor {
     func settle(
         _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
     ) {
-        guard state != .shutdown, !request.isAnswered, !isStale(request) else { return }
-        let outer = handledRequest
-        handledRequest = request
-        defer { handledRequest = outer }
+        guard monitor.state != .shutdown, !request.isAnswered, !isStale(request) else { return }
+        let outer = currentRequest
+        currentRequest = request
+        defer { currentRequest = outer }
         do {
             switch try handle() {
-            case .answered: endWithoutReply(request)
+            case .answered: monitor.endWithoutReply(request)
             case .later: break
-            case .reply(let answer): reply(to: request, answer)
-            case .forward: forwardToLeader(request)
+            case .reply(let answer): monitor.reply(to: request, answer)
+            case .forward: monitor.forwarder.forward(request)
             case .retry(let time): retry(request, time, service)
             case .changed(let now, let then): propose(request, service, now: now, then)
             case .propose(let answer, let now):
                 propose(request, service, answer, now: now) { [self] in
-                    auditFinished(request)
+                    AuditLog(monitor: monitor).finished(request)
                     if request.isAnsweredByValue { _ = request.takeAnswer() }
-                    reply(to: request, answer)
+                    monitor.reply(to: request, answer)
                 }
             }
         } catch let time as Retry {
@@ -67,9 +81,9 @@ extension Monitor {
         )
         if !(error is CommandError) { environment.log(0, .mon, "\(request.message): \(error)") }
         if request.message.body is MMonCommand {
-            reply(to: request, CommandReply(refusal))
+            monitor.reply(to: request, CommandReply(refusal))
         } else {
-            endWithoutReply(request)
+            monitor.endWithoutReply(request)
         }
     }
 
@@ -85,8 +99,8 @@ extension Monitor {
             switch reason {
             case .ready:
                 do { try done?() } catch { refuse(request, error) }
-                endWithoutReply(request)
-            case .again: redispatch(request)
+                monitor.endWithoutReply(request)
+            case .again: monitor.redispatch(request)
             case .cancelled: break
             }
         }
@@ -94,9 +108,9 @@ extension Monitor {
     }
 
     private func retry(_ request: Request, _ time: Retry, _ service: (any PaxosService)?) {
-        let again: Waiters.Action = { [self] reason in if reason != .cancelled { redispatch(request) } }
+        let again: Waiters.Action = { [self] reason in if reason != .cancelled { monitor.redispatch(request) } }
         func named(_ name: String) -> (any PaxosService)? {
-            service?.name == name ? service : services.first { $0.name == name }
+            service?.name == name ? service : monitor.services.first { $0.name == name }
         }
         environment.log(10, .mon, "\(request.message.logged) of \(request.session.name) waits: \(time)")
         switch time {

@@ -1,21 +1,29 @@
 import CephTypes
 
+/// The services, and their proposals.
 extension Monitor {
-    /// The services, in the order in which Ceph lets them see a commit (src/mon/mon_types.h).
-    private static let serviceTypes: [(type: any PaxosService.Type, name: String)] = [
-        (MDSMapService.self, "mdsmap"), (OSDMapService.self, "osdmap"), (LogService.self, "logm"),
-        (MonMapService.self, "monmap"), (AuthService.self, "auth"), (MgrService.self, "mgr"),
-        (MgrStatService.self, "mgrstat"), (HealthService.self, "health"), (ConfigService.self, "config"),
-        (KeyValueService.self, "kv"), (NVMeofService.self, "nvmeofgw"), (PGMapService.self, "pgmap"),
-    ]
+    /// All commands that a monitor handles.
+    static let allCommands: [Command] = MonitorCommands.all + ServiceSet.commands
 
-    func makeServices() -> [any PaxosService] {
-        Self.serviceTypes.map { $0.type.init(monitor: self, name: $0.name) }
+    public var services: [any PaxosService] { serviceSet.all }
+
+    /// Returns the service of the given type. There is one instance of each type.
+    public func service<S: PaxosService>(_ type: S.Type = S.self) -> S {
+        guard let found: ServiceState = serviceSet.service(ofKind: ObjectIdentifier(type)) else {
+            preconditionFailure("ServiceSet creates one \(type)")
+        }
+        return unsafeDowncast(found, to: type)
     }
 
-    /// All commands that a monitor handles.
-    static let allCommands: [Command] =
-        ownCommands + quorumControlCommands + serviceTypes.flatMap { $0.type.commands }
+    /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
+    /// round.
+    public var isGathering: Bool {
+        get { proposer.isGathering }
+        set { proposer.isGathering = newValue }
+    }
+
+    /// Proposes the changes of all services that are due, when the requests of this turn are done.
+    func proposeDueServices() { proposer.proposeDueServices() }
 }
 
 extension CommandRegistry {

@@ -20,7 +20,7 @@ public protocol PaxosService: ServiceState {
 
     /// Reads the changes committed since the last call. Called at startup and after every commit that changes
     /// a key under the service's own prefix, so any other key that the service reads must change in the same
-    /// commit. May request a bootstrap (`monitor.mustBootstrap`).
+    /// commit.
     func updateFromPaxos() throws
     /// Drops the state read from the store, so that the next ``updateFromPaxos()`` reads it again even if the
     /// version is the same. A store sync replaces keys without commits.

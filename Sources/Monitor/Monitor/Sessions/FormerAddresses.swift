@@ -9,13 +9,11 @@ public struct FormerAddresses: Sendable {
     private(set) var lastUse = UTime.zero
     /// When each client, such as `osd.3 at 10.0.0.3`, last connected to a former address.
     private(set) var visitors: [String: UTime] = [:]
-    /// Whether the monmap has new addresses for this monitor at which it does not listen yet.
-    var hasSuccessor = false
     /// Whether the file on disk is up to date.
-    var isSaved = true
+    fileprivate var isSaved = true
 
     /// The maximum number of entries in `visitors`.
-    static let mostVisitors = 1000
+    static let clientLimit = 1000
 
     public init() {}
 
@@ -32,18 +30,18 @@ public struct FormerAddresses: Sendable {
         isSaved = false
     }
 
-    mutating func arrived(_ visitor: String, at time: UTime) {
+    mutating func arrived(_ client: String, at time: UTime) {
         (lastUse, isSaved) = (time, false)
-        guard visitors[visitor] != nil || visitors.count < Self.mostVisitors else { return }
-        visitors[visitor] = time
+        guard visitors[client] != nil || visitors.count < Self.clientLimit else { return }
+        visitors[client] = time
     }
 
     /// Forgets a client that connected to the new address, since its `ceph.conf` is now correct. A client
     /// with an old `ceph.conf` also reconnects there right after using a former address, so recent clients
     /// are kept.
-    mutating func arrivedElsewhere(_ visitor: String, at time: UTime) {
-        guard let last = visitors[visitor], time.since(last) > .seconds(10) else { return }
-        visitors[visitor] = nil
+    mutating func arrivedElsewhere(_ client: String, at time: UTime) {
+        guard let last = visitors[client], time.since(last) > .seconds(10) else { return }
+        visitors[client] = nil
         isSaved = false
     }
 }
@@ -73,32 +71,41 @@ extension FormerAddresses {
     }
 }
 
-extension Monitor {
-    private var graceOfFormer: Duration { options.duration("mon_old_address_grace") }
+/// Maintains a monitor's ``FormerAddresses`` and their file, and stops listening at them once they are unused.
+final class FormerAddressKeeper: MonitorComponent {
+    unowned let monitor: Monitor
+    private(set) var formerAddresses = FormerAddresses()
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    /// Takes over the addresses that an earlier process saved.
+    func restore(_ saved: FormerAddresses) { formerAddresses = saved }
+
+    private var grace: Duration { monitor.options.duration("mon_old_address_grace") }
 
     /// Records the old addresses after the monitor has moved.
-    func keepAddresses(_ old: EntityAddressVector, insteadOf new: EntityAddressVector) {
+    func keep(_ old: EntityAddressVector, insteadOf new: EntityAddressVector) {
         formerAddresses.remove(new)
-        if graceOfFormer > .zero { formerAddresses.add(old, at: environment.now) }
-        saveFormerAddresses()
+        if grace > .zero { formerAddresses.add(old, at: environment.now) }
+        save()
     }
 
     /// Records which address a newly authenticated peer connected to.
     func noteArrival(of session: Session) {
         guard !formerAddresses.all.isEmpty else { return }
         let now = environment.now
-        let visitor = "\(session.authName) at \(session.socketAddress.socket.hostDescription)"
+        let client = "\(session.authName) at \(session.socketAddress.socket.hostDescription)"
         if session.reached != nil {
-            formerAddresses.arrived(visitor, at: now)
+            formerAddresses.arrived(client, at: now)
         } else {
-            formerAddresses.arrivedElsewhere(visitor, at: now)
+            formerAddresses.arrivedElsewhere(client, at: now)
         }
     }
 
     /// Releases the former addresses once they have been unused for `mon_old_address_grace`.
-    func tickFormerAddresses() {
+    func tick() {
         guard !formerAddresses.all.isEmpty else { return }
-        if environment.now.since(formerAddresses.lastUse) > graceOfFormer {
+        if environment.now.since(formerAddresses.lastUse) > grace {
             let old = formerAddresses.all.map(\.description).joined(separator: ", ")
             environment.log(
                 0, .mon, "nobody comes by \(old) any more: this monitor does not listen there from now on")
@@ -106,10 +113,10 @@ extension Monitor {
             formerAddresses.isSaved = false
             environment.leaveFormerAddresses()
         }
-        saveFormerAddresses()
+        save()
     }
 
-    private func saveFormerAddresses() {
+    private func save() {
         guard !formerAddresses.isSaved else { return }
         formerAddresses.isSaved = true
         environment.writeFile(FormerAddresses.file, formerAddresses.all.isEmpty ? "" : formerAddresses.text)

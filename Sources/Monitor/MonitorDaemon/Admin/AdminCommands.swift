@@ -88,15 +88,15 @@ final class AdminCommands {
     private func answer(
         _ arguments: CommandArguments, for session: Session, _ answered: @escaping (CommandReply) -> Void
     ) {
-        monitor.auditTold(arguments, .dispatch)
+        monitor.auditTell(arguments, .dispatch)
         let done: (CommandReply) -> Void = { [monitor] in
-            monitor.auditTold(arguments, $0.code < 0 ? .aborted : .finished)
+            monitor.auditTell(arguments, $0.code < 0 ? .aborted : .finished)
             answered($0)
         }
         if let entry = Self.entriesByPrefix[arguments.prefix] {
             return done(CommandReply(catching: { try entry.body(self, AdminCall(arguments: arguments)) }))
         }
-        guard monitor.commands[arguments.prefix]?.isTold ?? false else {
+        guard monitor.commands[arguments.prefix]?.isTellOnly ?? false else {
             let status = "unknown command prefix \(arguments.prefix)"
             return done(CommandReply(code: -ErrorNumber.invalid.rawValue, status: status))
         }
@@ -110,7 +110,7 @@ final class AdminCommands {
     /// All commands, sorted by prefix.
     private var known: [(prefix: String, signature: CommandSignature, help: String)] {
         let ofMonitor = monitor.commands.commands.filter {
-            $0.isTold && Self.entriesByPrefix[$0.prefix] == nil
+            $0.isTellOnly && Self.entriesByPrefix[$0.prefix] == nil
         }
         let all =
             Self.entries.map { ($0.signature.prefix, $0.signature, $0.help) }

@@ -239,7 +239,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
 
     func failed(_ connection: Connection, _ reason: String) {
         guard connection.peerType == .mon else { return }
-        loop.execute { [self] in monitor.peerAnswered(.unreachable(reason), at: connection.peerAddresses) }
+        loop.execute { [self] in monitor.record(.unreachable(reason), at: connection.peerAddresses) }
     }
 
     func interrupted(_ connection: Connection) {

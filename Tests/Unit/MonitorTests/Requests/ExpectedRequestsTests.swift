@@ -52,7 +52,7 @@ import Testing
         let (first, began) = (keys.lastCommitted, environment.monotonicTime)
         for (client, count) in writes.enumerated() { write(client, left: count) }
         for _ in 0..<1000 where running > 0 {
-            if monitor.paxos.isStoring {
+            if monitor.paxos.writer.isBusy {
                 try environment.advance(by: round)
                 try environment.completeOneWrite()
             } else {

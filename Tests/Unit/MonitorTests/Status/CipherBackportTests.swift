@@ -36,7 +36,7 @@ import Testing
         #expect(try MonMap.decode(from: monitor.ask("mon getmap").output).ciphers == .strict)
         #expect(monitor.service(AuthService.self).keyServer?.ciphers == .strict)
         #expect(String(buffer: try monitor.ask("mon dump").output).contains("auth_allowed_ciphers aes256k\n"))
-        #expect(monitor.level == .squid && monitor.features.impliedRelease == .squid)
+        #expect(monitor.level == .squid && monitor.featureRequirements.store.impliedRelease == .squid)
     }
 
     @Test func `a cluster of 19.2 with ciphers has their commands and options`() throws {

@@ -5,11 +5,30 @@ import CephTypes
 // Builds election messages, and holds them back until their epoch is durable.
 
 extension Elector {
+    /// The vote that this monitor casts for itself.
+    var ownVote: Voter {
+        Voter(
+            features: host.program.features, monFeatures: host.program.monFeatures, release: host.program.newest,
+            metadata: host.ownMetadata.values, shortLeaseOffer: shortLeaseOffer)
+    }
+
+    /// Whether this monitor offers short leases to a quorum. It does not with the `connectivity` strategy,
+    /// whose elections depend on ping scores that take longer to reflect a failure.
+    var usesShortLeases: Bool {
+        let tunables = host.tunables
+        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease && strategy != .connectivity
+    }
+
+    /// See ``Voter/shortLeaseOffer``.
+    var shortLeaseOffer: UInt64 {
+        usesShortLeases ? UInt64(host.shortLease.doublings(at: environment.monotonicTime)) + 1 : 0
+    }
+
     func message(_ op: MMonElection.Op) -> MMonElection {
         var message = MMonElection(
-            fsid: monitor.monmap.fsid, op: op, epoch: epoch, monMap: monitor.encodedMonMap,
-            quorumFeatures: monitor.program.features.rawValue, monFeatures: monitor.program.monFeatures,
-            monRelease: monitor.program.newest,
+            fsid: host.monmap.fsid, op: op, epoch: epoch, monMap: host.encodedMonMap,
+            quorumFeatures: host.program.features.rawValue, monFeatures: host.program.monFeatures,
+            monRelease: host.program.newest,
             strategy: strategy)
         if strategy == .connectivity {
             message.scoring = CephEncoder.encode(op == .propose ? stableTracker : tracker)
@@ -22,7 +41,7 @@ extension Elector {
         guard message.epoch % 2 == 0 || durableEpoch >= message.epoch else {
             return outbox.append((message, peer))
         }
-        monitor.send(message, toRank: peer)
+        host.send(message, toRank: peer)
     }
 
     func flush() {

@@ -9,8 +9,6 @@ struct PeerPinger {
     /// When each peer last replied, and when it was last scored as alive or dead.
     var lastReply: [Int: Duration] = [:]
     var lastScored: [Int: Duration] = [:]
-    var isDead: Set<Int> = []
-    var timer: TimerID?
 }
 
 /// Pings between monitors. The replies, or their absence, produce the connectivity scores.
@@ -19,14 +17,14 @@ extension Elector {
 
     func loadTracker() throws {
         tracker = ConnectionTracker(
-            rank: Int32(clamping: monitor.rank), halfLife: monitor.tunables.electorScoreHalfLife)
+            rank: Int32(clamping: host.rank), halfLife: host.tunables.electorScoreHalfLife)
         guard
             let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, Self.scoresKey)),
             value.readableBytes > 0
         else { return }
         let stored = try CephDecoder.decode(
             ConnectionTracker.self, from: value, named: "\(MonitorKeys.prefix)/\(Self.scoresKey)")
-        if stored.isClean(rank: Int32(clamping: monitor.rank), monitorCount: monitor.monmap.count) {
+        if stored.isClean(rank: Int32(clamping: host.rank), monitorCount: host.monmap.count) {
             tracker = stored
         }
     }
@@ -38,46 +36,40 @@ extension Elector {
     private func storeTracker() {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, Self.scoresKey, CephEncoder.encode(tracker))
-        environment.submit(transaction, sync: false) { [monitor] error in
-            if let error { monitor.fail("the store cannot be written: \(error)") }
+        environment.submit(transaction, sync: false) { [host] error in
+            if let error { host.fail("the store cannot be written: \(error)") }
         }
     }
 
     /// Updates the scores after a new monmap has changed this monitor's rank or removed other monitors.
     func ranksChanged(removed: CephSet<UInt32>) {
         for rank in removed.reversed() { _ = tracker.rankRemoved(Int32(clamping: rank)) }
-        _ = tracker.rankChanged(to: Int32(clamping: monitor.rank))
-        if !tracker.isClean(rank: Int32(clamping: monitor.rank), monitorCount: monitor.monmap.count) {
+        _ = tracker.rankChanged(to: Int32(clamping: host.rank))
+        if !tracker.isClean(rank: Int32(clamping: host.rank), monitorCount: host.monmap.count) {
             tracker.reset()
         }
-        pinger.lastReply = [:]
-        pinger.lastScored = [:]
-        pinger.isDead = []
+        pinger = PeerPinger()
     }
 
     /// Starts pinging if the election strategy is `connectivity` and the whole quorum supports pings.
     func startPinging() {
-        guard pinger.timer == nil, strategy == .connectivity,
-            monitor.quorumMonFeatures.contains(.electorPinging)
+        guard !pingTimer.isRunning, strategy == .connectivity,
+            host.quorumMonFeatures.contains(.electorPinging)
         else { return }
         let now = environment.monotonicTime
-        for peer in monitor.monmap.ranks.indices where peer != rank {
+        for peer in host.monmap.ranks.indices where peer != rank {
             if pinger.lastReply[peer] == nil { pinger.lastReply[peer] = now }
             if pinger.lastScored[peer] == nil { pinger.lastScored[peer] = now }
         }
         schedulePing()
     }
 
-    func stopPinging() {
-        if let timer = pinger.timer { environment.cancel(timer) }
-        pinger.timer = nil
-    }
+    func stopPinging() { pingTimer.cancel() }
 
     private func schedulePing() {
-        let interval = monitor.tunables.electorPingTimeout / monitor.tunables.electorPingDivisor
-        pinger.timer = monitor.schedule(after: interval) { [self] in
-            guard monitor.state != .shutdown else { return }
-            pinger.timer = nil
+        let interval = host.tunables.electorPingTimeout / host.tunables.electorPingDivisor
+        pingTimer.start(after: interval) { [self] in
+            guard host.state != .shutdown else { return }
             guard strategy == .connectivity else { return }
             pingAll()
             schedulePing()
@@ -86,17 +78,16 @@ extension Elector {
 
     private func pingAll() {
         let now = environment.monotonicTime
-        for peer in monitor.monmap.ranks.indices where peer != rank {
+        for peer in host.monmap.ranks.indices where peer != rank {
             let silent = now - (pinger.lastReply[peer] ?? now)
-            if silent > monitor.tunables.electorPingTimeout {
+            if silent > host.tunables.electorPingTimeout {
                 let since = now - (pinger.lastScored[peer] ?? now)
-                pinger.isDead.insert(peer)
                 pinger.lastScored[peer] = now
                 if tracker.reportDead(Int32(peer), seconds: since.inSeconds) { storeTracker() }
             }
             let ping = MMonPing(
                 op: .ping, stamp: stamp(now), tracker: CephEncoder.encode(tracker), minimumSize: 0)
-            monitor.send(ping, toRank: peer)
+            host.send(ping, toRank: peer)
         }
     }
 
@@ -104,13 +95,13 @@ extension Elector {
     private func stamp(_ time: Duration) -> UTime { UTime.zero.advanced(by: time) }
 
     func handlePing(_ message: MMonPing, from sender: Int) {
-        if let theirs = decodedTracker(message.tracker) { tracker.receive(theirs) }
+        if let peerScores = decodedTracker(message.tracker) { tracker.receive(peerScores) }
         switch message.op {
         case .ping:
             startPinging()
             let reply = MMonPing(
                 op: .pingReply, stamp: message.stamp, tracker: CephEncoder.encode(tracker), minimumSize: 0)
-            monitor.send(reply, toRank: sender)
+            host.send(reply, toRank: sender)
         case .pingReply:
             let now = environment.monotonicTime
             let sent = Duration.nanoseconds(message.stamp.nanosecondCount)
@@ -118,7 +109,6 @@ extension Elector {
             let since = now - (pinger.lastScored[sender] ?? now)
             pinger.lastReply[sender] = now
             pinger.lastScored[sender] = now
-            pinger.isDead.remove(sender)
             if tracker.reportAlive(Int32(sender), seconds: since.inSeconds) { storeTracker() }
         }
     }

@@ -5,24 +5,24 @@ import NIOCore
 
 /// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).
 extension Elector {
-    func receivePropose(from sender: Int, epoch theirEpoch: UInt32, _ theirs: ConnectionTracker?) {
+    func receivePropose(from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?) {
         switch strategy {
-        case .connectivity: weighConnectivity(from: sender, epoch: theirEpoch, theirs)
+        case .connectivity: compareConnectivity(from: sender, epoch: peerEpoch, peerScores)
         case .disallow:
-            guard joins(theirEpoch, of: sender) else { return }
-            weighRanks(from: sender, disallowed)
+            guard joins(peerEpoch, of: sender) else { return }
+            compareRanks(from: sender, disallowed)
         default:
-            guard joins(theirEpoch, of: sender) else { return }
-            weighRanks(from: sender, [])
+            guard joins(peerEpoch, of: sender) else { return }
+            compareRanks(from: sender, [])
         }
     }
 
     /// Whether a proposal belongs to the current election or a later one. This monitor joins a later
     /// election.
-    private func joins(_ theirEpoch: UInt32, of sender: Int) -> Bool {
-        if theirEpoch > epoch {
-            advance(to: theirEpoch)
-        } else if theirEpoch < epoch {
+    private func joins(_ peerEpoch: UInt32, of sender: Int) -> Bool {
+        if peerEpoch > epoch {
+            advance(to: peerEpoch)
+        } else if peerEpoch < epoch {
             answerOldProposal(of: sender)
             return false
         }
@@ -32,34 +32,34 @@ extension Elector {
     /// Handles a proposal from an old epoch. A sender outside a stable quorum has probably just started, and
     /// needs a new election to join.
     private func answerOldProposal(of sender: Int) {
-        guard epoch % 2 == 0, !monitor.quorum.contains(sender) else {
+        guard epoch % 2 == 0, !host.quorum.contains(sender) else {
             environment.log(5, .mon, "ignoring old propose of rank \(sender)")
             return repeatProposal(to: sender)
         }
         environment.log(5, .mon, "got propose from old epoch, rank \(sender) must have just started")
-        monitor.startElection()
+        host.startElection()
     }
 
     /// Compares the sender with this monitor by rank: the lowest rank that may lead wins.
-    private func weighRanks(from sender: Int, _ disallowed: Set<Int>) {
+    private func compareRanks(from sender: Int, _ disallowed: Set<Int>) {
         let iMayLead = !disallowed.contains(rank)
         let theyMayLead = !disallowed.contains(sender)
         if iMayLead && (rank < sender || !theyMayLead) {
-            outbid(sender)
-        } else if theyMayLead, leaderAcked.map({ $0 >= sender }) ?? true {
+            contest(sender)
+        } else if theyMayLead, favorite.map({ $0 >= sender }) ?? true {
             deferTo(sender)
         }
     }
 
     /// Responds to a proposal from a candidate that this monitor would beat.
-    private func outbid(_ sender: Int) {
-        guard leaderAcked == nil else { return }
-        guard isElectingMe else { return monitor.startElection() }
-        outbids[sender, default: 0] += 1
+    private func contest(_ sender: Int) {
+        guard favorite == nil else { return }
+        guard isCandidate else { return host.startElection() }
+        rivalProposals[sender, default: 0] += 1
         // With `connectivity`, two candidates can each consider themselves the better one. If both kept
         // repeating their proposals, they would flood the network and elect no leader. So after two repeats
         // this monitor stops, and defers if the sender has the lower rank.
-        guard outbids[sender, default: 0] > 2 else { return repeatProposal(to: sender) }
+        guard rivalProposals[sender, default: 0] > 2 else { return repeatProposal(to: sender) }
         if sender < rank, !disallowed.contains(sender) { deferTo(sender) }
     }
 
@@ -76,54 +76,54 @@ extension Elector {
         return first < second ? one >= other : one > other
     }
 
-    private func weighConnectivity(
-        from sender: Int, epoch theirEpoch: UInt32, _ theirs: ConnectionTracker?
+    private func compareConnectivity(
+        from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?
     ) {
-        if epoch % 2 == 0, lastWinner != rank, !monitor.quorum.contains(sender), !wouldVoteOtherwise() {
+        if epoch % 2 == 0, lastWinner != rank, !host.quorum.contains(sender), !wouldVoteOtherwise() {
             return environment.log(5, .mon, "propose of rank \(sender) would not change our vote, dropped")
         }
-        if theirEpoch > epoch {
-            advance(to: theirEpoch)
+        if peerEpoch > epoch {
+            advance(to: peerEpoch)
             stableTracker = tracker
-        } else if theirEpoch < epoch {
+        } else if peerEpoch < epoch {
             return answerOldProposal(of: sender)
         }
         if score(rank, stableTracker) >= 0, precedes(rank, sender, stableTracker) {
-            return outbid(sender)
+            return contest(sender)
         }
         guard score(sender, stableTracker) >= 0 else { return }
-        guard let acked = leaderAcked, acked != sender else { return support(sender, theirs) }
+        guard let acked = favorite, acked != sender else { return support(sender, peerScores) }
         guard precedes(sender, acked, stableTracker) else { return }
         // The scores of the candidate that this monitor already defers to must also favor the sender.
         // Otherwise votes could form a cycle.
         if precedes(sender, acked, leaderTracker ?? stableTracker) {
-            support(sender, theirs)
+            support(sender, peerScores)
         } else if precedes(sender, acked, tracker) {
             environment.log(5, .mon, "scores disagree between \(acked) and \(sender), new election")
-            monitor.startElection()
+            host.startElection()
         }
     }
 
-    private func support(_ sender: Int, _ theirs: ConnectionTracker?) {
+    private func support(_ sender: Int, _ peerScores: ConnectionTracker?) {
         deferTo(sender)
-        leaderTracker = theirs ?? tracker
+        leaderTracker = peerScores ?? tracker
     }
 
     /// Whether the scores now favor another leader than this monitor last voted for. A peon ignores proposals
     /// from outside a stable quorum unless they do.
     private func wouldVoteOtherwise() -> Bool {
         var best = (rank: 0, score: 0.0)
-        for peer in monitor.monmap.ranks.indices {
+        for peer in host.monmap.ranks.indices {
             let score = score(peer, stableTracker)
             if score > best.score { best = (peer, score) }
         }
         guard let lastVotedFor else { return true }
-        let margin = monitor.tunables.electorIgnoreProposeMargin
+        let margin = host.tunables.electorIgnoreProposeMargin
         return best.rank != lastVotedFor && best.score - score(lastVotedFor, stableTracker) >= margin
     }
 
     /// Whether `sender` can have won, as far as this monitor knows (`victory_makes_sense`).
-    func makesSense(victoryOf sender: Int) -> Bool {
+    func isPlausible(victoryOf sender: Int) -> Bool {
         switch strategy {
         case .disallow: !disallowed.contains(sender) && (sender < rank || disallowed.contains(rank))
         case .connectivity: !disallowed.contains(sender)

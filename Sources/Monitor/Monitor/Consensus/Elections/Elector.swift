@@ -18,7 +18,9 @@ import NIOCore
 /// - A candidate does not wait for monitors whose addresses refuse connections: their processes are gone, and
 ///   so are their leases. The refusal counts only if it was seen after the latest vote arrived.
 final class Elector {
-    unowned let monitor: Monitor
+    unowned let host: any ElectorHost
+    /// Provides the lease state that votes report.
+    let paxos: Paxos
 
     /// The election epoch.
     var epoch: UInt32 = 0
@@ -27,11 +29,11 @@ final class Elector {
     /// Whether this monitor takes part in elections (`quorum enter`, `quorum exit`).
     var isParticipating = true
     /// Whether this monitor is a candidate now.
-    private(set) var isElectingMe = false
+    private(set) var isCandidate = false
     /// How many proposals of each other candidate this monitor has answered with its own.
-    var outbids: [Int: Int] = [:]
+    var rivalProposals: [Int: Int] = [:]
     /// The candidate that this monitor defers to.
-    private(set) var leaderAcked: Int?
+    private(set) var favorite: Int?
     /// The candidate that has this monitor's vote in this epoch.
     private var votedFor: Int?
     private(set) var lastWinner: Int?
@@ -49,23 +51,24 @@ final class Elector {
     var leaderTracker: ConnectionTracker?
     var pinger = PeerPinger()
 
-    private var expireTimer: TimerID?
-    var absenceTimer: TimerID?
-    var lateTimer: TimerID?
-    private var voteTimer: TimerID?
+    private lazy var expireTimer = OneShotTimer(host)
+    private lazy var voteTimer = OneShotTimer(host)
+    private(set) lazy var absenceTimer = OneShotTimer(host)
+    private(set) lazy var lateTimer = OneShotTimer(host)
+    private(set) lazy var pingTimer = OneShotTimer(host)
     /// The ranks whose addresses refused a connection, each with the number of votes received by then.
     var absentees: [Int: Int] = [:]
     var outbox: [(message: MMonElection, rank: Int)] = []
 
-    init(monitor: Monitor) { self.monitor = monitor }
+    init(host: any ElectorHost, paxos: Paxos) { (self.host, self.paxos) = (host, paxos) }
 
-    var environment: any Environment { monitor.environment }
-    var rank: Int { monitor.rank }
-    var strategy: MonMap.ElectionStrategy { monitor.monmap.strategy }
+    var environment: any Environment { host.environment }
+    var rank: Int { host.rank }
+    var strategy: MonMap.ElectionStrategy { host.monmap.strategy }
     /// The ranks that may not lead. In stretch mode they include the tiebreaker, and the monitors of a failed
     /// site, which may still lack data (`set_elector_disallowed_leaders`).
     var disallowed: Set<Int> {
-        let map = monitor.monmap
+        let map = host.monmap
         var names = Array(map.disallowedLeaders)
         if map.stretchModeEnabled { names += Array(map.stretchMarkedDownMonitors) + [map.tiebreakerMonitor] }
         return Set(names.compactMap { map.rank(of: $0) })
@@ -90,35 +93,35 @@ final class Elector {
         }
     }
 
-    /// Moves on to a later epoch, and forgets the votes of the one before (`bump_epoch`).
+    /// Enters a later epoch, and forgets the votes of the previous epoch (`bump_epoch`).
     func advance(to newEpoch: UInt32) {
         // Only the epoch distinguishes one election's votes from another's. If an epoch were reused, an old
         // vote could count again and elect a second leader.
         guard
-            monitor.require(
+            host.require(
                 newEpoch >= epoch, "election epochs only grow", "\(newEpoch) would follow \(epoch)")
         else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
         tracker.advance(toEpoch: newEpoch)
         persist()
-        isElectingMe = false
-        (leaderAcked, votedFor) = (nil, nil)
-        outbids = [:]
+        isCandidate = false
+        (favorite, votedFor) = (nil, nil)
+        rivalProposals = [:]
         voters = [:]
         absentees = [:]
         outbox = []
-        monitor.joinElection()
+        host.joinElection()
     }
 
     private func persist() {
         let written = epoch
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, "election_epoch", version: UInt64(written))
-        environment.submit(transaction, sync: true) { [self, monitor] error in
-            guard monitor.state != .shutdown else { return }
-            monitor.turn {
-                if let error { return monitor.fail("the store cannot be written: \(error)") }
+        environment.submit(transaction, sync: true) { [self, host] error in
+            guard host.state != .shutdown else { return }
+            host.turn {
+                if let error { return host.fail("the store cannot be written: \(error)") }
                 durableEpoch = max(durableEpoch, written)
                 flush()
             }
@@ -135,119 +138,114 @@ final class Elector {
 
     // MARK: Proposing
 
-    /// Proposes this monitor (`ElectionLogic::start`). Its state is `electing` already.
+    /// Proposes this monitor as leader (`ElectionLogic::start`). The host must be in the `electing` state.
     func start() {
         guard isParticipating else {
             return environment.log(0, .mon, "not starting new election -- not participating")
         }
         settleEpoch()
-        advance(to: monitor.hasFault(.electOnEvenEpoch) ? max(epoch, 2) - 1 : epoch | 1)
-        guard monitor.state != .shutdown else { return }
-        voters = [rank: monitor.ownVote]
-        leasesEnd = environment.monotonicTime + monitor.paxos.promiseLeft
+        var oddEpoch = epoch | 1
+        if host.hasFault(.electOnEvenEpoch) { oddEpoch = max(epoch, 2) - 1 }
+        advance(to: oddEpoch)
+        guard host.state != .shutdown else { return }
+        voters = [rank: ownVote]
+        leasesEnd = environment.monotonicTime + paxos.remainingPromise
         leaderTracker = nil
         stableTracker = tracker
-        isElectingMe = true
+        isCandidate = true
         resetTimer()
-        for peer in monitor.monmap.ranks.indices where peer != rank {
+        for peer in host.monmap.ranks.indices where peer != rank {
             send(message(.propose), to: peer)
         }
         // With a single monitor in the monmap, no other vote will arrive.
-        if voters.count == monitor.monmap.count { declareVictory() }
+        if voters.count == host.monmap.count { declareVictory() }
     }
 
     /// Resends this monitor's proposal to a rival that may have ignored it while still probing.
     func repeatProposal(to peer: Int) {
-        if isElectingMe, voters[peer] == nil { send(message(.propose), to: peer) }
+        if isCandidate, voters[peer] == nil { send(message(.propose), to: peer) }
     }
 
     /// Votes for a better candidate (`defer`).
     func deferTo(_ other: Int) {
-        if let votedFor, votedFor != other, !monitor.hasFault(.voteTwice) { return monitor.startElection() }
-        isElectingMe = false
+        var mayVote = votedFor == nil || votedFor == other
+        if host.hasFault(.voteTwice) { mayVote = true }
+        guard mayVote else { return host.startElection() }
+        isCandidate = false
         voters = [:]
-        leaderAcked = other
+        favorite = other
         // Wait one second longer than the candidate, so that its timer fires first.
         resetTimer(plus: .seconds(1))
         if votedFor == other || isBestCandidate(other) { return vote() }
-        voteTimer = monitor.schedule(after: monitor.tunables.voteDelay) { [self] in
-            voteTimer = nil
-            vote()
-        }
+        voteTimer.start(after: host.tunables.voteDelay) { [self] in vote() }
     }
 
     /// Whether every better candidate is known to be absent or may not lead.
     private func isBestCandidate(_ other: Int) -> Bool {
         guard strategy != .connectivity else { return false }
-        return monitor.monmap.ranks.indices.allSatisfy {
-            $0 >= other || disallowed.contains($0) || monitor.suspects.contains($0)
+        return host.monmap.ranks.indices.allSatisfy {
+            $0 >= other || disallowed.contains($0) || host.suspectedRanks.contains($0)
         }
     }
 
     private func vote() {
-        guard let candidate = leaderAcked, monitor.state == .electing else { return }
+        guard let candidate = favorite, host.state == .electing else { return }
         // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
         guard
-            monitor.require(
+            host.require(
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
         votedFor = candidate
         environment.log(10, .mon, "election: votes for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
-        reply.metadata = monitor.ownMetadata.values
-        reply.patience = monitor.shortLeaseWord
-        reply.leaseLeft = UInt64(clamping: monitor.paxos.promiseLeft.nanosecondCount)
+        reply.metadata = host.ownMetadata.values
+        reply.patience = shortLeaseOffer
+        reply.leaseLeft = UInt64(clamping: paxos.remainingPromise.nanosecondCount)
         send(reply, to: candidate)
     }
 
     func stop() {
         cancelTimers()
-        isElectingMe = false
-        leaderAcked = nil
+        isCandidate = false
+        favorite = nil
         outbox = []
     }
 
-    func cancelTimers() {
-        let timers = [expireTimer, absenceTimer, lateTimer, voteTimer]
-        for timer in timers { if let timer { environment.cancel(timer) } }
-        (expireTimer, absenceTimer, lateTimer, voteTimer) = (nil, nil, nil, nil)
-    }
+    private func cancelTimers() { for timer in [expireTimer, absenceTimer, lateTimer, voteTimer] { timer.cancel() } }
 
     private func resetTimer(plus more: Duration = .zero) {
         cancelTimers()
-        expireTimer = monitor.schedule(after: monitor.tunables.electionTimeout + more) { [self] in
-            expireTimer = nil
-            electionTimedOut()
-        }
+        expireTimer.start(after: host.tunables.electionTimeout + more) { [self] in electionTimedOut() }
     }
 
     private func electionTimedOut() {
-        guard monitor.state == .electing else { return }
+        guard host.state == .electing else { return }
         environment.log(5, .mon, "election period ended")
-        if isElectingMe, voters.count >= monitor.monmap.majority || monitor.hasFault(.winWithMinority) {
+        var hasMajority = voters.count >= host.monmap.majority
+        if host.hasFault(.winWithMinority) { hasMajority = true }
+        if isCandidate, hasMajority {
             declareVictory()
         } else {
             // The others may have a newer monmap without this monitor; probing finds out.
-            monitor.bootstrap()
+            host.bootstrap()
         }
     }
 
     // MARK: Messages
 
-    /// An election message (`Elector::dispatch`).
-    func handle(_ message: MMonElection, _ request: Request) {
-        guard isParticipating, message.fsid == monitor.monmap.fsid else { return }
-        guard let sender = monitor.rank(of: request.session), sender != rank, rank >= 0 else { return }
+    /// Handles an election message (`Elector::dispatch`).
+    /// - Parameter features: the features of the sender's connection.
+    func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
+        guard isParticipating, message.fsid == host.monmap.fsid, sender != rank, rank >= 0 else { return }
         environment.log(10, .mon, "election: \(message.op) of rank \(sender) in epoch \(message.epoch)")
-        monitor.shortLease.hears(
-            sender, at: environment.monotonicTime, majority: monitor.monmap.majority)
+        host.shortLease.heard(from: sender, at: environment.monotonicTime, majority: host.monmap.majority)
         guard adoptsNoNewerMap(message) else { return }
         switch message.op {
-        case .propose: handlePropose(message, from: sender, request.session)
-        case .ack where isLate(message, from: sender): monitor.startElection()
+        case .propose: handlePropose(message, from: sender, features)
+        case .ack where isLate(message, from: sender): host.startElection()
         case _ where message.epoch < epoch: environment.log(5, .mon, "old epoch, dropping")
-        case .ack: handleAck(message, from: sender, request.session)
+        case .ack: handleAck(message, from: sender, features)
         case .victory: handleVictory(message, from: sender)
         case .nak: handleNak(message)
         }
@@ -256,59 +254,59 @@ final class Elector {
     /// Whether a vote arrived just after the victory, perhaps because the voter's disk is slow. Without a new
     /// election, the voter would stay out of the quorum for seconds.
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
-        vote.epoch == epoch &- 1 && monitor.isLeader && monitor.paxos.lease != nil
-            && !monitor.quorum.contains(sender)
+        vote.epoch == epoch &- 1 && host.isLeader && paxos.statedLease != nil
+            && !host.quorum.contains(sender)
     }
 
     /// Returns false if the message carries a newer monmap, with which this monitor then bootstraps.
     private func adoptsNoNewerMap(_ message: MMonElection) -> Bool {
         guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
-            map.epoch > monitor.monmap.epoch
+            map.epoch > host.monmap.epoch
         else { return true }
         environment.log(0, .mon, "a peer has newer monmap epoch \(map.epoch), bootstrapping with it")
         cancelTimers()
-        monitor.takeOver(map, encoded: message.monMap)
+        host.bootstrap(with: map)
         return false
     }
 
-    private func handlePropose(_ message: MMonElection, from sender: Int, _ session: Session) {
+    private func handlePropose(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
         guard message.epoch % 2 == 1 else { return }
-        let missing = monitor.requiredFeatures.subtracting(session.features)
-        let missingMon = monitor.monmap.requiredFeatures.subtracting(message.monFeatures)
-        guard missing.isEmpty, missingMon.isEmpty, message.monRelease >= monitor.monmap.minMonRelease else {
+        let missing = host.featureRequirements.connections.subtracting(features)
+        let missingMon = host.monmap.requiredFeatures.subtracting(message.monFeatures)
+        guard missing.isEmpty, missingMon.isEmpty, message.monRelease >= host.monmap.minMonRelease else {
             environment.log(5, .mon, "rank \(sender) lacks required features, nak")
             return sendNak(to: sender)
         }
-        let theirs = message.scoring.readableBytes > 0 ? decodedTracker(message.scoring) : nil
-        if let theirs { tracker.receive(theirs) }
-        receivePropose(from: sender, epoch: message.epoch, theirs)
+        let peerScores = message.scoring.readableBytes > 0 ? decodedTracker(message.scoring) : nil
+        if let peerScores { tracker.receive(peerScores) }
+        receivePropose(from: sender, epoch: message.epoch, peerScores)
     }
 
-    private func handleAck(_ message: MMonElection, from sender: Int, _ session: Session) {
+    private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
         guard message.epoch % 2 == 1 else { return }
         if message.epoch > epoch {
             environment.log(5, .mon, "acknowledged in a newer epoch, this must have restarted")
             advance(to: message.epoch)
-            return monitor.startElection()
+            return host.startElection()
         }
-        guard isElectingMe else { return }
-        guard monitor.requiredFeatures.isSubset(of: session.features),
-            monitor.monmap.requiredFeatures.isSubset(of: message.monFeatures)
+        guard isCandidate else { return }
+        guard host.featureRequirements.connections.isSubset(of: features),
+            host.monmap.requiredFeatures.isSubset(of: message.monFeatures)
         else {
             return environment.log(5, .mon, "ignoring ack of rank \(sender), which lacks required features")
         }
         let voter = Voter(
-            features: session.features, monFeatures: message.monFeatures, release: message.monRelease,
-            metadata: message.metadata, patience: message.patience)
+            features: features, monFeatures: message.monFeatures, release: message.monRelease,
+            metadata: message.metadata, shortLeaseOffer: message.patience)
         voters[sender] = voter
-        let longest = max(monitor.paxos.longestLease, monitor.tunables.lease)
-        let left = voter.knowsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
+        let longest = paxos.leasePromise.longestLease(monLease: host.tunables.lease)
+        let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
         leasesEnd = max(leasesEnd, environment.monotonicTime + min(left, .seconds(600)))
         absentees[sender] = nil
-        if voters.count == monitor.monmap.count {
+        if voters.count == host.monmap.count {
             declareVictory()
         } else {
-            considerAbsentees()
+            probeMissingVoters()
             waitForLateVotes()
         }
     }
@@ -316,14 +314,14 @@ final class Elector {
     private func handleVictory(_ message: MMonElection, from sender: Int) {
         guard message.epoch % 2 == 0 else { return }
         lastWinner = sender
-        let wins = makesSense(victoryOf: sender)
+        let wins = isPlausible(victoryOf: sender)
         lastVotedFor = votedFor
-        let wasAsked = message.quorum.contains(Int32(clamping: rank))
-        guard wins, wasAsked else { return monitor.startElection() }
+        let isMember = message.quorum.contains(Int32(clamping: rank))
+        guard wins, isMember else { return host.startElection() }
         // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
         guard message.epoch == epoch &+ 1 else {
             advance(to: message.epoch)
-            return monitor.startElection()
+            return host.startElection()
         }
         advance(to: message.epoch)
         cancelTimers()
@@ -331,46 +329,46 @@ final class Elector {
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
             release: message.monRelease, reach: message.monRelease)
         if message.patience > 0 { terms.leaseDoublings = Int(clamping: message.patience - 1) }
-        monitor.loseElection(to: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms)
+        host.electionEnded(ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
     }
 
     /// Stops this monitor if the nak shows that it lacks features that the quorum requires.
     private func handleNak(_ message: MMonElection) {
-        let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(monitor.program.features)
-        let missingMon = message.monFeatures.subtracting(monitor.program.monFeatures)
+        let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(host.program.features)
+        let missingMon = message.monFeatures.subtracting(host.program.monFeatures)
         var needs: [String] = []
-        if message.monRelease > monitor.program.newest { needs.append("release \(message.monRelease)") }
+        if message.monRelease > host.program.newest { needs.append("release \(message.monRelease)") }
         if !missingMon.isEmpty { needs.append("\(missingMon)") }
         if !missing.isEmpty { needs.append("connection features \(missing.rawValue)") }
         guard !needs.isEmpty else { return }
-        monitor.fail(
+        host.fail(
             "this monitor is too old for the quorum, which needs \(needs.joined(separator: ", ")): upgrade it"
         )
     }
 
     private func sendNak(to peer: Int) {
         var reply = message(.nak)
-        reply.quorumFeatures = monitor.requiredFeatures.rawValue
-        reply.monFeatures = monitor.monmap.requiredFeatures
-        reply.monRelease = monitor.monmap.minMonRelease
-        reply.sharing = CephEncoder.encode(monitor.features)
+        reply.quorumFeatures = host.featureRequirements.connections.rawValue
+        reply.monFeatures = host.monmap.requiredFeatures
+        reply.monRelease = host.monmap.minMonRelease
+        reply.sharing = CephEncoder.encode(host.featureRequirements.store)
         send(reply, to: peer)
     }
 
     // MARK: Winning
 
     func declareVictory() {
-        guard isElectingMe else { return }
+        guard isCandidate else { return }
         // Any two majorities of one monmap share a monitor, which carries the commits of the earlier quorum
         // into the later one. Smaller quorums could be disjoint and commit conflicting values.
         guard
-            monitor.require(
-                voters.count >= monitor.monmap.majority, "a leader has the votes of a majority",
-                "\(voters.count) of \(monitor.monmap.count) voted")
+            host.require(
+                voters.count >= host.monmap.majority, "a leader has the votes of a majority",
+                "\(voters.count) of \(host.monmap.count) voted")
         else { return }
         environment.log(5, .mon, "I win! acked_me=\(voters.keys.sorted())")
         let quorum = voters
-        (lastWinner, lastVotedFor, leaderAcked) = (rank, rank, nil)
+        (lastWinner, lastVotedFor, favorite) = (rank, rank, nil)
         leaderTracker = nil
         stableTracker = tracker
         let everyoneAccounted = isEveryoneAccountedFor
@@ -379,7 +377,7 @@ final class Elector {
         advance(to: epoch &+ 1)
         let ranks = Set(quorum.keys)
         let terms = QuorumTerms(
-            of: quorum.values, at: monitor.level, required: monitor.monmap.requiredFeatures)
+            of: quorum.values, at: host.monmap.level, required: host.monmap.requiredFeatures)
         for peer in ranks.sorted() where peer != rank {
             var message = message(.victory)
             message.quorum = CephSet(ranks.map(Int32.init(clamping:)))
@@ -387,12 +385,12 @@ final class Elector {
             message.monFeatures = terms.monFeatures
             message.monRelease = terms.release
             message.patience = terms.leaseDoublings.map { UInt64(clamping: $0) &+ 1 } ?? 0
-            message.sharing = monitor.encodedCommandDescriptions
+            message.sharing = host.encodedCommandDescriptions
             send(message, to: peer)
         }
-        monitor.winElection(
-            quorum: ranks, terms: terms,
-            metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
-            noCommitBefore: everyoneAccounted ? .zero : leasesEnd)
+        host.electionEnded(
+            ElectionOutcome(
+                leader: rank, quorum: ranks, terms: terms, metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
+                noCommitBefore: everyoneAccounted ? .zero : leasesEnd))
     }
 }

@@ -7,22 +7,14 @@ struct Voter {
     var monFeatures: MonFeatures
     var release: CephRelease
     var metadata: CephMap<String, String>
-    /// See `MMonElection.patience`.
-    var patience: UInt64 = 0
+    /// How often the voter has doubled its short lease, plus one; 0 if it does not use short leases. It is sent in
+    /// `MMonElection.patience`.
+    var shortLeaseOffer: UInt64 = 0
 
     /// Whether the voter runs swift-ceph-mon, which supports every release and so does not determine the
     /// cluster's.
-    var worksAtAnyRelease: Bool { metadata[Monitor.programKey] != nil }
-    var knowsShortLeases: Bool { worksAtAnyRelease && patience > 0 }
-}
-
-extension Monitor {
-    /// The vote that this monitor casts for itself.
-    var ownVote: Voter {
-        Voter(
-            features: program.features, monFeatures: program.monFeatures, release: program.newest,
-            metadata: ownMetadata.values, patience: shortLeaseWord)
-    }
+    var supportsEveryRelease: Bool { metadata[Monitor.programKey] != nil }
+    var supportsShortLeases: Bool { supportsEveryRelease && shortLeaseOffer > 0 }
 }
 
 /// The features, release and lease length that all members of a quorum support.
@@ -42,20 +34,20 @@ struct QuorumTerms {
         (self.features, self.monFeatures, self.release, self.reach) = (features, monFeatures, release, reach)
     }
 
-    /// Monitors of this program leave it to Ceph's own how far the cluster goes: with their program an operator has
-    /// chosen a release. Where there are none, the cluster stays at its level, and they can still take their places
-    /// back.
+    /// Computes the terms from the votes. Only the ceph-mon members determine the release, because an operator chose
+    /// a release by installing them. A quorum without ceph-mon keeps the cluster's release, so that ceph-mon can
+    /// still replace its members.
     /// - Parameter required: the features that the monmap requires already.
     init(of voters: some Collection<Voter>, at level: CephRelease, required: MonFeatures = []) {
         reach = min(voters.map(\.release).min() ?? level, .newest)
-        release = min(voters.filter { !$0.worksAtAnyRelease }.map(\.release).min() ?? level, .newest)
+        release = min(voters.filter { !$0.supportsEveryRelease }.map(\.release).min() ?? level, .newest)
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
         // Ceph backports features, so its monitors may have more than their release implies.
-        let backported = voters.allSatisfy(\.worksAtAnyRelease) ? [] : MonFeatures.cephxAES256K
+        let backported = voters.allSatisfy(\.supportsEveryRelease) ? [] : MonFeatures.cephxAES256K
         let offered = MonFeatures.supported(by: release).union(required).union(backported)
         monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
-        if voters.allSatisfy(\.knowsShortLeases) {
-            leaseDoublings = voters.map { Int(clamping: $0.patience - 1) }.max()
+        if voters.allSatisfy(\.supportsShortLeases) {
+            leaseDoublings = voters.map { Int(clamping: $0.shortLeaseOffer - 1) }.max()
         }
     }
 }

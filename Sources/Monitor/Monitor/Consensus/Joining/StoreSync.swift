@@ -14,26 +14,32 @@ import NIOCore
 /// Unlike in Ceph, a sync never lowers the proposal numbers that this monitor has promised
 /// (`paxos/accepted_pn`) or generated (`paxos/last_pn`).
 final class StoreSync {
-    unowned let monitor: Monitor
-    private(set) var isFull = false
+    private unowned let host: any StoreSyncHost
+    private let paxos: Paxos
+    /// Serves the peers that copy this monitor's store.
+    let serving: SyncProvider
+    private var isFull = false
     private var provider: EntityAddressVector?
     private var cookie: UInt64 = 0
     /// The Paxos version at which a full copy began. Values after it are applied at the end.
     private var startVersion: UInt64 = 0
-    private var timer: TimerID?
+    private let timer: OneShotTimer
     /// Counts copies, so that late results of an earlier one are recognized.
     private var generation = 0
     /// The version that this monitor had reached before a full sync. It never syncs from a peer below this
     /// version.
     private(set) var lastCommittedFloor: UInt64 = 0
-    var provided = SyncProviders()
     /// Whether a sync of recent versions has written versions that the services have not read yet.
     private var hasUnreadVersions = false
 
-    init(monitor: Monitor) { self.monitor = monitor }
+    init(host: any StoreSyncHost, paxos: Paxos) {
+        (self.host, self.paxos) = (host, paxos)
+        serving = SyncProvider(host: host, paxos: paxos)
+        timer = OneShotTimer(host)
+    }
 
-    private var environment: any Environment { monitor.environment }
-    private var store: any KeyValueReader { monitor.environment.store }
+    private var environment: any Environment { host.environment }
+    private var store: any KeyValueReader { host.environment.store }
 
     /// The prefixes that a copy replaces (`get_sync_targets_names`). Ceph leaves `monitor_store` out, because
     /// each of its new leaders commits it again.
@@ -43,24 +49,28 @@ final class StoreSync {
         "mgr_command_descs", "mgrstat", "health", "config", "config-history", "kv", "config-key", "pgmap",
         "pgmap_meta", "pgmap_pg", "pgmap_osd", "monitor_store",
     ]
-    private static let ownNumbers: Set<String> = ["accepted_pn", "last_pn"]
+    private static let proposalNumberKeys: Set<String> = ["accepted_pn", "last_pn"]
 
-    var targets: [String] {
-        Self.prefixes + monitor.services.map(\.name).filter { !Self.prefixes.contains($0) }
+    /// The prefixes that a sync copies: Ceph's, and those of any further services.
+    static func targets(of host: any StoreSyncHost) -> [String] {
+        prefixes + host.servicePrefixes.filter { !prefixes.contains($0) }
     }
 
-    // MARK: Start of the monitor
+    var targets: [String] { Self.targets(of: host) }
+
+    // MARK: Startup
 
     /// Erases the remains of an interrupted copy before anything is read.
     func recover(_ done: @escaping () -> Void) throws {
         lastCommittedFloor = try store.version(MonitorKeys.sync, "last_committed_floor") ?? 0
-        guard try hasRemains(), !monitor.hasFault(.resumeHalfSync) else { return done() }
+        if host.hasFault(.resumeHalfSync) { return done() }
+        guard try needsFullSync() else { return done() }
         environment.log(1, .mon, "clean up potentially inconsistent store state")
         submit(try erasure(), sync: true, done)
     }
 
     /// Whether the store needs a full sync, because one was interrupted or forced.
-    func hasRemains() throws -> Bool {
+    func needsFullSync() throws -> Bool {
         try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil
             || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
     }
@@ -69,7 +79,7 @@ final class StoreSync {
         var transaction = StoreTransaction()
         for prefix in targets {
             for key in try store.keys(of: prefix)
-            where prefix != Paxos.prefix || !Self.ownNumbers.contains(key) {
+            where prefix != Paxos.prefix || !Self.proposalNumberKeys.contains(key) {
                 transaction.erase(prefix, key)
             }
         }
@@ -77,73 +87,68 @@ final class StoreSync {
     }
 
     private func submit(_ transaction: StoreTransaction, sync: Bool, _ done: @escaping () -> Void) {
-        let mine = generation
+        let started = generation
         // Bootstrapping waits for Paxos writes, so the next full sync sees and erases everything copied so
         // far.
-        monitor.paxos.write(transaction, sync: sync) { [self] in if mine == generation { done() } }
+        paxos.writer.write(transaction, sync: sync) { [self] in if started == generation { done() } }
     }
 
     // MARK: Requesting a sync
 
     /// Begins a copy from a peer.
     func start(from peer: EntityAddressVector, full: Bool) {
-        guard monitor.state == .probing else { return }
-        monitor.environment.log(10, .mon, "sync_start \(peer)\(full ? " full" : " recent")")
-        monitor.cancelProbeTimer()
-        monitor.state = .synchronizing
-        provided.removeAll()
+        guard host.state == .probing else { return }
+        environment.log(10, .mon, "sync_start \(peer)\(full ? " full" : " recent")")
+        host.syncStarted(isFull: full)
+        serving.removeAll()
         generation += 1
         (isFull, provider, cookie) = (full, peer, 0)
         resetTimer()
-        let mine = generation
+        let started = generation
         guard full else {
-            return ask(MMonSync(op: .getCookieRecent, lastCommitted: monitor.paxos.lastCommitted))
+            return sendToProvider(MMonSync(op: .getCookieRecent, lastCommitted: paxos.lastCommitted))
         }
         do {
-            monitor.lastUnknownMark = monitor.lastRequestNumber
-            lastCommittedFloor = max(lastCommittedFloor, monitor.paxos.lastCommitted)
+            lastCommittedFloor = max(lastCommittedFloor, paxos.lastCommitted)
             hasUnreadVersions = false
             var transaction = try erasure()
-            transaction.put(MonitorKeys.sync, "latest_monmap", monitor.encodedMonMap)
+            transaction.put(MonitorKeys.sync, "latest_monmap", host.encodedMonMap)
             transaction.put(MonitorKeys.sync, "in_sync", version: 1)
             transaction.put(MonitorKeys.sync, "last_committed_floor", version: lastCommittedFloor)
             submit(transaction, sync: true) { [self] in
-                guard mine == generation, reloadPaxos() else { return }
-                ask(MMonSync(op: .getCookieFull))
+                guard started == generation, reloadPaxos() else { return }
+                sendToProvider(MMonSync(op: .getCookieFull))
             }
         } catch {
-            monitor.fail("\(error)")
+            host.fail("\(error)")
         }
     }
 
     private func reloadPaxos() -> Bool {
         do {
-            try monitor.paxos.load()
+            try paxos.load()
             return true
         } catch {
-            monitor.fail("\(error)")
+            host.fail("\(error)")
             return false
         }
     }
 
-    private func ask(_ message: MMonSync) {
+    private func sendToProvider(_ message: MMonSync) {
         guard let provider else { return }
-        monitor.send(message, to: provider)
+        host.send(message, to: provider)
     }
 
     private func resetTimer() {
-        if let timer { environment.cancel(timer) }
-        timer = monitor.schedule(after: monitor.tunables.syncTimeout) { [self] in
-            timer = nil
+        timer.start(after: host.tunables.syncTimeout) { [self] in
             environment.log(0, .mon, "the provider is silent, sync starts over")
-            monitor.bootstrap()
+            host.bootstrap()
         }
     }
 
     /// Cancels the sync that this monitor requested.
     func resetRequester() {
-        if let timer { environment.cancel(timer) }
-        timer = nil
+        timer.cancel()
         if provider != nil { generation += 1 }
         (provider, cookie) = (nil, 0)
     }
@@ -154,54 +159,54 @@ final class StoreSync {
         resetRequester()
         guard hasUnreadVersions else { return }
         hasUnreadVersions = false
-        monitor.reload()
+        host.reload()
     }
 
     // MARK: Messages
 
     func handle(_ message: MMonSync, _ session: Session) {
         switch message.op {
-        case .getCookieFull, .getCookieRecent: giveCookie(message, session)
-        case .getChunk: giveChunk(message, session)
+        case .getCookieFull, .getCookieRecent: serving.sendCookie(message, session)
+        case .getChunk: serving.sendChunk(message, session)
         case .cookie where cookie == 0 && isProvider(session):
             cookie = message.cookie
             startVersion = message.lastCommitted
             resetTimer()
-            askForChunk()
+            requestChunk()
         case .chunk where message.cookie == cookie && isProvider(session): take(message, isLast: false)
         case .lastChunk where message.cookie == cookie && isProvider(session): take(message, isLast: true)
-        case .noCookie where isProvider(session): monitor.bootstrap()
+        case .noCookie where isProvider(session): host.bootstrap()
         case .cookie, .chunk, .lastChunk, .noCookie: break
         }
     }
 
     /// Whether a copy from this peer is under way.
     func isCopying(from peer: EntityAddressVector) -> Bool {
-        monitor.state == .synchronizing && provider == peer
+        host.state == .synchronizing && provider == peer
     }
 
     private func isProvider(_ session: Session) -> Bool {
         isCopying(from: session.addresses)
     }
 
-    private func askForChunk() { ask(MMonSync(op: .getChunk, cookie: cookie)) }
+    private func requestChunk() { sendToProvider(MMonSync(op: .getChunk, cookie: cookie)) }
 
     private func take(_ message: MMonSync, isLast: Bool) {
         resetTimer()
         do {
             var transaction = try chunkTransaction(message)
             if !isFull {
-                try apply(from: monitor.paxos.lastCommitted + 1, message, to: &transaction)
+                try apply(from: paxos.lastCommitted + 1, message, to: &transaction)
                 hasUnreadVersions = true
             }
             // Unsynced chunks can fill whole logs. A power loss then leaves gaps that look like corruption.
             submit(transaction, sync: true) { [self] in
                 guard isFull || reloadPaxos() else { return }
-                if isLast { finish(message) } else { askForChunk() }
+                if isLast { finish(message) } else { requestChunk() }
             }
         } catch {
             environment.log(0, .mon, "the provider sent an unusable chunk: \(error)")
-            monitor.bootstrap()
+            host.bootstrap()
         }
     }
 
@@ -211,9 +216,9 @@ final class StoreSync {
         let sent = try CephDecoder.decode(StoreTransaction.self, from: message.chunk, named: "chunk")
         var transaction = StoreTransaction()
         for case .put(let key, let value) in sent.operations where targets.contains(key.prefix) {
-            if key.prefix == Paxos.prefix, Self.ownNumbers.contains(key.key) {
-                let theirs = try CephDecoder.decode(UInt64.self, from: value, named: "\(key)")
-                guard theirs > (try store.version(key.prefix, key.key) ?? 0) else { continue }
+            if key.prefix == Paxos.prefix, Self.proposalNumberKeys.contains(key.key) {
+                let sentNumber = try CephDecoder.decode(UInt64.self, from: value, named: "\(key)")
+                guard sentNumber > (try store.version(key.prefix, key.key) ?? 0) else { continue }
             }
             transaction.put(key.prefix, key.key, value)
         }
@@ -233,10 +238,10 @@ final class StoreSync {
         for version in first...message.lastCommitted {
             let key = StoreKey(Paxos.prefix, String(version))
             guard let value = try values[key.key] ?? store.value(of: key), value.readableBytes > 0 else {
-                if monitor.hasFault(.trimPastSync) { continue }
+                if host.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("the provider did not send paxos/\(version)")
             }
-            transaction.append(try monitor.changes(of: value))
+            transaction.append(try host.changes(of: value))
         }
         transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted)
     }
@@ -253,12 +258,12 @@ final class StoreSync {
                 lastCommittedFloor = 0
                 resetRequester()
                 hasUnreadVersions = false
-                monitor.reload()
-                if monitor.rebuild == nil { monitor.bootstrap() } else { monitor.exit(for: .rebuilt) }
+                host.reload()
+                host.syncFinished()
             }
         } catch {
             environment.log(0, .mon, "the copied store is inconsistent: \(error)")
-            monitor.bootstrap()
+            host.bootstrap()
         }
     }
 }

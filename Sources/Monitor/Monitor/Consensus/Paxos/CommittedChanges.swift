@@ -54,16 +54,3 @@ struct CommittedChanges {
     /// The new value of a counter; nil if it has not changed.
     func counter(_ prefix: String, _ key: String) -> UInt64? { counters[StoreKey(prefix, key)] }
 }
-
-extension Monitor {
-    /// Decodes a committed value into its store changes, and records the request marks that it carries.
-    func changes(of value: ByteBuffer) throws -> StoreTransaction {
-        changes(in: try CephDecoder.decode(StoreTransaction.self, from: value))
-    }
-
-    /// Records the request marks of a decoded value, and returns the value's store changes without them.
-    func changes(in value: consuming StoreTransaction) -> StoreTransaction {
-        noteMarks(in: value)
-        return RequestMark.removing(from: value)
-    }
-}

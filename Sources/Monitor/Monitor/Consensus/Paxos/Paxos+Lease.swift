@@ -17,7 +17,7 @@ import NIOCore
 ///   counted from the token. The duration is chosen so that the peon's lease ends no later than the leader's,
 ///   even if the acknowledgement spent no time in transit.
 /// - No monitor therefore serves reads for longer than one lease duration after any member's last
-///   acknowledgement. Each member records that deadline (`promise`), stops acknowledging once it votes, and
+///   acknowledgement. Each member records that deadline (``LeasePromise``), stops acknowledging once it votes, and
 ///   reports the remaining time in its vote. Majorities overlap, so the voters include a member of every
 ///   earlier quorum. The new leader commits nothing until all of its voters' promises have expired. (If every
 ///   monitor has voted or is dead, none holds a lease.)
@@ -33,100 +33,61 @@ extension Paxos {
     /// The placeholder that tells a peon that the leader supports tokens but has none to return yet.
     static let noToken: UInt64 = 1
 
-    /// How long a peon may serve reads after its acknowledgement if the leader states no lease duration.
-    private var peonLease: Duration { monitor.tunables.lease * 9 / 10 }
-
     /// How long the leader may serve reads after it sent a lease round.
-    var leaseSpan: Duration { lease.map { $0 * 8 / 10 } ?? monitor.tunables.lease }
+    var leaseSpan: Duration { statedLease.map { $0 * 8 / 10 } ?? host.tunables.lease }
 
     /// Whether this monitor holds a lease, which guarantees that its committed state is the newest.
     public var isLeaseValid: Bool {
-        let monitor = monitor
-        if monitor.quorum.count == 1 || monitor.hasFault(.readWithoutLease) { return true }
+        let host = host
+        if host.hasFault(.readWithoutLease) { return true }
+        let quorum = host.quorum
+        if quorum.count == 1 { return true }
         let now = environment.monotonicTime
-        if monitor.isLeader { return now < leaderLeaseEnd }
-        return now < peonLeaseEnd || (leaderIsCeph && environment.now < leaseExpires)
-    }
-
-    private var leaderLeaseEnd: Duration {
-        var earliest = Duration.seconds(Int64.max / 2)
-        let own = monitor.rank
-        for peer in monitor.quorum where peer != own {
-            guard let end = acknowledged[peer] else { return .zero }
-            earliest = min(earliest, end)
-        }
-        return earliest
+        if host.isLeader { return leaderLeases.isValid(at: now, quorum: quorum, leader: host.rank) }
+        return peonLease.isValid(at: now, wallClock: environment.now)
     }
 
     /// Records that other monitors may hold leases that depend on the message that this monitor is sending.
-    /// - Parameter length: the lease duration; nil if none was stated, in which case clock skew may prolong
-    ///   the lease.
-    func promise(_ length: Duration?) {
-        let end = environment.monotonicTime + (length ?? monitor.tunables.lease * 2)
-        promisedUntil = max(promisedUntil, end)
-        longestLease = max(longestLease, length ?? monitor.tunables.lease)
+    /// - Parameter length: the stated lease duration, if any.
+    func promiseLease(_ length: Duration?) {
+        leasePromise.extend(by: length, at: environment.monotonicTime, monLease: host.tunables.lease)
     }
 
     /// How much longer leases that depend on this monitor's acknowledgements may remain valid.
-    var promiseLeft: Duration {
-        if monitor.hasFault(.forgetPromise) { return .zero }
-        // Promises are not stored, so assume that the previous process acknowledged a lease just before this
-        // start.
-        let end = max(promisedUntil, (loaded ?? .zero) + monitor.tunables.lease)
-        return min(max(end - environment.monotonicTime, .zero), max(longestLease, monitor.tunables.lease))
+    var remainingPromise: Duration {
+        if host.hasFault(.forgetPromise) { return .zero }
+        return leasePromise.remaining(at: environment.monotonicTime, monLease: host.tunables.lease)
     }
 
+    /// The token for the current time.
     func token() -> UInt64 {
         max(UInt64(clamping: environment.monotonicTime.nanosecondCount), Self.noToken + 1)
     }
 
-    /// Discards all lease state, for an election or a new term.
-    func resetLease() {
-        leaseExpires = .zero
-        peonLeaseEnd = .zero
-        leaseFloor = token()
-        leaderIsCeph = false
-        lastAckedLease = .zero
-        acknowledged = [:]
-        sentLeases = [:]
-        (heard, silentBeats) = ([], [:])
-        (collectedTokens, tokens, shownTokens) = ([:], [:], [:])
-        ackedLease = []
-        peerFeatureMaps = [:]
+    /// Discards all leases, for an election or a new term. The promise remains.
+    func resetLeases() {
+        (leaderLeases, peonLease, silence) = (LeaderLeases(), PeonLease(), SilenceDetector())
+        peonLease.rejectTokens(before: token())
+        featureMaps.forgetPeons()
     }
 
     // MARK: The leader
 
-    /// Records that a peon has acknowledged the round whose lease ends at `end`.
-    func noteAcknowledgement(from peer: Int, until end: Duration, token: UInt64) {
-        acknowledged[peer] = max(acknowledged[peer] ?? .zero, end)
-        if token > Self.noToken { collectedTokens[peer] = (token, environment.monotonicTime) }
-    }
-
     /// Gives all members a new lease, which they have to acknowledge (`extend_lease`).
     func extendLease() {
-        if lease != nil { lease = monitor.shortLeaseLength }
-        var expires = environment.now.advanced(by: lease ?? monitor.tunables.lease)
-        // The expiry time identifies the round, so it must differ from the previous round's.
-        if expires == leaseExpires { expires = expires.advanced(by: .nanoseconds(1)) }
-        leaseExpires = expires
-        leaseRoundEnd = environment.monotonicTime + leaseSpan
-        promise(lease)
-        ackedLease = [monitor.rank]
-        for peer in monitor.quorum.sorted() where peer != monitor.rank {
-            sentLeases[peer, default: []].append(leaseRoundEnd)
-            sendLease(to: peer)
+        if statedLease != nil { statedLease = host.shortLeaseLength }
+        let peons = host.quorumPeers
+        leaderLeases.startRound(
+            expiring: environment.now.advanced(by: statedLease ?? host.tunables.lease),
+            end: environment.monotonicTime + leaseSpan, leader: host.rank, peons: peons)
+        promiseLease(statedLease)
+        for peon in peons { sendLease(to: peon) }
+        if !timers.leaseAck.isRunning {
+            timers.leaseAck.start(after: host.tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
         }
-        if leaseAckTimer == nil {
-            leaseAckTimer = monitor.schedule(after: monitor.tunables.leaseAckTimeout) { [self] in
-                leaseAckTimedOut()
-            }
-        }
-        guard lease == nil else { return scheduleBeat() }
-        cancel(&leaseRenewTimer)
-        leaseRenewTimer = monitor.schedule(after: monitor.tunables.leaseRenewInterval) { [self] in
-            leaseRenewTimer = nil
-            if monitor.isLeader { extendLease() }
+        guard statedLease == nil else { return scheduleHeartbeat() }
+        timers.heartbeat.start(after: host.tunables.leaseRenewInterval) { [self] in
+            if host.isLeader { extendLease() }
         }
     }
 
@@ -136,140 +97,101 @@ extension Paxos {
     /// acceptances. A new lease round is due after one heartbeat interval, or at once if the lease duration
     /// has changed, because the peons already use the new duration to detect a silent leader.
     func resumeLeases() {
-        let peers = monitor.quorum.sorted().filter { $0 != monitor.rank }
-        guard let lease, lease == monitor.shortLeaseLength, ackedLease == monitor.quorum,
-            peers.allSatisfy({ tokens[$0] != nil }),
-            environment.monotonicTime < leaseRoundEnd - leaseSpan + lease / 4
+        let peons = host.quorumPeers
+        guard let statedLease, statedLease == host.shortLeaseLength, leaderLeases.isAcknowledged(by: host.quorum),
+            peons.allSatisfy({ leaderLeases.grant(for: $0) != nil }),
+            environment.monotonicTime < leaderLeases.roundEnd - leaseSpan + statedLease / 4
         else { return extendLease() }
-        for peer in peers { sendLease(to: peer) }
+        for peon in peons { sendLease(to: peon) }
     }
 
-    private func sendLease(to peer: Int) {
+    private func sendLease(to peon: Int) {
         var lease = message(.lease)
-        lease.leaseTimestamp = leaseExpires
+        lease.leaseTimestamp = leaderLeases.expires
         // A peon that has accepted a value must not serve reads until the value is committed.
-        let token = isUpdating || isWriting ? nil : tokens[peer]
-        lease.uncommittedPN = token?.token ?? Self.noToken
-        if self.lease != nil, let token { lease.pn = UInt64(clamping: token.length.nanosecondCount) }
-        shownTokens[peer] = token?.token
-        monitor.send(lease, toRank: peer)
+        let grant = isUpdating || isWriting ? nil : leaderLeases.grant(for: peon)
+        lease.uncommittedPN = grant?.token ?? Self.noToken
+        if statedLease != nil, let grant { lease.pn = UInt64(clamping: grant.length.nanosecondCount) }
+        leaderLeases.noteReturned(grant?.token, to: peon)
+        host.send(lease, toRank: peon)
     }
 
-    /// Called when all peons have acknowledged the round whose lease ends at `end`. Selects the tokens to
-    /// return, such that no peon's lease outlasts `end`.
-    func roundIsAcknowledged(until end: Duration) {
-        if lease != nil {
-            tokens = collectedTokens.compactMapValues { $0.came < end ? ($0.token, end - $0.came) : nil }
-        } else if environment.monotonicTime + peonLease <= end {
-            tokens = collectedTokens.mapValues { ($0.token, peonLease) }
-        }
+    /// Selects the tokens to return, once all peons have acknowledged the round whose lease ends at `end`. No
+    /// peon's lease outlasts `end`.
+    func grantPeonLeases(until end: Duration) {
+        guard statedLease == nil else { return leaderLeases.grantLeases(until: end) }
+        let length = PeonLease.defaultLength(monLease: host.tunables.lease)
+        if environment.monotonicTime + length <= end { leaderLeases.grantLeases(of: length) }
     }
 
     func handleLeaseAck(_ message: MMonPaxos, from rank: Int) {
-        guard monitor.quorum.contains(rank) else { return }
-        if message.featureMap.readableBytes > 0 { peerFeatureMaps[rank] = message.featureMap }
-        guard var sent = sentLeases[rank], !sent.isEmpty else { return }
-        // A ceph-mon peon does not say which lease it acknowledges, but it acknowledges each lease in order.
-        let isOurs = message.uncommittedPN != 0
-        if isOurs, message.leaseTimestamp != leaseExpires { return }
-        let round = isOurs ? leaseRoundEnd : sent.removeFirst()
-        if isOurs { sent = [] }
-        sentLeases[rank] = sent
-        noteAcknowledgement(from: rank, until: round, token: message.uncommittedPN)
-        guard round == leaseRoundEnd, ackedLease.insert(rank).inserted, ackedLease == monitor.quorum else {
-            return
-        }
-        cancel(&leaseAckTimer)
+        guard host.quorum.contains(rank) else { return }
+        featureMaps.take(message.featureMap, from: rank)
+        guard leaderLeases.take(message, from: rank, at: environment.monotonicTime),
+            leaderLeases.isAcknowledged(by: host.quorum)
+        else { return }
+        timers.leaseAck.cancel()
         // A peon that is accepting a value rejects tokens from before that value.
-        if !isUpdating { roundIsAcknowledged(until: leaseRoundEnd) }
-        showNewTokens()
-        wakeIfReadable()
+        if !isUpdating { grantPeonLeases(until: leaderLeases.roundEnd) }
+        returnNewTokens()
+        if isReadable() { wakeReadableWaiters() }
     }
 
     /// Returns new tokens to the peons at once. The lease that they acknowledged was sent before these tokens
     /// arrived.
-    private func showNewTokens() {
+    private func returnNewTokens() {
         guard isActive else { return }
-        // Short leases are renewed so often that most tokens can wait for the next renewal.
-        let step = UInt64(clamping: (lease.map { $0 / 2 } ?? monitor.tunables.lease / 10).nanosecondCount)
-        for (peer, (token, _)) in tokens.sorted(by: { $0.key < $1.key }) {
-            // A slightly newer token is not worth a message, but a peon that has received no token has no
-            // lease.
-            if let shown = shownTokens[peer], token <= shown || token - shown <= step { continue }
-            sendLease(to: peer)
+        // A slightly newer token is not worth a message. Short leases are renewed so often that most tokens
+        // can wait for the next renewal.
+        let step = statedLease.map { $0 / 2 } ?? host.tunables.lease / 10
+        for peon in leaderLeases.peonsWithNewTokens(step: UInt64(clamping: step.nanosecondCount)) {
+            sendLease(to: peon)
         }
     }
 
     private func leaseAckTimedOut() {
-        leaseAckTimer = nil
-        guard monitor.isLeader else { return }
+        guard host.isLeader else { return }
         counters.leaseAckTimeouts += 1
         environment.log(1, .paxos, "no lease acknowledgement from everyone, calling new election")
-        monitor.bootstrap()
+        host.bootstrap()
     }
 
     // MARK: The peon
 
     func handleLease(_ message: MMonPaxos, from rank: Int) {
-        guard rank == monitor.leader else { return }
+        guard rank == host.leader else { return }
         guard message.lastCommitted == lastCommitted else {
-            if message.lastCommitted > lastCommitted { return holdBack(message, rank) }
+            if message.lastCommitted > lastCommitted { return deferred.holdUntilCommit(message, from: rank) }
             return environment.log(
                 10, .paxos, "lease for \(message.lastCommitted), but this is at \(lastCommitted), ignored")
         }
-        let shown = message.uncommittedPN
-        leaderIsCeph = shown == 0
-        if shown == 0 {
-            if leaseExpires < message.leaseTimestamp { leaseExpires = message.leaseTimestamp }
-        } else if shown > Self.noToken, shown >= leaseFloor, shown <= token() {
-            let length = message.leaseLength == 0 ? peonLease : .nanoseconds(Int64(clamping: message.pn))
-            let end = Duration.nanoseconds(Int64(clamping: shown)) + min(length, monitor.tunables.lease)
-            peonLeaseEnd = max(peonLeaseEnd, end)
-        } else if state == .updating {
-            // A token from before the last accepted value is invalid, because that value may be committed by
-            // now.
-            return
-        }
+        let isExtended = peonLease.extend(by: message, newestToken: token(), monLease: host.tunables.lease)
+        // A token from before the last accepted value is invalid, because that value may be committed by now.
+        guard isExtended || state != .updating else { return }
         state = .active
         resetLeaseTimeout()
-        if shown == 0 || message.leaseTimestamp != lastAckedLease {
-            lastAckedLease = message.leaseTimestamp
-            var reply = self.message(.leaseAck)
-            reply.leaseTimestamp = shown == 0 ? environment.now : message.leaseTimestamp
-            reply.uncommittedPN = token()
-            reply.featureMap = featureMap
-            promise(Self.lease(named: message.leaseLength))
-            monitor.send(reply, toRank: rank)
-        }
-        for action in waitingForActive.takeAll() { action(.ready) }
-        wakeIfReadable()
+        if peonLease.shouldAcknowledge(message) { acknowledge(message, to: rank) }
+        wakeActiveWaiters()
+        if isReadable() { wakeReadableWaiters() }
     }
 
-    /// This peon's encoded feature map, for the leader. It is cached for a second, because recomputing it for
-    /// every short lease would be expensive.
-    private var featureMap: ByteBuffer {
-        let now = environment.monotonicTime
-        if let ownFeatureMap, now < ownFeatureMap.at + .seconds(1) { return ownFeatureMap.bytes }
-        let bytes = monitor.encoded(monitor.ownFeatureMap)
-        ownFeatureMap = (bytes, now)
-        return bytes
+    private func acknowledge(_ lease: MMonPaxos, to leader: Int) {
+        var reply = message(.leaseAck)
+        reply.leaseTimestamp = lease.uncommittedPN == 0 ? environment.now : lease.leaseTimestamp
+        reply.uncommittedPN = token()
+        reply.featureMap = featureMaps.ownReport(at: environment.monotonicTime) { host.encodedFeatureMap }
+        promiseLease(Self.statedLease(in: lease))
+        host.send(reply, toRank: leader)
     }
 
     func resetLeaseTimeout() {
-        cancel(&leaseTimer)
-        leaseTimer = monitor.schedule(after: monitor.tunables.leaseAckTimeout) { [self] in leaseTimedOut() }
+        timers.lease.start(after: host.tunables.leaseAckTimeout) { [self] in leaseTimedOut() }
     }
 
     private func leaseTimedOut() {
-        leaseTimer = nil
-        guard monitor.isPeon else { return }
+        guard host.isPeon else { return }
         counters.leaseTimeouts += 1
         environment.log(1, .paxos, "lease timeout, calling new election")
-        monitor.bootstrap()
-    }
-
-    private func wakeIfReadable() {
-        guard isReadable() else { return }
-        for action in waitingForReadable.takeAll() { action(.ready) }
+        host.bootstrap()
     }
 }

@@ -1,7 +1,6 @@
 import CephEncoding
 import CephMessages
 import CephTypes
-import DequeModule
 import MonitorStore
 import NIOCore
 
@@ -11,6 +10,8 @@ import NIOCore
 /// proposes one value at a time. The value is committed when every quorum member has it on disk, and is then
 /// applied to the store. A member's persistent state is in `last_committed`, `last_pn`, `accepted_pn`,
 /// `pending_v` and `pending_pn`.
+///
+/// Paxos reaches the rest of the monitor only through ``PaxosHost``.
 ///
 /// Differences from Ceph, which peers cannot notice:
 /// - With a quorum of one, a value, its commit and its changes are one durable write.
@@ -35,121 +36,80 @@ public final class Paxos {
 
     static let prefix = "paxos"
 
-    unowned let monitor: Monitor
+    unowned let host: any PaxosHost
+    let environment: any Environment
     public internal(set) var state = State.recovering
 
-    public internal(set) var firstCommitted: UInt64 = 0
-    public internal(set) var lastCommitted: UInt64 = 0
-    /// The largest proposal number that this monitor has made.
-    public internal(set) var lastPN: UInt64 = 0
+    public private(set) var firstCommitted: UInt64 = 0
+    public private(set) var lastCommitted: UInt64 = 0
+    /// The largest proposal number that this monitor has generated.
+    public private(set) var lastPN: UInt64 = 0
     /// The largest proposal number that this monitor has promised to follow.
-    public internal(set) var acceptedPN: UInt64 = 0
-    /// The election epoch in which `acceptedPN` was promised; 0 if an earlier process promised it.
-    var promisedEpoch: UInt32 = 0
+    public private(set) var acceptedPN: UInt64 = 0
+    /// The election epoch in which a peon promised `acceptedPN`; 0 if an earlier process promised it.
+    private(set) var promisedEpoch: UInt32 = 0
+    /// Committed changes that the services have not seen yet.
+    private var unreadChanges = CommittedChanges()
+
+    var recovery = PaxosRecovery()
+    var round = PaxosRound()
+    var proposals = ProposalQueue()
+    var isTrimming = false
+    var deferred = DeferredMessages()
+    let writer: PaxosWriter
+    let timers: Timers
 
     // Leases, see `Paxos+Lease.swift`.
     /// The lease duration that the leader states; nil for `mon_lease`. During an election, this is the
     /// previous quorum's value.
-    var lease: Duration?
-    /// The monotonic time by which all leases that depend on this monitor's messages have expired.
-    var promisedUntil = Duration.zero
-    var longestLease = Duration.zero
-    /// The monotonic time at which this process first read the store.
-    var loaded: Duration?
-    /// When the lease expires by the leader's wall clock. ceph-mon relies on this time.
-    public internal(set) var leaseExpires = UTime.zero
-    var ackedLease: Set<Int> = []
-    /// On a peon: when its lease expires, and the oldest valid token (see `Paxos+Lease.swift`).
-    var peonLeaseEnd = Duration.zero
-    var leaseFloor: UInt64 = 0
-    var leaderIsCeph = false
-    var lastAckedLease = UTime.zero
-    /// On the leader, by rank: when the last acknowledged round expires, when the unacknowledged rounds
-    /// expire, and each peon's latest token with its arrival time.
-    var acknowledged: [Int: Duration] = [:]
-    var sentLeases: [Int: [Duration]] = [:]
-    var collectedTokens: [Int: (token: UInt64, came: Duration)] = [:]
-    /// The tokens that may be returned to their peons, with their lease durations, and the tokens already
-    /// returned.
-    var tokens: [Int: (token: UInt64, length: Duration)] = [:]
-    var shownTokens: [Int: UInt64] = [:]
-    /// On the leader: when the lease of the latest round expires.
-    var leaseRoundEnd = Duration.zero
-    /// The ranks heard from since the last heartbeat, and how many heartbeats the other ranks have missed
-    /// (`Paxos+Silence.swift`).
-    var heard: Set<Int> = []
-    var silentBeats: [Int: Int] = [:]
+    var statedLease: Duration?
     /// Nothing is committed before this time, because a lease of an earlier quorum may still hold.
     var noCommitBefore = Duration.zero
-    var acceptedBy: Set<Int> = []
+    var leasePromise = LeasePromise()
+    var leaderLeases = LeaderLeases()
+    var peonLease = PeonLease()
+    var silence = SilenceDetector()
+    var featureMaps = FeatureMapReports()
 
-    // Recovery: the versions that the others have reported.
-    var peerFirstCommitted: [Int: UInt64] = [:]
-    var peerLastCommitted: [Int: UInt64] = [:]
-    /// The members that have promised to follow this leader's proposal number.
-    var promisedBy: Set<Int> = []
-    var uncommittedPN: UInt64 = 0
-    var uncommittedVersion: UInt64 = 0
-    var uncommittedValue = ByteBuffer()
-
-    /// The value of the current round.
-    var newValue = ByteBuffer()
-    /// The decoded form of `newValue`, on the leader that built it.
-    var newChanges: StoreTransaction?
-    /// Committed changes that the services have not seen yet.
-    var changes = CommittedChanges()
-    /// Changes for the next round.
-    public internal(set) var pendingProposal = StoreTransaction()
-    var pendingFinishers = Waiters()
-    var committingFinishers = Waiters()
-    public internal(set) var isPlugged = false
-    var isTrimming = false
-    /// When the current round began, and when the lease that it grants expires.
-    var roundStarted = Duration.zero
-    var roundEnd = Duration.zero
-    /// Counts restarts, so that the completion of a write from before one is recognized.
-    var incarnation: UInt64 = 0
-    /// Messages that came while a peon's write was under way, in order.
-    var heldMessages: [(MMonPaxos, Int)] = []
-    /// Messages that build on a commit which has not arrived yet.
-    var earlyMessages: [(MMonPaxos, Int)] = []
-    /// The number of writes in progress, from Paxos or from a store sync.
-    private var storing = 0
-    var isStoring: Bool { storing > 0 }
-    /// Actions that wait until no write is under way, so that a change of state never interrupts one.
-    private var storeQuiet = Deque<() -> Void>()
-
-    /// On the leader: the encoded feature map that each peon has reported, by rank.
-    var peerFeatureMaps: [Int: ByteBuffer] = [:]
-    /// On a peon: the feature map that it last reported, and when it was computed.
-    var ownFeatureMap: (bytes: ByteBuffer, at: Duration)?
-
-    var waitingForActive = Waiters()
-    var waitingForReadable = Waiters()
+    private var waitingForActive = Waiters()
+    private var waitingForReadable = Waiters()
 
     public internal(set) var counters = PaxosCounters()
 
-    var collectTimer: TimerID?
-    var leaseRenewTimer: TimerID?
-    var leaseAckTimer: TimerID?
-    var leaseTimer: TimerID?
-    var acceptTimer: TimerID?
-    var commitTimer: TimerID?
+    struct Timers {
+        /// On the leader: the timeouts for the replies to `collect`, `begin` and `lease`.
+        let collect, accept, leaseAck: OneShotTimer
+        /// On the leader: delays a commit until `noCommitBefore`.
+        let commit: OneShotTimer
+        /// The next heartbeat or, without short leases, the leader's next lease renewal.
+        let heartbeat: OneShotTimer
+        /// On a peon: the timeout for the leader's next message.
+        let lease: OneShotTimer
 
-    init(monitor: Monitor) {
-        self.monitor = monitor
+        init(_ host: any ConsensusHost) {
+            (collect, accept, leaseAck) = (OneShotTimer(host), OneShotTimer(host), OneShotTimer(host))
+            (commit, heartbeat, lease) = (OneShotTimer(host), OneShotTimer(host), OneShotTimer(host))
+        }
+
+        func cancelAll() { for timer in [collect, accept, leaseAck, commit, heartbeat, lease] { timer.cancel() } }
     }
 
-    var environment: any Environment { monitor.environment }
-    var store: any KeyValueReader { monitor.environment.store }
+    init(host: any PaxosHost) {
+        self.host = host
+        environment = host.environment
+        writer = PaxosWriter(host: host)
+        timers = Timers(host)
+    }
+
+    var store: any KeyValueReader { environment.store }
 
     /// Reads the state from the store.
     func load() throws {
-        changes = CommittedChanges()
-        loaded = loaded ?? environment.monotonicTime
+        unreadChanges = CommittedChanges()
+        leasePromise.storeLoaded(at: environment.monotonicTime)
         lastPN = try store.version(Self.prefix, "last_pn") ?? 0
         acceptedPN = try store.version(Self.prefix, "accepted_pn") ?? 0
-        if monitor.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
+        if host.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
         lastCommitted = try store.version(Self.prefix, "last_committed") ?? 0
         firstCommitted = try store.version(Self.prefix, "first_committed") ?? 0
         guard firstCommitted <= lastCommitted else {
@@ -181,13 +141,13 @@ public final class Paxos {
 
     /// Whether reads of the state up to `version` may be answered.
     public func isReadable(_ version: UInt64 = 0) -> Bool {
-        guard version <= lastCommitted, lastCommitted > 0, monitor.isInQuorum else { return false }
+        guard version <= lastCommitted, lastCommitted > 0, host.isInQuorum else { return false }
         guard state == .active || state == .updating || state == .writing else { return false }
         return isLeaseValid
     }
 
     /// Whether the leader may begin a round.
-    public var isWriteable: Bool { monitor.isLeader && isActive && isLeaseValid }
+    public var isWriteable: Bool { host.isLeader && isActive && isLeaseValid }
 
     // MARK: Waiting
 
@@ -195,69 +155,145 @@ public final class Paxos {
 
     func waitForReadable(_ action: @escaping Waiters.Action) { waitingForReadable.add(action) }
 
-    /// Calls back at once, or when no write of Paxos is under way any more (`wait_for_paxos_write`).
-    func whenQuiet(_ action: @escaping () -> Void) {
-        guard isStoring else { return action() }
-        storeQuiet.append(action)
+    func wakeActiveWaiters() { for action in waitingForActive.takeAll() { action(.ready) } }
+
+    func wakeReadableWaiters() { for action in waitingForReadable.takeAll() { action(.ready) } }
+
+    // MARK: Proposal numbers
+
+    /// Generates and promises a proposal number above `floor` and above all that this monitor has seen. The last
+    /// two digits are the rank, so no other monitor generates the same number (`get_new_proposal_number`).
+    func promiseNewNumber(above floor: UInt64) -> UInt64 {
+        lastPN = (max(lastPN, acceptedPN, floor) / 100 &+ 1) &* 100 &+ UInt64(max(host.rank, 0))
+        acceptedPN = lastPN
+        return lastPN
+    }
+
+    /// Promises to follow a leader's proposal number. Returns false if the monitor has shut down instead.
+    func promise(toFollow number: UInt64) -> Bool {
+        // With its promise, this monitor reports everything that it has accepted. Accepting an earlier
+        // leader's value afterwards would make that report false.
+        guard
+            host.require(
+                number >= acceptedPN, "a promise is only replaced by one for a higher number",
+                "\(number) comes after \(acceptedPN)")
+        else { return false }
+        (acceptedPN, promisedEpoch) = (number, host.electionEpoch)
+        return true
+    }
+
+    // MARK: Commits
+
+    /// Records that the values up to `version`, and their changes, are in the store.
+    func noteCommitted(_ version: UInt64, _ changes: CommittedChanges) {
+        environment.log(10, .paxos, "\(version) is committed")
+        lastCommitted = version
+        firstCommitted = changes.counter(Self.prefix, "first_committed") ?? firstCommitted
+        unreadChanges.merge(changes)
+    }
+
+    /// Passes the committed changes to the services.
+    func refreshServices() -> RefreshResult {
+        counters.refreshes += 1
+        let changes = unreadChanges
+        unreadChanges = CommittedChanges()
+        let began = environment.monotonicTime
+        defer { counters.refreshLatency.add(environment.monotonicTime - began) }
+        return host.didCommit(changes)
+    }
+
+    /// Refreshes the services, and bootstraps if they require it. Returns whether the quorum continues.
+    func refresh() -> Bool {
+        let result = refreshServices()
+        if result == .mustBootstrap { host.bootstrap() }
+        return result == .done
+    }
+
+    // MARK: Messages
+
+    /// Handles a Paxos message from another monitor.
+    func receive(_ message: MMonPaxos, from rank: Int) {
+        if host.hasFault(.acceptLowerNumber), message.op == .begin { return handle(message, from: rank) }
+        guard host.isInQuorum else { return }
+        guard message.epoch <= host.electionEpoch else {
+            environment.log(5, .mon, "a peer is in a later election epoch, bootstrapping")
+            return host.bootstrap()
+        }
+        guard message.epoch == host.electionEpoch, !host.isLeavingQuorum else { return }
+        noteHeartbeat(message, from: rank)
+        handle(message, from: rank)
+    }
+
+    /// Handles a message of the current election epoch (`Paxos::dispatch`).
+    func handle(_ message: MMonPaxos, from rank: Int) {
+        let (isLeader, isPeon) = (host.isLeader, host.isPeon)
+        var isFromLeader = rank == host.leader
+        if host.hasFault(.acceptLowerNumber) { isFromLeader = true }
+        guard isLeader || (isPeon && isFromLeader) else { return }
+        let isAboutLease = message.op == .lease || message.op == .leaseAck
+        environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) of rank \(rank)")
+        // A message must see the changes of the write in progress, so it is held until that write completes.
+        if isPeon, writer.isBusy { return deferred.holdUntilWritten(message, from: rank) }
+        switch message.op {
+        case .collect: if isPeon { handleCollect(message, from: rank) }
+        case .last: if isLeader { handleLast(message, from: rank) }
+        case .begin: if isPeon { handleBegin(message, from: rank) }
+        case .accept: if isLeader { handleAccept(message, from: rank) }
+        case .commit: if isPeon { handleCommit(message, from: rank) }
+        case .lease: if isPeon { handleLease(message, from: rank) }
+        case .leaseAck: if isLeader { handleLeaseAck(message, from: rank) }
+        }
+    }
+
+    /// Creates a message with the fields that all Paxos messages share.
+    func message(_ operation: MMonPaxos.Op) -> MMonPaxos {
+        var message = MMonPaxos(op: operation)
+        message.epoch = host.electionEpoch
+        message.lastCommitted = lastCommitted
+        message.firstCommitted = firstCommitted
+        message.sentTimestamp = environment.now
+        if host.isLeader, let statedLease {
+            message.leaseLength = UInt64(clamping: statedLease.nanosecondCount)
+        }
+        return message
     }
 
     // MARK: Lifecycle
 
-    /// Returns to the recovering state, for an election or when the monitor leaves the quorum
-    /// (`Paxos::restart`). The caller must have waited for writes in progress (`whenQuiet`).
-    func restart() {
-        cancelTimers()
-        (newValue, newChanges) = (ByteBuffer(), nil)
+    /// Resets the state that belongs to one quorum, when this monitor becomes a leader or a peon.
+    /// - Parameter lease: the lease duration; nil for `mon_lease`.
+    func startTerm(lease: Duration?) {
+        timers.cancelAll()
+        resetLeases()
+        statedLease = lease
+        scheduleHeartbeat()
+        round = PaxosRound()
         state = .recovering
-        incarnation += 1
-        heldMessages = []
-        earlyMessages = []
-        resetLease()
+        for finisher in proposals.abandon() { finisher(.again) }
+    }
+
+    /// Returns to the recovering state, for an election or when the monitor leaves the quorum
+    /// (`Paxos::restart`). The caller must have waited for writes in progress (``PaxosWriter/whenIdle(_:)``).
+    func restart() {
+        state = .recovering
+        deferred = DeferredMessages()
+        resetLeases()
         counters.restarts += 1
-        pendingProposal = StoreTransaction()
         isTrimming = false
-        let finishers =
-            committingFinishers.takeAll() + pendingFinishers.takeAll() + waitingForActive.takeAll()
-            + waitingForReadable.takeAll()
-        for finisher in finishers { finisher(.again) }
+        abandonWork(.again)
     }
 
     func shutDown() {
-        cancelTimers()
-        (newValue, newChanges) = (ByteBuffer(), nil)
         state = .shutdown
-        incarnation += 1
-        let all =
-            committingFinishers.takeAll() + pendingFinishers.takeAll() + waitingForActive.takeAll()
-            + waitingForReadable.takeAll()
-        storeQuiet = []
-        for finisher in all { finisher(.cancelled) }
+        writer.shutDown()
+        abandonWork(.cancelled)
     }
 
-    func cancelTimers() {
-        let timers = [collectTimer, leaseRenewTimer, leaseAckTimer, leaseTimer, acceptTimer, commitTimer]
-        for timer in timers { if let timer { environment.cancel(timer) } }
-        (collectTimer, leaseRenewTimer, leaseAckTimer) = (nil, nil, nil)
-        (leaseTimer, acceptTimer, commitTimer) = (nil, nil, nil)
-    }
-
-    /// Submits a transaction to the store. If Paxos restarts meanwhile, `done` is not called, but the actions
-    /// of ``whenQuiet(_:)`` still run.
-    func write(_ transaction: StoreTransaction, sync: Bool, _ done: @escaping () -> Void) {
-        guard state != .shutdown else { return }
-        storing += 1
-        let mine = incarnation
-        environment.submit(transaction, sync: sync) { [self, monitor] error in
-            guard state != .shutdown else { return }
-            monitor.turn {
-                if let error {
-                    monitor.fail("the store cannot be written: \(error)")
-                    return
-                }
-                storing -= 1
-                if mine == incarnation { done() }
-                while !isStoring, let action = storeQuiet.popFirst() { action() }
-            }
-        }
+    private func abandonWork(_ reason: WakeReason) {
+        timers.cancelAll()
+        round = PaxosRound()
+        writer.dropCompletions()
+        let waiters = proposals.abandon() + waitingForActive.takeAll() + waitingForReadable.takeAll()
+        for waiter in waiters { waiter(reason) }
     }
 }

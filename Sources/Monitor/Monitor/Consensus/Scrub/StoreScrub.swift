@@ -20,9 +20,9 @@ final class StoreScrub {
     private var run: ScrubRun?
     /// On a peon: the leader's request, until its version is applied here.
     private var heldRequest: MMonScrub?
-    private var partTimer: TimerID?
-    private var nextScrub: TimerID?
-    private var verdictTimer: TimerID?
+    private lazy var partTimer = OneShotTimer(monitor)
+    private lazy var nextScrub = OneShotTimer(monitor)
+    private lazy var verdictTimer = OneShotTimer(monitor)
 
     init(monitor: Monitor) { self.monitor = monitor }
 
@@ -46,9 +46,7 @@ final class StoreScrub {
     }
 
     private func schedule(after delay: Duration) {
-        monitor.paxos.cancel(&nextScrub)
-        nextScrub = monitor.schedule(after: delay) { [self] in
-            nextScrub = nil
+        nextScrub.start(after: delay) { [self] in
             if monitor.isLeader, !isRunning { begin() }
         }
     }
@@ -73,15 +71,13 @@ final class StoreScrub {
         if isRunning {
             monitor.environment.log(0, .mon, "scrub interrupted; the next leader starts it again")
         }
-        for timer in [partTimer, nextScrub, verdictTimer] {
-            if let timer { monitor.environment.cancel(timer) }
-        }
-        (partTimer, nextScrub, verdictTimer, run, heldRequest) = (nil, nil, nil, nil, nil)
+        for timer in [partTimer, nextScrub, verdictTimer] { timer.cancel() }
+        (run, heldRequest) = (nil, nil)
     }
 
     private func end() {
         run = nil
-        monitor.paxos.cancel(&partTimer)
+        partTimer.cancel()
         if monitor.tunables.scrubInterval > .zero { schedule(after: monitor.tunables.scrubInterval) }
     }
 
@@ -100,7 +96,7 @@ final class StoreScrub {
         }
         // Services write some keys outside Paxos after a commit, and an empty write completes after those. As a
         // write of Paxos, it also keeps a peon from applying the next commit first.
-        monitor.paxos.write(StoreTransaction(), sync: false) { [self] in
+        monitor.paxos.writer.write(StoreTransaction(), sync: false) { [self] in
             do {
                 try monitor.isLeader ? requestPart() : answerHeldRequest()
                 monitor.paxos.handleHeldMessages()
@@ -143,9 +139,7 @@ final class StoreScrub {
     // MARK: The leader
 
     private func beginPart() {
-        monitor.paxos.cancel(&partTimer)
-        partTimer = monitor.schedule(after: min(monitor.tunables.scrubTimeout / 3, .seconds(5))) { [self] in
-            partTimer = nil
+        partTimer.start(after: min(monitor.tunables.scrubTimeout / 3, .seconds(5))) { [self] in
             partTimedOut()
         }
         versionCommitted()
@@ -181,7 +175,7 @@ final class StoreScrub {
         let request = MMonScrub(
             op: .scrub, version: monitor.paxos.lastCommitted, keyCount: count, key: position)
         run?.requested(part, at: request.version, by: monitor.rank)
-        for peer in monitor.quorum.sorted() where peer != monitor.rank { monitor.send(request, toRank: peer) }
+        for peer in monitor.quorumPeers { monitor.send(request, toRank: peer) }
         compare()
     }
 
@@ -215,9 +209,8 @@ final class StoreScrub {
         record.mismatches = tally.outliers.sorted().compactMap { monitor.monmap.name(ofRank: $0) }
         commit(record)
         let outliers = tally.repairable(in: monitor.quorum)
-        guard !outliers.isEmpty, verdictTimer == nil else { return }
-        verdictTimer = monitor.schedule(after: Self.verdictDelay) { [self] in
-            verdictTimer = nil
+        guard !outliers.isEmpty, !verdictTimer.isRunning else { return }
+        verdictTimer.start(after: Self.verdictDelay) { [self] in
             for peer in outliers.sorted() where peer != monitor.rank {
                 monitor.send(MMonScrub(op: .result, version: monitor.paxos.lastCommitted), toRank: peer)
             }

@@ -1,0 +1,105 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+/// Writes commands and their senders to the `audit` channel of the cluster log.
+struct AuditLog: MonitorComponent {
+    let monitor: Monitor
+
+    /// Writes an audit line with the command, its sender and its status.
+    func record(_ request: Request, _ command: Command, _ what: String) {
+        guard !command.mayHoldSecrets, let given = request.givenCommand else { return }
+        let changes = !command.needs.isDisjoint(with: [.write, .execute])
+        monitor.clusterLog(
+            changes ? .info : .debug, channel: LogChannel.audit,
+            request.auditLine("cmd=\(given.bracketed): \(what)"))
+    }
+
+    /// Writes the audit line for a command whose change is committed. For a command that may hold secrets, the line
+    /// still names the sender (`C_Command`).
+    func finished(_ request: Request) {
+        guard let isSecret = request.command?.command.mayHoldSecrets, let given = request.givenCommand else {
+            return
+        }
+        let what = isSecret ? "" : "cmd='\(given.bracketed)': finished"
+        monitor.clusterLog(.info, channel: LogChannel.audit, request.auditLine(what))
+    }
+
+    /// Writes an audit line for an admin socket or `tell` command (`Monitor::do_admin_command`).
+    func recordTell(_ arguments: CommandArguments, _ stage: TellCommandStage) {
+        let prefix = arguments.prefix
+        guard let command = monitor.commands[prefix], command.isTellOnly, !["injectargs", "version"].contains(prefix)
+        else {
+            return
+        }
+        // Health probes send these every few seconds, which must not cost a log version each time.
+        let reads = ["mon_status", "ops", "sessions"].contains(prefix)
+        let given = arguments.values.sorted { $0.key < $1.key }.map(\.value.text).joined(separator: ", ")
+        let values = command.mayHoldSecrets ? "…" : given
+        let name = stage == .dispatch ? "'\(prefix)'" : prefix
+        monitor.clusterLog(
+            reads ? .debug : .info, channel: LogChannel.audit, canWait: reads,
+            "from='admin socket' entity='admin socket' cmd=\(name) args=\(values.bracketed): \(stage)")
+    }
+}
+
+extension Monitor {
+    /// Writes an audit line for an admin socket or `tell` command.
+    public func auditTell(_ arguments: CommandArguments, _ stage: TellCommandStage) {
+        AuditLog(monitor: self).recordTell(arguments, stage)
+    }
+}
+
+/// The progress of an admin socket or `tell` command, as its audit line names it.
+public enum TellCommandStage: Sendable { case dispatch, finished, aborted }
+
+extension Request {
+    /// `from='client.4123 10.0.0.1:0/17' entity='client.admin' ` and `rest`.
+    fileprivate func auditLine(_ rest: String) -> String {
+        var text: [UInt8] = []
+        text.reserveCapacity(128 + rest.utf8.count)
+        text.append(text: "from='")
+        session.name.write(to: &text)
+        text.append(UInt8(ascii: " "))
+        session.addresses.write(to: &text)
+        text.append(text: "' entity='")
+        session.authName.write(to: &text)
+        text.append(text: "' ")
+        text.append(text: rest)
+        return String(cephBytes: text)
+    }
+
+    /// The command message as received; nil for a request that this process made itself.
+    fileprivate var givenCommand: MMonCommand? { isLocal ? nil : message.body.as(MMonCommand.self) }
+}
+
+extension String {
+    /// The text in brackets, truncated if long, because a log line is rewritten with every summary.
+    fileprivate var bracketed: String {
+        let (length, limit) = (utf8.count, 4096)
+        guard length > limit else { return "[\(self)]" }
+        return "[\(String(decoding: utf8.prefix(limit), as: UTF8.self))… (\(length) bytes in all)]"
+    }
+}
+
+extension MMonCommand {
+    fileprivate var bracketed: String { command.joined(separator: ",").bracketed }
+}
+
+extension Command {
+    fileprivate var mayHoldSecrets: Bool { Self.withSecrets.contains(prefix) }
+
+    /// Commands that may carry secrets, which stay out of the log. (Ceph shows those of the old name `config-key put`.)
+    fileprivate static let withSecrets = ["config set", "config-key set", "config-key put"]
+}
+
+extension MessageEnvelope {
+    /// The description of a request for this monitor's log. Commands use ceph-mon's wording, which operators search
+    /// for.
+    public var logged: String {
+        guard let message = body as? MMonCommand else { return "\(type(of: body))" }
+        let prefix = (try? CommandArguments(json: message.command, longest: .max))?.prefix ?? ""
+        let words = Command.withSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.bracketed
+        return "mon_command(\(words) v \(message.paxos.version))"
+    }
+}

@@ -1,0 +1,59 @@
+import CephEncoding
+import CephTypes
+
+/// The result of probing another monitor.
+public enum ProbeResult: Hashable, Sendable {
+    /// The connection failed, with the system's error message.
+    case unreachable(String)
+    /// Authentication failed: the two monitors have different `mon.` keys.
+    case wrongKey
+    case otherCluster(CephUUID)
+    /// The peer requires a newer release than this monitor supports.
+    case requiresRelease(CephRelease)
+    /// The peer is also looking for a quorum.
+    case noQuorum
+    case inQuorum
+
+    /// A description with advice, to be printed after `mon.b at 10.0.0.2:3300`.
+    public var text: String {
+        switch self {
+        case .unreachable(let reason):
+            "cannot be reached: \(reason). Does it run there, and is that its address?"
+        case .wrongKey:
+            "has a different mon. key: give both monitors the same keyring in their data directories"
+        case .otherCluster(let fsid): "belongs to another cluster, \(fsid): compare fsid and mon_host"
+        case .requiresRelease(let release): "asks for monitors of \(release) or newer: upgrade this one"
+        case .noQuorum: "is there, and has no quorum either"
+        case .inQuorum: "is in a quorum"
+        }
+    }
+}
+
+/// Explains why a monitor has no quorum.
+extension Prober {
+    /// An explanation for the operator of why there is no quorum; nil in a quorum.
+    var whyNoQuorum: String? {
+        switch monitor.state {
+        case .leader, .peon, .shutdown, .initializing: return nil
+        case .synchronizing: return "It copies the store of another monitor, and joins the quorum then."
+        case .probing, .electing: break
+        }
+        let others = monmap.ranks.filter { $0 != monitor.ownEntry.memberName }.map { name in
+            let addresses = monmap.monitors[name]?.publicAddresses ?? EntityAddressVector()
+            return "mon.\(name) at \(addresses) \(results[addresses]?.text ?? "has not answered")"
+        }
+        let nonMembers = extraPeers.filter { monitor.rank(of: $0) == nil && $0 != monitor.listeningAddresses }
+        let found = nonMembers.sorted { "\($0)" < "\($1)" }.compactMap { peer in
+            results[peer].map { "a monitor at \(peer) \($0.text)" }
+        }
+        let need =
+            monitor.ownEntry.memberName == nil
+            ? "it is not in the monmap, and asks a quorum to add it"
+            : "that takes \(monmap.majority) of \(monmap.count) monitors"
+        let peers = (others + found).map { "\($0)." }.joined(separator: " ")
+        guard let rebuild = monitor.rebuild else { return "No quorum: \(need). " + peers }
+        return
+            "The store is corrupt, and self-repair waits for a quorum of \(monmap.majority) other monitors. "
+            + "\(peers) If they cannot form one: \(rebuild.advice)"
+    }
+}

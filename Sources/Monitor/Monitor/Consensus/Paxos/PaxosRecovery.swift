@@ -1,0 +1,57 @@
+import CephMessages
+import NIOCore
+
+/// A value that a monitor has accepted but not committed. Another monitor may have committed it.
+struct UncommittedValue {
+    let version: UInt64
+    /// The proposal number under which the value was accepted.
+    let pn: UInt64
+    let value: ByteBuffer
+}
+
+/// The replies that a new leader has received to one `collect`.
+struct PaxosRecovery {
+    /// The members that have promised to follow the leader's proposal number.
+    private(set) var promisedBy: Set<Int> = []
+    private var lastCommittedByPeer: [Int: UInt64] = [:]
+    /// The reported value with the highest proposal number.
+    private var uncommitted: UncommittedValue?
+
+    init() {}
+
+    /// Starts with the leader's own promise and uncommitted value.
+    init(leader: Int, uncommitted: UncommittedValue?) {
+        promisedBy = [leader]
+        self.uncommitted = uncommitted
+    }
+
+    mutating func note(lastCommitted: UInt64, of peer: Int) { lastCommittedByPeer[peer] = lastCommitted }
+
+    /// The peers that have not committed `version`, in the order of their ranks.
+    func peers(lacking version: UInt64) -> [(rank: Int, lastCommitted: UInt64)] {
+        lastCommittedByPeer.filter { $0.value < version }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+    }
+
+    /// Records a peon's promise and its uncommitted value. Returns false for a duplicate.
+    /// - Parameter lastCommitted: the leader's last committed version.
+    mutating func addPromise(_ reply: MMonPaxos, from peer: Int, lastCommitted: UInt64) -> Bool {
+        guard promisedBy.insert(peer).inserted else { return false }
+        let next = lastCommitted &+ 1
+        // An uncommitted value is obsolete once its version has been committed.
+        if uncommitted?.version != next { uncommitted = nil }
+        if reply.uncommittedPN > 0, reply.uncommittedPN >= uncommitted?.pn ?? 0,
+            reply.lastCommitted == lastCommitted, let value = reply.values[next]
+        {
+            uncommitted = UncommittedValue(version: next, pn: reply.uncommittedPN, value: value)
+        }
+        return true
+    }
+
+    /// The value that the leader must propose as `version` before any new one; nil if no member has one.
+    func valueToRepropose(as version: UInt64) -> ByteBuffer? {
+        guard let uncommitted, uncommitted.version == version, uncommitted.value.readableBytes > 0 else {
+            return nil
+        }
+        return uncommitted.value
+    }
+}

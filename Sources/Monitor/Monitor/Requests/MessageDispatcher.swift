@@ -1,0 +1,141 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Checks that a sender may send a message, and passes the message to the component or service that handles it.
+struct MessageDispatcher: MonitorComponent {
+    let monitor: Monitor
+
+    func receive(_ message: MessageEnvelope, on connection: ConnectionID, size: Int, holding reservation: AnyObject?) {
+        guard monitor.state != .shutdown else { return }
+        monitor.turn {
+            guard let session = monitor.sessions[connection] else {
+                return environment.log(5, .mon, "a message on a connection without session, dropped")
+            }
+            session.timeout = environment.monotonicTime + monitor.tunables.sessionTimeout
+            let request = Request(
+                message, session: session, received: environment.monotonicTime, epoch: monitor.electionEpoch)
+            request.reservation = reservation
+            request.size = size
+            environment.log(
+                20, .mon, "<== \(session.name) \(session.addresses) \(message.logged), \(size) bytes")
+            monitor.operations.begin(request)
+            dispatch(request)
+        }
+    }
+
+    func dispatch(_ request: Request) {
+        guard !monitor.gate.isStale(request), !request.isAnswered else { return }
+        if request.command != nil { return CommandDispatcher(monitor: monitor).resume(request) }
+        guard isAdmitted(request) else { return monitor.endWithoutReply(request) }
+        guard !monitor.isFromOtherSite(request.session) else {
+            monitor.endFromOtherSite(request.session)
+            return monitor.endWithoutReply(request)
+        }
+        if mustReconnect(request) { return }
+        // Every failed cast takes time, so commands and the messages that they cause are tested first.
+        let body = request.message.body
+        if let message = body.as(MMonCommand.self) { return CommandDispatcher(monitor: monitor).receive(message, request) }
+        if let message = body.as(MForward.self) { return monitor.forwarder.receiveForward(message, request) }
+        if let message = body.as(MRoute.self) { return monitor.forwarder.receiveRoute(message, request) }
+        if let message = body.as(MMonPaxos.self) { return receivePaxos(message, request) }
+        if dispatchPeerMessage(request) { return }
+        switch request.message.body {
+        case let message as MCommand: TellDispatcher(monitor: monitor).receive(message, request)
+        case let message as MAuth:
+            monitor.settle(request) { monitor.service(AuthService.self).authenticate(message, request) }
+        case is MPing: StatusReport(monitor: monitor).replyToPing(request)
+        case is MMonGetMap: monitor.sendMonMap(to: request.session)
+        case let message as MMonSubscribe: MapRequests(monitor: monitor).subscribe(message, request)
+        case let message as MMonGetVersion: MapRequests(monitor: monitor).replyWithVersion(message, request)
+        default: dispatchToService(request)
+        }
+    }
+
+    /// Forces an immediate reconnect of a client that may omit its old ticket when reconnecting, so that the
+    /// problem shows early (`Monitor::dispatch_op`).
+    private func mustReconnect(_ request: Request) -> Bool {
+        let session = request.session
+        guard let status = session.authentication.session?.globalIDStatus,
+            status.mustReconnect(under: monitor.service(AuthService.self).policy)
+        else { return false }
+        switch request.message.body {
+        case is MMonGetMap, is MAuth, is MPing, is MCommand: return false
+        default: break
+        }
+        environment.log(
+            5, .mon, "\(session.authName) may omit its old ticket when it reconnects; forcing it to reconnect"
+        )
+        monitor.end(session)
+        return true
+    }
+
+    /// Handles the less frequent messages between monitors, which `isAdmitted` accepts only from monitors.
+    /// Returns false for any other message.
+    private func dispatchPeerMessage(_ request: Request) -> Bool {
+        switch request.message.body {
+        case let message as MMonProbe: monitor.prober.handle(message, request)
+        case let message as MMonElection: receiveElection(message, request)
+        case let message as MMonSync: monitor.sync.handle(message, request.session)
+        case let message as MMonGetVersionReply: monitor.rebuild?.take(message, from: request.session)
+        case let message as MTimeCheck2:
+            if let sender = monitor.rank(of: request.session) { monitor.timeCheck.handle(message, from: sender) }
+        case let message as MMonScrub:
+            if let sender = monitor.rank(of: request.session) { monitor.scrub.handle(message, from: sender) }
+        case let message as MMonPing:
+            if let sender = monitor.rank(of: request.session) { monitor.elector.handlePing(message, from: sender) }
+        // The acknowledgement is not needed: a monitor resends its log entries until it sees them committed.
+        case is MLogAck: break
+        default: return false
+        }
+        return true
+    }
+
+    private func receivePaxos(_ message: MMonPaxos, _ request: Request) {
+        guard monitor.state != .synchronizing, let sender = monitor.rank(of: request.session) else { return }
+        paxos.receive(message, from: sender)
+    }
+
+    private func receiveElection(_ message: MMonElection, _ request: Request) {
+        guard monitor.state != .probing, monitor.state != .synchronizing, monitor.state != .initializing else { return }
+        paxos.writer.whenIdle {
+            guard monitor.state != .probing, monitor.state != .shutdown else { return }
+            guard let sender = monitor.rank(of: request.session) else { return }
+            monitor.elector.handle(message, from: sender, features: request.session.features)
+        }
+    }
+
+    private func dispatchToService(_ request: Request) {
+        for service in monitor.services where service.handles(request.message.body) {
+            return monitor.gate.pass(
+                request, to: service,
+                version: (request.message.body as? any PaxosServiceMessage)?.paxos.version ?? 0,
+                read: { try service.preprocess(request) ? .answered : nil },
+                change: { try service.prepare(request) })
+        }
+        environment.log(1, .mon, "no service takes \(type(of: request.message.body))")
+    }
+
+    // MARK: Access
+
+    /// Whether the sender may send this message. Each message type declares its own rule (`CephMessage.access`).
+    private func isAdmitted(_ request: Request) -> Bool {
+        let (kind, session) = (type(of: request.message.body), request.session)
+        if maySend(kind, session) { return true }
+        environment.log(
+            1, .mon,
+            "\(kind) of \(session.name) (\(session.authName)) dropped: it is not entitled to send one")
+        return false
+    }
+
+    /// Whether a session may send messages of a type. The sender's entity type and caps come from its key,
+    /// never from its own claims or from a message header.
+    func maySend(_ kind: any CephMessage.Type, _ session: Session) -> Bool {
+        let access = kind.access
+        if access.isForStrangers { return true }
+        return session.isAuthenticated && access.admits(session.name.type)
+            && (access.service.isEmpty || session.isCapable(access.service, access.permissions))
+            && (!access.isForMembers || monitor.rank(of: session) != nil)
+    }
+}

@@ -1,0 +1,79 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Receiving requests and sending replies.
+extension Monitor {
+    /// Handles a message from a connection. The environment must open a session first
+    /// (``sessionOpened(_:)``).
+    /// - Parameters:
+    ///   - size: the size of the message in bytes.
+    ///   - reservation: the message's share of the receive budgets, held until the request is finished.
+    public func receive(
+        _ message: MessageEnvelope, on connection: ConnectionID, size: Int = 0,
+        holding reservation: AnyObject? = nil
+    ) {
+        MessageDispatcher(monitor: self).receive(message, on: connection, size: size, holding: reservation)
+    }
+
+    /// Runs a command for a caller in this process.
+    /// - Parameter done: called with the reply, possibly before this method returns.
+    public func execute(
+        _ arguments: CommandArguments, input: ByteBuffer = ByteBuffer(), session: Session,
+        done: @escaping (CommandReply) -> Void
+    ) {
+        CommandDispatcher(monitor: self).execute(arguments, input: input, session: session, done: done)
+    }
+
+    /// The request being handled, to which the services attribute their changes.
+    var handledRequest: Request? { gate.currentRequest }
+
+    /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
+    func settle(_ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome) {
+        gate.settle(request, service, handle)
+    }
+
+    /// The mark by which a Paxos value names a request; nil for a request from within this process.
+    func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
+        forwarder.mark(for: request, answer)
+    }
+
+    // MARK: Replies
+
+    /// Sends the one reply to a request, through the forwarding peon if there is one.
+    public func reply(to request: Request, _ body: any CephMessage) {
+        guard request.takeAnswer() else { return }
+        let envelope = MessageEnvelope(
+            body, tid: request.message.tid, source: EntityName(.mon, Int64(rank)))
+        if let localReply = request.localReply {
+            localReply(envelope)
+        } else if let proxy = request.session.proxy {
+            forwarder.sendRoute(envelope, for: request, to: proxy)
+        } else {
+            environment.send(envelope, on: request.session.connection)
+        }
+    }
+
+    /// Replies to a command.
+    /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
+    public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
+        guard !request.isAnswered, let command = request.message.body.as(MMonCommand.self) else { return }
+        var ack = MMonCommandAck(
+            result: answer.code, resultString: answer.status, command: command.command, data: answer.output)
+        ack.paxos.version = version ?? paxos.lastCommitted
+        reply(to: request, ack)
+    }
+
+    /// Finishes a request that gets no reply, and notifies the forwarding peon if there is one.
+    func endWithoutReply(_ request: Request) {
+        guard request.takeAnswer(), let proxy = request.session.proxy else { return }
+        forwarder.sendRoute(nil, for: request, to: proxy)
+    }
+
+    /// Sends a session a message that is not a reply, such as a map update.
+    public func push(_ body: any CephMessage, to session: Session) {
+        environment.send(
+            MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), on: session.connection)
+    }
+}

@@ -1,0 +1,217 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Forwards to the leader the requests that only it can execute.
+///
+/// A forwarded request is valid only in the election epoch in which it was sent. The leader drops requests
+/// from earlier epochs, and the peon resends them once it knows what the quorum has committed. A leader may
+/// die after proposing a request's change, and that request must not run twice. Each Paxos value therefore
+/// names the requests that it executes (``RequestMark``), and the client's monitor looks for its requests in
+/// every committed value.
+final class RequestForwarder: MonitorComponent {
+    /// A request that the leader executes for a client of this monitor.
+    private struct RoutedRequest {
+        let request: Request
+        /// The election epoch in which the request was last forwarded.
+        let epoch: UInt32
+    }
+
+    unowned let monitor: Monitor
+    /// The forwarded requests that have no reply yet, by number.
+    private var routed: [UInt64: RoutedRequest] = [:]
+    private var lastRequestNumber: UInt64 = 0
+    /// The outcome of requests up to this number is unknown, because a full sync skipped their marks.
+    private var lastUnknownMark: UInt64 = 0
+    /// On the leader: the requests that peons forwarded in this election epoch.
+    private var forwardsSeen = ForwardsSeen()
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    func quorumFormed() { forwardsSeen = ForwardsSeen() }
+
+    func fullSyncStarted() { lastUnknownMark = lastRequestNumber }
+
+    // MARK: The peon's side
+
+    /// Sends a request to the leader, which replies through this monitor (`forward_request_leader`).
+    func forward(_ request: Request) {
+        // A request is never forwarded a second hop. The peon that sent it resends it after the next
+        // election.
+        guard request.session.proxy == nil else { return }
+        // Messages that only monitors may send are never forwarded on another sender's behalf.
+        guard type(of: request.message.body).access.isForwardable else { return monitor.endWithoutReply(request) }
+        guard monitor.isPeon else { return monitor.settle(request) { .retry(.whenInQuorum) } }
+        guard !request.isLocal || request.command == nil else {
+            return monitor.gate.refuse(request, CommandError(.again, "this monitor is not the leader"))
+        }
+        let tid = number(request)
+        request.isForwarded = true
+        request.mark("forwarded to mon.\(monitor.leader)", at: environment.monotonicTime)
+        routed[tid] = RoutedRequest(request: request, epoch: monitor.electionEpoch)
+        environment.log(10, .mon, "forward_request \(tid) request \(request.message.logged)")
+        sendForward(request, tid)
+    }
+
+    private func sendForward(_ request: Request, _ tid: UInt64) {
+        let session = request.session
+        var message = request.message
+        message.source = session.name
+        var forward = MForward(message: EmbeddedMessage(message))
+        forward.tid = tid
+        forward.clientType = session.name.type
+        forward.clientAddresses = session.addresses
+        forward.clientSocketAddress = session.socketAddress
+        forward.clientCaps = session.caps
+        forward.connectionFeatures = session.features
+        forward.entityName = session.authName
+        monitor.send(forward, toRank: monitor.leader, tid: UInt64(monitor.electionEpoch))
+    }
+
+    /// Returns the number that identifies a request in Paxos values, and assigns one on first use.
+    private func number(_ request: Request) -> UInt64 {
+        if let number = request.number { return number }
+        if lastRequestNumber == 0 {
+            // Start at a random number, so that marks from before a restart do not match new requests.
+            let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
+            lastRequestNumber = random << 24 | (monitor.program.isCephs ? 0 : RequestMark.readByPeonBit)
+        }
+        lastRequestNumber &+= 1
+        monitor.operations.number(request, lastRequestNumber)
+        return lastRequestNumber
+    }
+
+    /// Resends unanswered requests to the leader of the new quorum (`resend_routed_requests`).
+    func resendRouted() {
+        guard monitor.isInQuorum else { return }
+        let waiting = routed.sorted { $0.key < $1.key }
+        for (tid, entry) in waiting where entry.epoch != monitor.electionEpoch {
+            routed[tid] = nil
+            if entry.request.isAnswered || answerIfApplied(entry.request) { continue }
+            monitor.redispatch(entry.request)
+        }
+    }
+
+    /// Relays the leader's reply to the client whose request was forwarded.
+    func receiveRoute(_ message: MRoute, _ request: Request) {
+        // Accept a reply only from the leader that has the request now. An earlier leader may have refused a
+        // request that has since been resent and that the new leader executes.
+        guard monitor.isPeon, monitor.rank(of: request.session) == monitor.leader,
+            routed[message.sessionMonTid]?.epoch == monitor.electionEpoch,
+            let routed = routed.removeValue(forKey: message.sessionMonTid)
+        else { return }
+        // A ceph-mon leader leaves it to the peon to send osdmaps.
+        if message.sendOSDMapFirst > 0 {
+            monitor.service(OSDMapService.self).pushMaps(to: routed.request.session, from: message.sendOSDMapFirst)
+        }
+        guard let answer = message.message else { return monitor.endWithoutReply(routed.request) }
+        guard routed.request.takeAnswer() else { return }
+        if let localReply = routed.request.localReply {
+            localReply(answer.message)
+        } else {
+            environment.send(answer.message, on: routed.request.session.connection)
+        }
+    }
+
+    // MARK: The leader's side
+
+    func receiveForward(_ message: MForward, _ request: Request) {
+        guard monitor.isLeader, isOfThisEpoch(request.message) else { return }
+        let forwardedMessage = message.message.message
+        guard type(of: forwardedMessage.body).access.isForwardable else {
+            return environment.log(1, .mon, "\(forwardedMessage) is not to be forwarded, ignored")
+        }
+        let peer = monitor.rank(of: request.session).flatMap { monmap.name(ofRank: $0) } ?? ""
+        var isDuplicate = !forwardsSeen.insert(message.tid, from: peer)
+        if monitor.hasFault(.applyForwardedTwice) { isDuplicate = false }
+        guard !isDuplicate else { return }
+        environment.log(
+            10, .mon,
+            "from mon.\(peer): forward(\(forwardedMessage.logged) caps \(message.clientCaps) tid \(message.tid)"
+                + " con_features \(message.connectionFeatures))")
+        let session = Session(
+            connection: request.session.connection,
+            name: EntityName(message.clientType, forwardedMessage.source.number),
+            authName: message.entityName, addresses: message.clientAddresses,
+            socketAddress: message.clientSocketAddress, features: message.connectionFeatures)
+        session.caps = message.clientCaps
+        session.isAuthenticated = true
+        session.proxy = Session.Proxy(connection: request.session.connection, tid: message.tid)
+        session.proxyName = peer
+        let forwarded = Request(
+            forwardedMessage, session: session, received: request.received, epoch: monitor.electionEpoch)
+        monitor.operations.begin(forwarded)
+        MessageDispatcher(monitor: monitor).dispatch(forwarded)
+    }
+
+    /// Replies through the peon that forwarded a request; nil means that there will be no reply (`no_reply`).
+    func sendRoute(_ answer: MessageEnvelope?, for request: Request, to proxy: Session.Proxy) {
+        var route = MRoute(sessionMonTid: proxy.tid)
+        route.message = answer.map { EmbeddedMessage($0) }
+        environment.send(
+            MessageEnvelope(route, tid: UInt64(request.epoch), source: EntityName(.mon, Int64(monitor.rank))),
+            on: proxy.connection)
+    }
+
+    /// Whether a forwarded request was sent in the current election epoch. ceph-mon sends 0 instead of an
+    /// epoch, which is accepted: its messages arrive in order and do not outlive their connection.
+    private func isOfThisEpoch(_ message: MessageEnvelope) -> Bool {
+        message.tid == 0 || message.tid == UInt64(monitor.electionEpoch)
+    }
+
+    // MARK: Marks
+
+    /// The mark by which a Paxos value names a request; nil for a request from within this process.
+    func mark(for request: Request, _ answer: CommandReply?) -> RequestMark? {
+        if let proxy = request.session.proxy {
+            return request.session.proxyName.map {
+                RequestMark(monitor: $0, number: proxy.tid, answer: answer, request: request)
+            }
+        }
+        guard !request.isLocal else { return nil }
+        return RequestMark(monitor: monitor.name, number: number(request), answer: answer)
+    }
+
+    /// Finds this monitor's requests among the marks of a committed value and records that they were
+    /// executed.
+    func noteMarks(in transaction: StoreTransaction) {
+        guard monitor.operations.hasNumbered else { return }
+        for mark in RequestMark.all(of: monitor.name, in: transaction) {
+            monitor.operations.request(number: mark.number)?.carriedOut = mark
+            answerRouted(by: mark)
+        }
+    }
+
+    /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor
+    /// serves reads from the state before it, so the client need not wait until this monitor has applied it.
+    private func answerRouted(by mark: RequestMark) {
+        guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.answer,
+            routed[mark.number]?.epoch == monitor.electionEpoch, let entry = routed.removeValue(forKey: mark.number)
+        else { return }
+        monitor.reply(to: entry.request, answer, version: paxos.lastCommitted + 1)
+    }
+
+    /// Finishes a request whose change was committed although its leader never replied.
+    /// - Returns: whether the request is finished and must not be executed again.
+    func answerIfApplied(_ request: Request) -> Bool {
+        if monitor.hasFault(.applyForwardedTwice) { return false }
+        guard let number = request.number else { return false }
+        guard let mark = request.carriedOut else {
+            guard number <= lastUnknownMark else { return false }
+            // The outcome is unknown, so close the connection and leave the retry to the client.
+            if request.takeAnswer() { environment.close(request.session.connection) }
+            return true
+        }
+        environment.log(5, .mon, "request \(number) was carried out by an earlier leader")
+        switch request.message.body {
+        case is MMonCommand: monitor.reply(to: request, mark.answer ?? CommandReply())
+        // These senders need a reply that only the old leader had, so the requests run again. That is safe:
+        // an existing object is not created twice, and a second snapshot ID only leaves the first one unused.
+        case is MPoolOp, is MRemoveSnaps, is MOSDMarkMeDown: return false
+        default: monitor.endWithoutReply(request)
+        }
+        return true
+    }
+}

@@ -1,0 +1,160 @@
+import CephTypes
+import MonitorStore
+
+/// Turns the services' pending states into the next Paxos proposal.
+final class ServiceProposer: MonitorComponent {
+    unowned let monitor: Monitor
+    /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
+    /// round.
+    var isGathering = false {
+        didSet { if !isGathering { proposeGathered() } }
+    }
+    /// Whether a proposal is waiting for `isGathering` to be cleared.
+    private var hasGathered = false
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    /// Proposes the changes of all services that are due, when the requests of this turn are done.
+    func proposeDueServices() { monitor.atEndOfTurn(.encode) { [self] in encodeDueServices() } }
+
+    private func proposeGathered() {
+        guard hasGathered else { return }
+        hasGathered = false
+        proposeDueServices()
+    }
+
+    private func encodeDueServices() {
+        guard !isGathering else {
+            hasGathered = true
+            return
+        }
+        let due = monitor.services.filter(\.mayPropose)
+        guard monitor.isLeader, !due.isEmpty else { return }
+        // Changes that arrive during the current round are proposed together in the next one.
+        guard paxos.isActive else {
+            return paxos.waitForActive { [self] reason in if reason == .ready { proposeDueServices() } }
+        }
+        var proposals: [(service: any PaxosService, changes: StoreTransaction)] = []
+        for service in due where service.mayPropose {
+            do {
+                proposals.append((service, try service.encodeProposal()))
+            } catch {
+                let rejected = reject(service, error)
+                proposals.removeAll { proposal in rejected.contains { $0 === proposal.service } }
+            }
+        }
+        for (service, changes) in proposals where monitor.state != .shutdown { service.propose(changes) }
+    }
+
+    /// Discards a service's changes that cannot be committed, together with the changes that the same
+    /// requests made to other services. A single request is refused. Several requests are retried in one
+    /// round each, so that only the request at fault is refused.
+    /// - Returns: the services whose changes were discarded.
+    private func reject(_ service: any PaxosService, _ error: any Error) -> [any PaxosService] {
+        guard service.lastCommitted > 0 else {
+            monitor.fail("service \(service.name) cannot begin: \(error)")
+            return monitor.services
+        }
+        var (rejected, requests) = ([service], service.changers)
+        while let other = monitor.services.first(where: { other in
+            !rejected.contains { $0 === other }
+                && other.changers.contains { changer in requests.contains { $0 === changer } }
+        }) {
+            rejected.append(other)
+            for changer in other.changers where !requests.contains(where: { $0 === changer }) {
+                requests.append(changer)
+            }
+        }
+        environment.log(0, .mon, "service \(service.name): its changes are not proposed: \(error)")
+        for request in requests {
+            environment.log(0, .mon, "  \(request.session.authName) asked for one: \(request.message)")
+        }
+        if requests.count == 1 {
+            monitor.gate.refuse(
+                requests[0],
+                error as? CommandError
+                    ?? CommandError(
+                        .invalid, "refused, because the resulting map could not be decoded: \(error)"))
+        }
+        for service in rejected { service.forgetChanges(thenAlone: requests.count > 1 ? requests.count : 0) }
+        return rejected
+    }
+}
+
+extension PaxosService {
+    fileprivate var mayPropose: Bool { isProposalDue && hasPending && !isProposing }
+
+    /// The size limit of a service's proposal. Peons reject messages over 256 MiB
+    /// (`MessengerConfiguration.maximumMessageSize`), and a value that the leader has stored but cannot send
+    /// would be proposed again forever.
+    private static var longestProposal: UInt64 { 100 << 20 }
+
+    fileprivate func encodeProposal() throws -> StoreTransaction {
+        isProposalDue = false
+        cancelProposalTimer()
+        pace.begin(at: environment.monotonicTime)
+        var changes = StoreTransaction()
+        if shouldStashFull() { try encodeFull(into: &changes) }
+        try encodePending(into: &changes)
+        guard changes.byteCount <= Self.longestProposal else {
+            throw CommandError(
+                .fileTooLarge,
+                "this changes \(changes.byteCount >> 20) MiB at once; monitors agree on \(Self.longestProposal >> 20) MiB at most"
+            )
+        }
+        try read(changes)
+        var asCommitted = CommittedChanges()
+        try asCommitted.note(changes, countersOf: monitor.prefixesWithCounters)
+        _ = try changes.record(HealthCheckMap.self, HealthService.prefix, name)
+        return changes
+    }
+
+    /// Discards the pending state and retries the waiting requests.
+    /// - Parameter rounds: how many of the next rounds are limited to one request each.
+    fileprivate func forgetChanges(thenAlone rounds: Int) {
+        singleRounds = rounds
+        isProposalDue = false
+        cancelProposalTimer()
+        (marks, changers) = ([], [])
+        do {
+            try createPending()
+        } catch {
+            return monitor.fail("service \(name): \(error)")
+        }
+        for action in waitingForFinishedProposal.takeAll() + waitingForCommit.takeAll() { action(.again) }
+    }
+
+    fileprivate func propose(_ changes: StoreTransaction) {
+        // Marks retain their requests, which would otherwise count as in progress until the service's next
+        // proposal.
+        let (marks, requests) = (marks, changers.count)
+        (hasPending, changers, self.marks) = (false, [], [])
+        singleRounds = max(singleRounds - 1, 0)
+        guard !changes.isEmpty else {
+            if lastCommitted == 0 {
+                return monitor.fail("service \(name) has no initial state to propose")
+            }
+            return proposalFinished()
+        }
+        var changes = changes
+        for mark in marks { mark.append(to: &changes) }
+        isProposing = true
+        monitor.environment.log(10, .mon, "service \(name) proposes \(changes.operations.count) changes")
+        let began = environment.monotonicTime
+        paxos.queue(changes) { [self] reason in
+            guard reason == .ready else { return }
+            isProposing = false
+            let now = environment.monotonicTime
+            expected.committed(
+                at: now, after: now - began, answered: requests, waiting: waitingForFinishedProposal.count)
+            proposalFinished()
+        }
+        paxos.triggerPropose()
+    }
+
+    private func proposalFinished() {
+        let committed = waitingForCommit.takeAll()
+        activate()
+        for action in committed { action(.ready) }
+    }
+}

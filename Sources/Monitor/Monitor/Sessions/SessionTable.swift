@@ -1,0 +1,163 @@
+import CephAuth
+import CephEncoding
+import CephTypes
+import NIOCore
+
+/// The open sessions. Closes those that are silent, or whose keys were revoked.
+final class SessionTable: MonitorComponent {
+    unowned let monitor: Monitor
+    private(set) var sessions: [ConnectionID: Session] = [:] {
+        didSet { sorted = nil }
+    }
+    private var sorted: [Session]?
+    /// When this monitor was last in a quorum; nil while it is in one, and before the first.
+    private var leftQuorum: Duration?
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    /// All sessions, oldest first. The order is the same in every run.
+    var inOrder: [Session] {
+        if let sorted { return sorted }
+        let all = sessions.values.sorted { $0.connection.rawValue < $1.connection.rawValue }
+        sorted = all
+        return all
+    }
+
+    /// The features of this monitor and of the clients and daemons connected to it.
+    var featureMap: FeatureMap {
+        var map = FeatureMap()
+        map.add(.mon, .all(of: monitor.level))
+        for session in sessions.values where session.name.type != .mon {
+            map.add(session.name.type, session.features)
+        }
+        return map
+    }
+
+    // MARK: Opening and closing
+
+    func open(_ session: Session) {
+        monitor.turn {
+            session.timeout = environment.monotonicTime + monitor.tunables.sessionTimeout
+            sessions[session.connection] = session
+            monitor.counters.sessionsAdded += 1
+            environment.log(
+                10, .mon,
+                "session \(session.connection.rawValue) of \(session.name) (\(session.authName)) at \(session.addresses) begins"
+            )
+            checkKey(of: session)
+            monitor.service(AuthService.self).noteKey(of: session)
+            if session.isAuthenticated { monitor.formerAddressKeeper.noteArrival(of: session) }
+        }
+    }
+
+    func close(_ connection: ConnectionID) {
+        monitor.turn { forget(connection) }
+    }
+
+    /// Handles a client that has authenticated through messages. Sends the monmap if the client's is outdated,
+    /// because starting clients wait for it.
+    func authenticated(_ session: Session, withMonMap epoch: UInt32) {
+        environment.proved(session.connection)
+        monitor.service(AuthService.self).noteKey(of: session)
+        monitor.formerAddressKeeper.noteArrival(of: session)
+        if epoch < monmap.epoch { monitor.sendMonMap(to: session) }
+        environment.log(10, .mon, "session \(session.name) authenticated as \(session.authName)")
+    }
+
+    private func forget(_ connection: ConnectionID) {
+        guard let session = sessions.removeValue(forKey: connection) else { return }
+        monitor.counters.sessionsRemoved += 1
+        environment.log(
+            10, .mon, "session \(connection.rawValue) of \(session.name) (\(session.authName)) is over")
+    }
+
+    /// Closes a session and its connection.
+    func end(_ session: Session) {
+        forget(session.connection)
+        environment.close(session.connection)
+    }
+
+    // MARK: Timeouts
+
+    /// Records when the monitor leaves a quorum. Called after each change of the monitor's state.
+    func quorumChanged(wasInQuorum: Bool) {
+        if monitor.isInQuorum { leftQuorum = nil } else if wasInQuorum { leftQuorum = environment.monotonicTime }
+    }
+
+    /// How long clients may wait for this monitor to rejoin the quorum.
+    private var outOfQuorumTimeout: Duration { monitor.tunables.lease * 2 }
+
+    /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
+    var isOutForTooLong: Bool { leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false }
+
+    /// Schedules the closing of client sessions in case this monitor stays out of the quorum for too long.
+    func scheduleOutOfQuorumCheck() {
+        // The margin is needed because the monitor leaves the quorum just after this call.
+        _ = monitor.schedule(after: outOfQuorumTimeout + .milliseconds(100)) { [self] in
+            if monitor.state != .shutdown, isOutForTooLong { tick() }
+        }
+    }
+
+    /// Whether the peer has sent nothing for `mon_session_timeout`. A client without requests still sends keepalives.
+    private func isSilent(_ session: Session, at now: Duration) -> Bool {
+        guard session.timeout < now else { return false }
+        if let silence = environment.silence(of: session.connection) {
+            session.timeout = now - silence + monitor.tunables.sessionTimeout
+        }
+        return session.timeout < now
+    }
+
+    /// Closes sessions that have been silent for too long, and all client sessions once this monitor has been
+    /// out of the quorum for too long (`Monitor::tick`).
+    func tick() {
+        monitor.formerAddressKeeper.tick()
+        if monitor.isInQuorum {
+            let members = monmap.monitors.values.map(\.publicAddresses)
+            environment.giveUpMonitors(except: monitor.prober.extraPeers.union(members))
+        }
+        let now = environment.monotonicTime
+        let isOutForTooLong = isOutForTooLong
+        let expired = sessions.values.filter { session in
+            session.name.type != .mon && (isOutForTooLong || isSilent(session, at: now))
+        }
+        for session in expired.sorted(by: { $0.connection.rawValue < $1.connection.rawValue }) {
+            environment.log(
+                10, .mon,
+                "trimming session \(session.name), "
+                    + (isOutForTooLong ? "out of the quorum for too long" : "silent for too long"))
+            monitor.counters.sessionsTrimmed += 1
+            end(session)
+        }
+    }
+
+    // MARK: Keys
+
+    /// Applies changes of keys and capabilities to the open sessions at once.
+    func keysChanged() { for session in inOrder { checkKey(of: session) } }
+
+    /// Revokes a session whose key was removed or replaced; otherwise applies the entity's current
+    /// capabilities.
+    private func checkKey(of session: Session) {
+        guard let key = session.provenKey, let keys = monitor.service(AuthService.self).keyServer else { return }
+        guard let auth = keys.auth(of: session.authName),
+            auth.key.secret == key.secret || !key.isEmpty && auth.pendingKey.secret == key.secret
+        else { return revoke(session) }
+        guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
+        session.subscriptions = session.subscriptions.filter { session.maySubscribe(to: $0.key) }
+    }
+
+    private func revoke(_ session: Session) {
+        environment.log(
+            0, .mon,
+            "\(session.authName) has another key now, or none: ending \(session.name) \(session.addresses)")
+        session.revoke()
+        // The delay lets a client that has removed its own key receive the reply.
+        _ = monitor.schedule(after: .seconds(1)) { [self] in
+            guard monitor.state != .shutdown, !session.isAuthenticated, sessions[session.connection] === session
+            else {
+                return
+            }
+            end(session)
+        }
+    }
+}

@@ -1,0 +1,45 @@
+extension PlannedFault {
+    /// Describes the fault, for example `mon.b hears nothing from mon.a for 3.2 s`.
+    /// - Parameter names: the names of the monitors.
+    func summary(_ names: [String]) -> String {
+        let one = "mon.\(names[host])"
+        let peer = "mon.\(names[other % names.count])"
+        let long = "for \(Self.seconds(span))"
+        return switch kind {
+        case .crash: "\(one) loses power \(long)"
+        case .crashAtWrite: "\(one) will lose power at one of its next writes, \(long)"
+        case .partition: "the network falls apart: \(sides(names)), \(long)"
+        case .oneWay: "\(peer) hears nothing from \(one) \(long)"
+        case .flap: "\(one) and \(peer) lose each other again and again \(long)"
+        case .pause: "\(one) hangs \(long)"
+        case .clock: "the clock of \(one) jumps by \(Self.seconds((amount - 500_000) * 40_000))"
+        case .slowDisk: "the disk of \(one) is slow \(long)"
+        case .diskFull: "the disk of \(one) is full \(long)"
+        case .wipe: "\(one) loses its disk"
+        case .oldStore: "\(one) is given an old copy of its disk"
+        case .reset: "the connection between \(one) and \(peer) breaks"
+        case .membership: "\(one) is taken out of the cluster, and joins again with a new disk"
+        case .powerCut: "\(members(names, of: 1)) lose power \(long)"
+        case .crashAgain: "\(one) loses power \(long), and has trouble as it comes back"
+        case .bitFlip: "a bit flips in the store of \(one)"
+        case .readError: "the disk of \(one) fails to read"
+        case .syncError: "the disk of \(one) will fail its next sync"
+        case .logHole: "\(one) loses power \(long), which leaves a hole in its write-ahead log"
+        case .upgrade: "\(one) is replaced by one of another release"
+        }
+    }
+
+    private func sides(_ names: [String]) -> String {
+        "\(members(names, of: 1)) on one side, \(members(names, of: 0)) on the other"
+    }
+
+    private func members(_ names: [String], of side: Int) -> String {
+        let chosen = names.indices.filter { other >> $0 & 1 == side }.map { "mon.\(names[$0])" }
+        return chosen.isEmpty ? "nobody" : chosen.joined(separator: ", ")
+    }
+
+    /// Formats nanoseconds as seconds, rounded to hundredths.
+    private static func seconds(_ nanoseconds: Int64) -> String {
+        "\((Double(nanoseconds) / 1e7).rounded() / 100) s"
+    }
+}

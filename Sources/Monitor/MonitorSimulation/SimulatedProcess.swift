@@ -1,0 +1,255 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import Monitor
+import MonitorStore
+import NIOCore
+import SeededRandom
+
+/// A monitor's process, which provides the simulated environment.
+final class SimulatedProcess: Environment {
+    unowned let simulation: Simulation
+    let host: SimulatedHost
+    /// A number that is unique among the processes of a run.
+    let serial: Int
+    /// The virtual time at which the process's monotonic clock was 0.
+    private let clockOrigin: Int64
+    private(set) var monitor: Monitor!
+    private(set) var isAlive = true
+    private var nextTimer: UInt64 = 0
+    private var timers: [UInt64: () -> Void] = [:]
+    private var random: SeededRandom
+    /// The writes that the disk has not completed yet, in order.
+    private var writes: [(transaction: StoreTransaction, sync: Bool, completion: (StoreError?) -> Void)] = []
+    private var diskFreeAt: Int64 = 0
+    /// The connections to other processes, by their serial numbers.
+    var connections: [Int: ConnectionID] = [:]
+    var failure: String?
+    /// Set after a failed read or sync. The process sends and writes nothing any more, and exits.
+    private(set) var hasDiskFailed = false
+
+    init(_ simulation: Simulation, _ host: SimulatedHost, serial: Int) {
+        self.simulation = simulation
+        self.host = host
+        self.serial = serial
+        random = SeededRandom(seed: simulation.seed &* 1_000_003 &+ UInt64(serial))
+        // As in the daemon, the clock starts with the process. Some clocks get an extra offset, to expose
+        // code that compares the monotonic times of two processes.
+        clockOrigin = simulation.now - (serial % 3 == 1 ? Int64(serial) * 1_000_000_007 : 0)
+    }
+
+    func boot() throws {
+        monitor = Monitor(
+            name: host.name, monmap: try MonMap.stored(in: host.disk), environment: self,
+            moreServices: { [RegisterService(monitor: $0, name: RegisterService.prefix)] })
+        monitor.program = host.program
+        monitor.tunables = simulation.plan.tunables
+        monitor.listeningAddresses = host.addresses
+        #if FAULT_INJECTION
+            monitor.faults = simulation.plan.faults
+        #endif
+        if host.isRebuilding { monitor.rebuildStore(advice: "repair a store") }
+        try monitor.load()
+        monitor.start()
+    }
+
+    // MARK: Clocks
+
+    var now: UTime {
+        UTime(nanosecondCount: 1_700_000_000_000_000_000 + simulation.now + host.clockError)
+    }
+    var monotonicTime: Duration {
+        // Objects of a dead monitor may read the clock while they are deinitialized, after the simulation is
+        // gone.
+        guard isAlive else { return .zero }
+        return .nanoseconds(simulation.now - clockOrigin)
+    }
+
+    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
+        nextTimer += 1
+        let id = nextTimer
+        timers[id] = action
+        fire(id, at: simulation.now + delay.nanosecondCount)
+        return TimerID(id)
+    }
+
+    private func fire(_ id: UInt64, at time: Int64) {
+        simulation.schedule(at: time) { [self] in
+            // Most timers have been cancelled by then.
+            guard timers[id] != nil else { return }
+            run { [self] in timers.removeValue(forKey: id)?() }
+        }
+    }
+
+    func cancel(_ timer: TimerID) { timers[timer.rawValue] = nil }
+
+    /// Schedules `action` to run in this process at `time`, as ``run(_:)`` does.
+    func wake(at time: Int64, _ action: @escaping () -> Void) {
+        simulation.schedule(at: time) { [self] in run(action) }
+    }
+
+    /// Runs `action` in this process. It is deferred while the process is paused, and dropped if the process
+    /// is dead.
+    func run(_ action: @escaping () -> Void) {
+        guard isAlive else { return }
+        guard host.pausedUntil <= simulation.now else { return wake(at: host.pausedUntil, action) }
+        action()
+        simulation.checkState(of: self)
+    }
+
+    /// Delivers a message to the monitor. In every third run, messages that arrive close together are
+    /// batched, as in a busy daemon.
+    func receive(_ message: MessageEnvelope, on connection: ConnectionID) {
+        if simulation.seed.isMultiple(of: 3), !monitor.isGathering {
+            monitor.isGathering = true
+            wake(at: simulation.now + 500_000) { [self] in monitor.isGathering = false }
+        }
+        monitor.receive(message, on: connection)
+    }
+
+    func randomBytes(_ count: Int) -> [UInt8] {
+        (0..<count).map { _ in UInt8.random(in: 0...255, using: &random) }
+    }
+
+    // MARK: Disk
+
+    var store: any KeyValueReader {
+        guard let corruption = host.corruption else { return host.disk }
+        return CorruptStore(host.disk, corruption) { [self] in noticeCorruption() }
+    }
+
+    /// As in the daemon, the monitor finishes its turn, but nothing that it does has any effect.
+    func noticeCorruption() {
+        guard !hasDiskFailed else { return }
+        hasDiskFailed = true
+        wake(at: simulation.now) { [self] in
+            monitor.shutDown()
+            simulation.restart(self)
+        }
+    }
+
+    func restart(for change: StoreChange) {
+        switch change {
+        case .diverged: simulation.corrupt(host, .unreadable)
+        case .rebuilt: host.isRebuilding = false
+        }
+        simulation.restart(self)
+    }
+
+    func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
+        guard !hasDiskFailed else { return }
+        writes.append((transaction, sync, completion))
+        let cost: Int64 = (sync ? 200_000 : 20_000) * host.diskSlowness
+        diskFreeAt = max(diskFreeAt, simulation.now) + cost
+        wake(at: diskFreeAt) { [self] in finishWrite() }
+    }
+
+    private func finishWrite() {
+        guard !writes.isEmpty else { return }
+        if host.isDiskFull {
+            return writes.removeFirst().completion(StoreError(.inputOutput, "no space left on device"))
+        }
+        let (transaction, sync, completion) = writes.removeFirst()
+        if sync, host.failsNextSync {
+            // The bytes may or may not have reached the disk. The next process syncs whatever it finds.
+            (host.failsNextSync, hasDiskFailed) = (false, true)
+            if Bool.random(using: &random) { apply(transaction, sync: true) }
+            return completion(StoreError(.inputOutput, "Input/output error"))
+        }
+        let dies = simulation.diesAtWrite(self)
+        if dies == .before {
+            writes = []
+            return simulation.crash(host)
+        }
+        apply(transaction, sync: sync)
+        if dies == .after { return simulation.crash(host) }
+        completion(nil)
+    }
+
+    private func apply(_ transaction: StoreTransaction, sync: Bool) {
+        simulation.checker.willApply(transaction, on: host)
+        host.disk.apply(transaction, sync: sync)
+        simulation.checker.checkDurability(for: self)
+    }
+
+    func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
+        submit(StoreTransaction(), sync: false, completion: completion)
+    }
+
+    func dataStatistics() -> DataStats { DataStats() }
+
+    /// Simulates a power loss: unsynced writes may be lost, and some writes in flight may reach the disk.
+    func die(_ random: inout SeededRandom) {
+        guard isAlive else { return }
+        isAlive = false
+        timers = [:]
+        monitor.shutDown()
+        let lost = Int.random(in: 0...host.disk.unsyncedCount + writes.count, using: &random)
+        host.disk.lose(max(lost - writes.count, 0))
+        for (transaction, _, _) in writes.dropLast(lost) { apply(transaction, sync: true) }
+        host.process = nil
+    }
+
+    func shouldContinue(afterViolating invariant: String) -> Bool {
+        if simulation.plan.enforcesMonitorInvariants { simulation.checker.report(.monitorInvariants, "mon.\(host.name): \(invariant)") }
+        return !simulation.plan.enforcesMonitorInvariants
+    }
+
+    func shutDown(_ reason: String) {
+        failure = reason
+        simulation.note(.failure(host.index, reason))
+        simulation.stopped(self, reason)
+    }
+
+    /// Ends the process without losing any of its completed writes.
+    func end() {
+        // Both engines sync what they replay at the next start.
+        host.disk.lose(0)
+        isAlive = false
+        timers = [:]
+        host.process = nil
+    }
+
+    /// Breaks the reference cycle between process and monitor. Neither may be running.
+    func release() {
+        monitor?.operations.stop()
+        monitor = nil
+        (timers, writes) = ([:], [])
+    }
+
+    // MARK: Network
+
+    func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
+        if !hasDiskFailed { simulation.network.send(message, from: self, to: addresses) }
+    }
+
+    func send(_ message: MessageEnvelope, on connection: ConnectionID) {
+        if !hasDiskFailed { simulation.network.send(message, from: self, on: connection) }
+    }
+
+    func close(_ connection: ConnectionID) {}
+
+    func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void) {
+        simulation.network.probe(addresses, from: self, completion)
+    }
+
+    /// Listens at the new addresses, and resets the connections so that peers reconnect.
+    func move(to addresses: EntityAddressVector) {
+        host.listen(at: addresses)
+        for serial in connections.keys.sorted() {
+            guard let other = simulation.process(serial), other.isAlive else { continue }
+            simulation.network.reset(self, other)
+        }
+    }
+
+    // MARK: Logs and metadata
+
+    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
+        if simulation.isTracing, level <= simulation.logLevel { simulation.note(.line(host.index, line())) }
+    }
+    func writeClusterLog(_ entries: [LogEntry]) {
+        guard simulation.isTracing else { return }
+        for entry in entries { simulation.note(.clusterLog(host.index, entry.message)) }
+    }
+    func metadata() -> DaemonMetadata { DaemonMetadata(["hostname": host.name]) }
+}

@@ -1,0 +1,178 @@
+import Monitor
+import Testing
+
+@testable import MonitorSimulation
+
+/// Verifies that the invariant checker finds every injectable bug, and that a monitor's own invariant checks stop the
+/// bugs that they cover before any data is harmed.
+@Suite struct InjectedFaultTests {
+    /// The faults that expose a bug quickly, and the invariants that it may violate first. The second set is empty for
+    /// bugs that only the monitor's own checks catch, because their damage takes many runs to appear.
+    private static func plan(for bug: InjectedFault) -> (
+        kinds: Set<PlannedFault.Kind>, broken: Set<Invariant>
+    ) {
+        switch bug {
+        case .acceptLowerNumber: ([.crash, .powerCut], [.monotonicCounters])
+        case .skipAcceptedValue, .commitWithMinority, .acknowledgeUnsynced: ([.crash], [.nothingLost])
+        case .forgetUncommitted, .dropPendingVersion: ([], [.oneValue])
+        case .reuseProposalNumber, .electOnEvenEpoch: ([.crash], [.monotonicCounters])
+        case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
+        case .forgetPromise: ([], [.linearizable])
+        case .readWhileWriting: ([], [.leadersStore])
+        case .skipCommitSync: ([], [.leadersStore, .nothingLost])
+        case .copyFromAnyPeer: ([], [.oneValue, .linearizable, .nothingLost])
+        case .trustOwnGlobalIDs: ([], [.uniqueGlobalIDs])
+        case .applyForwardedTwice: ([.crash], [.onceOnly])
+        case .resumeHalfSync: ([], [.stability, .linearizable, .equalStores])
+        case .trimPastSync: ([.crashAgain, .wipe], [.equalStores, .linearizable, .stability, .nothingLost])
+        case .commitUnderOldLease, .winWithMinority: ([.oneWay, .pause, .crash], [])
+        case .voteTwice, .leadUnpromised, .reuseVersion, .overlapRounds, .keepLeaseWhenAccepting, .trimNewest:
+            ([.crash, .pause], [])
+        }
+    }
+
+    private func firstViolation(
+        of bug: InjectedFault, enforcingInvariants: Bool, seeds: ClosedRange<UInt64>
+    ) throws -> Violation? {
+        for seed in seeds {
+            var plan = SimulationPlan(
+                seed: seed, monitors: 3, seconds: 40, kinds: Self.plan(for: bug).kinds)
+            if bug == .forgetPromise { plan.callElectionsWithoutLeader() }
+            if bug == .readWhileWriting { plan.slowLeadersDisk() }
+            if [.forgetUncommitted, .dropPendingVersion].contains(bug) { plan.cutOffCommit() }
+            if bug == .resumeHalfSync { plan.cutCopyShort(atWrite: Int(seed)) }
+            if bug == .copyFromAnyPeer { plan.corruptLastHolder() }
+            if bug == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
+            plan.faults = [bug]
+            plan.enforcesMonitorInvariants = enforcingInvariants
+            if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(bug) {
+                (plan.tunables.paxosMin, plan.tunables.paxosTrimMin) = (5, 2)
+                plan.tunables.syncMaxPayloadKeys = 5
+            }
+            guard let violation = try Simulation(plan).runPlan() else { continue }
+            print("\(bug.rawValue), seed \(seed): \(violation)")
+            return violation
+        }
+        return nil
+    }
+
+    @Test(arguments: InjectedFault.allCases.filter { !plan(for: $0).broken.isEmpty })
+    func `a injectedFaults bug is found`(_ bug: InjectedFault) throws {
+        let broken = Self.plan(for: bug).broken
+        let violation = try #require(
+            try firstViolation(of: bug, enforcingInvariants: false, seeds: 1...60),
+            "no violation in 60 seeds")
+        #expect(broken.contains(violation.invariant), "\(violation)")
+    }
+
+    @Test(arguments: InjectedFault.allCases.filter(\.isCaughtByMonitor))
+    func `a monitor stops before it violates one of its own invariants`(_ bug: InjectedFault) throws {
+        let violation = try #require(
+            try firstViolation(of: bug, enforcingInvariants: true, seeds: 1...60), "no violation in 60 seeds"
+        )
+        #expect(violation.invariant == .monitorInvariants, "\(violation)")
+    }
+
+    @Test func `every bug is checked by an invariant or by a rule`() {
+        #expect(InjectedFault.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.isCaughtByMonitor } == [])
+    }
+
+    @Test func `a corrupt monitor waits for the only peer that has the newest values`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 40)
+        plan.corruptLastHolder()
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `a monitor whose store went back in time issues no global id twice`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 25)
+        plan.forgetRangeOfGlobalIDs()
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `slow disks on all members break nothing`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 10)
+        plan.slowLeadersDisk()
+        plan.events += [1, 2].map {
+            PlannedFault(
+                kind: .slowDisk, time: 2_000_000_000, span: plan.span / 2, host: $0, other: 0, amount: 200)
+        }
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `the same runs break nothing without a bug`() throws {
+        for seed in UInt64(1)...8 {
+            let plan = SimulationPlan(
+                seed: seed, monitors: 3, seconds: 40, kinds: [.crashAgain, .wipe, .powerCut, .oneWay])
+            let violation = try Simulation(plan).runPlan()
+            #expect(violation == nil, "seed \(seed)")
+        }
+    }
+}
+
+extension SimulationPlan {
+    /// A monitor restarts and issues ids from a new range. Then its store goes back to before that range was committed.
+    fileprivate mutating func forgetRangeOfGlobalIDs() {
+        let second: Int64 = 1_000_000_000
+        for (kind, time) in [
+            (PlannedFault.Kind.oldStore, 2 * second), (.crash, 3 * second), (.oldStore, 12 * second),
+        ] {
+            events.append(PlannedFault(kind: kind, time: time, span: second, host: 1, other: 0, amount: 1))
+        }
+    }
+
+    /// Two monitors commit without the third. Then one of the two goes down, the other's store is corrupt, and the third
+    /// returns.
+    fileprivate mutating func corruptLastHolder() {
+        let second: Int64 = 1_000_000_000
+        events += [
+            PlannedFault(kind: .crash, time: 4 * second, span: 9 * second, host: 2, other: 0, amount: 0),
+            PlannedFault(kind: .crash, time: 12 * second, span: 15 * second, host: 0, other: 0, amount: 0),
+            PlannedFault(kind: .logHole, time: 12 * second, span: second, host: 1, other: 0, amount: 0),
+        ]
+    }
+
+    /// A monitor loses its disk, and crashes during its full sync. The crash does harm only near the end of the sync, and
+    /// only if the others commit little before the restart. Random faults rarely combine these conditions.
+    /// - Parameter position: selects one of the monitor's 22nd to 33rd writes, where the sync ends.
+    fileprivate mutating func cutCopyShort(atWrite position: Int) {
+        let second: Int64 = 1_000_000_000
+        (clients, thinkTime) = (1, 2 * second)
+        // These amounts select a crash rather than a pause.
+        let amounts = (Int64(84)..<132).filter { $0 % 3 == 0 && $0 % 4 < 2 }
+        events.append(
+            PlannedFault(
+                kind: .wipe, time: 30 * second, span: second / 100, host: 2, other: 0,
+                amount: amounts[position % amounts.count]))
+    }
+
+    /// The leader takes so long to apply a value that a peon's client is answered, and another one reads, meanwhile.
+    fileprivate mutating func slowLeadersDisk() {
+        (clients, thinkTime) = (8, 30_000_000)
+        events.append(
+            PlannedFault(kind: .slowDisk, time: 2_000_000_000, span: span / 2, host: 0, other: 0, amount: 200)
+        )
+    }
+
+    /// The leader is the last to accept, and is cut off meanwhile: it commits a value, and no peon receives the commit.
+    fileprivate mutating func cutOffCommit() {
+        slowLeadersDisk()
+        events.append(
+            PlannedFault(
+                kind: .partition, time: 4_000_000_000, span: span / 2, host: 0, other: 1, amount: 1))
+    }
+
+    /// The leader is cut off, and the others elect before its lease is over, because one of them starts again.
+    fileprivate mutating func callElectionsWithoutLeader() {
+        (clients, thinkTime) = (8, 30_000_000)
+        let milliseconds: Int64 = 1_000_000
+        for time in stride(from: 8000 * milliseconds, to: span, by: Int(8000 * milliseconds)) {
+            events.append(
+                PlannedFault(
+                    kind: .partition, time: time, span: 3000 * milliseconds, host: 0, other: 1, amount: 0))
+            events.append(
+                PlannedFault(
+                    kind: .crash, time: time + 50 * milliseconds, span: 5 * milliseconds, host: 2, other: 0,
+                    amount: 0))
+        }
+    }
+}
