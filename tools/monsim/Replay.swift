@@ -44,7 +44,7 @@ struct Replay: ParsableCommand {
         if svg { print(simulation.sequenceDiagram(in: range)) }
         if html { print(simulation.tracePage(in: range, title: "monsim, seed \(seed)")) }
         guard !svg, !html else { return }
-        print(violation.map { "seed \(seed): \($0)" } ?? "seed \(seed): nothing broken")
+        print(violation.map { "seed \(seed): \($0)" } ?? "seed \(seed): no violation")
         print("trace hash \(String(simulation.traceHash, radix: 16)), \(simulation.seconds) virtual seconds")
         if violation != nil { throw ExitCode(1) }
     }
@@ -65,7 +65,7 @@ struct Shrink: ParsableCommand {
 
     func run() throws {
         guard let shrunk = try options.plan(seed).shrunk() else {
-            print("seed \(seed): nothing broken")
+            print("seed \(seed): no violation")
             return
         }
         let simulation = try Simulation(shrunk)
@@ -73,7 +73,7 @@ struct Shrink: ParsableCommand {
         let violation = simulation.runPlan()
         for line in simulation.traceLines(in: 0...1e9) { print(line) }
         for event in shrunk.events { print(event) }
-        print("seed \(seed), \(shrunk.events.count) faults: \(violation.map { "\($0)" } ?? "nothing broken")")
+        print("seed \(seed), \(shrunk.events.count) faults: \(violation.map { "\($0)" } ?? "no violation")")
     }
 }
 

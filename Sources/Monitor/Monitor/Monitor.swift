@@ -287,7 +287,7 @@ public final class Monitor {
 
     private func writeOutsidePaxos(_ transaction: StoreTransaction) {
         environment.submit(transaction, sync: true) { [self] error in
-            if let error { fail("the store cannot be written: \(error)") }
+            if let error { fail("cannot write to the store: \(error)") }
         }
     }
 

@@ -7,23 +7,23 @@ import NIOCore
 
 /// The properties that must hold in every run.
 public enum Invariant: String, Sendable {
-    case oneValue = "one value per version, ever"
-    case nothingLost = "what was committed is never lost"
+    case oneValue = "one value per version"
+    case nothingLost = "committed values are never lost"
     case leadersStore = "the leader's store alone has every acknowledged commit"
     case uniqueGlobalIDs = "global ids are unique"
-    case monotonicCounters = "versions and proposal numbers never go back on a disk"
-    case uniqueNumbers = "values are proposed under a number by one leader only"
+    case monotonicCounters = "versions and proposal numbers never decrease on a disk"
+    case uniqueNumbers = "each proposal number is used by one leader"
     case oneLeader = "at most one leader in an election epoch"
     case linearizable = "reads and writes are linearizable"
-    case sameReply = "a write is answered alike by whoever leads then"
-    case onceOnly = "a request is carried out at most once"
-    case equalStores = "stores are equal once all is quiet"
-    case progress = "writes resume once all is quiet"
-    case stability = "a monitor does not give up"
-    case monitorInvariants = "a monitor keeps its own rules"
-    case siteLost = "writes go on without a site"
+    case sameReply = "a write gets the same reply from any leader"
+    case onceOnly = "a request is executed at most once"
+    case equalStores = "stores are equal after all faults end"
+    case progress = "writes resume after all faults end"
+    case stability = "no monitor aborts"
+    case monitorInvariants = "a monitor's own invariants hold"
+    case siteLost = "writes continue after a site fails"
     case siteBack = "a stretch cluster recovers by itself"
-    case level = "the level follows Ceph's oldest monitor, and never falls"
+    case level = "the release follows the oldest ceph-mon, and never decreases"
     case newestData = "no site serves alone without the newest data"
 }
 
@@ -114,7 +114,9 @@ final class InvariantChecker {
             case "pending_pn":
                 let promised = host.disk.number("paxos", "accepted_pn")
                 if new < promised {
-                    report(.monotonicCounters, "mon.\(host.name) accepts under \(new) and has promised \(promised)")
+                    report(
+                        .monotonicCounters,
+                        "mon.\(host.name) accepts under \(new) and has promised \(promised)")
                 }
             default: break
             }
@@ -144,7 +146,7 @@ final class InvariantChecker {
     ) {
         if let known = chosen[version] {
             if known != value {
-                report(.oneValue, "mon.\(host.name) commits another value as version \(version)")
+                report(.oneValue, "mon.\(host.name) commits a different value as version \(version)")
             }
             return
         }
@@ -175,7 +177,7 @@ final class InvariantChecker {
             report(
                 .nothingLost,
                 "mon.\(process.host.name) commits version \(version), which"
-                    + " \(holders.count) of \(needed) disks hold for good")
+                    + " \(holders.count) of \(needed) disks hold durably")
         }
     }
 
@@ -188,7 +190,7 @@ final class InvariantChecker {
                 guard parts.count == 2 else { continue }
                 lines.append((parts[0], parts[1]))
                 if let before = written[parts[1]] {
-                    report(.onceOnly, "\(line) was carried out in version \(before) and in \(version)")
+                    report(.onceOnly, "\(line) was executed in version \(before) and in \(version)")
                 }
                 written[parts[1]] = version
             }
@@ -206,7 +208,9 @@ final class InvariantChecker {
         let epoch = monitor.electionEpoch
         if let known = leaders[epoch] {
             if known != process.serial {
-                report(.oneLeader, "mon.\(process.host.name) leads in epoch \(epoch), as another does or did")
+                report(
+                    .oneLeader, "mon.\(process.host.name) leads in epoch \(epoch), which already has a leader"
+                )
             }
         } else {
             leaders[epoch] = process.serial

@@ -45,7 +45,9 @@ final class Network {
     // MARK: Partitions
 
     func block(_ from: Int, _ to: Int) { blocked.insert(Direction(from, to)) }
-    func isBlocked(_ from: Int, _ to: Int) -> Bool { !blocked.isEmpty && blocked.contains(Direction(from, to)) }
+    func isBlocked(_ from: Int, _ to: Int) -> Bool {
+        !blocked.isEmpty && blocked.contains(Direction(from, to))
+    }
 
     var isOpen: Bool { blocked.isEmpty }
 

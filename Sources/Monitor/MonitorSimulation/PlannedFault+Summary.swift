@@ -8,9 +8,9 @@ extension PlannedFault {
         return switch kind {
         case .crash: "\(one) loses power \(long)"
         case .crashAtWrite: "\(one) will lose power at one of its next writes, \(long)"
-        case .partition: "the network falls apart: \(sides(names)), \(long)"
-        case .oneWay: "\(peer) hears nothing from \(one) \(long)"
-        case .flap: "\(one) and \(peer) lose each other again and again \(long)"
+        case .partition: "network partition: \(sides(names)), \(long)"
+        case .oneWay: "\(peer) receives nothing from \(one) \(long)"
+        case .flap: "the link between \(one) and \(peer) flaps \(long)"
         case .pause: "\(one) hangs \(long)"
         case .clock: "the clock of \(one) jumps by \(Self.seconds((amount - 500_000) * 40_000))"
         case .slowDisk: "the disk of \(one) is slow \(long)"
@@ -18,14 +18,14 @@ extension PlannedFault {
         case .wipe: "\(one) loses its disk"
         case .oldStore: "\(one) is given an old copy of its disk"
         case .reset: "the connection between \(one) and \(peer) breaks"
-        case .membership: "\(one) is taken out of the cluster, and joins again with a new disk"
+        case .membership: "\(one) is removed from the monmap, and rejoins with a new disk"
         case .powerCut: "\(members(names, of: 1)) lose power \(long)"
-        case .crashAgain: "\(one) loses power \(long), and has trouble as it comes back"
+        case .crashAgain: "\(one) loses power \(long), and crashes or hangs again while it catches up"
         case .bitFlip: "a bit flips in the store of \(one)"
         case .readError: "the disk of \(one) fails to read"
         case .syncError: "the disk of \(one) will fail its next sync"
         case .logHole: "\(one) loses power \(long), which leaves a hole in its write-ahead log"
-        case .upgrade: "\(one) is replaced by one of another release"
+        case .upgrade: "\(one) restarts with another program or release"
         }
     }
 

@@ -52,7 +52,7 @@ final class ScenarioRunner {
         case "disks": return try disks()
         case "log": return try log(rest)
         case "messages": return try messages(rest)
-        default: throw ScenarioError(description: "there is no command «\(command)»")
+        default: throw ScenarioError(description: "unknown command '\(command)'")
         }
         if let violation = try cluster().violation { return ["VIOLATED \(violation)"] }
         return []
@@ -67,7 +67,7 @@ final class ScenarioRunner {
 
     private func host(_ name: String?) throws -> SimulatedHost {
         guard let host = try cluster().hosts.first(where: { $0.name == name }) else {
-            throw ScenarioError(description: "there is no monitor «\(name ?? "")»")
+            throw ScenarioError(description: "unknown monitor '\(name ?? "")'")
         }
         return host
     }
@@ -92,7 +92,7 @@ final class ScenarioRunner {
             case "scrub_keys": plan.tunables.scrubMaxKeys = Int(number)
             case "addresses_only": plan.knowsAddressesOnly = number > 0
             case "mon_fast_failover": plan.tunables.fastFailover = number > 0
-            default: throw ScenarioError(description: "there is no setting «\(setting)»")
+            default: throw ScenarioError(description: "unknown setting '\(setting)'")
             }
         }
         let simulation = try Simulation(plan)

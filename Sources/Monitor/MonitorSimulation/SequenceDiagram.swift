@@ -55,7 +55,7 @@ struct SequenceDiagram {
         case .state(let host, let state): box(time, host, state.label, "#eef4e8", hint: "\(state)")
         case .started(let host): box(time, host, "starts", "#dff0ff")
         case .crashed(let host): box(time, host, "loses power", "#ffd9d9")
-        case .failure(let host, let reason): box(time, host, "gives up: \(reason)", "#ffd9d9")
+        case .failure(let host, let reason): box(time, host, "aborts: \(reason)", "#ffd9d9")
         case .asked(let client, let host, let text): box(time, host, "client.\(client): \(text)", "#fff6d5")
         case .answered(let host, let client, let text):
             box(time, host, "to client.\(client): \(text)", "#fff6d5")

@@ -191,7 +191,9 @@ final class SimulatedProcess: Environment {
     }
 
     func shouldContinue(afterViolating invariant: String) -> Bool {
-        if simulation.plan.enforcesMonitorInvariants { simulation.checker.report(.monitorInvariants, "mon.\(host.name): \(invariant)") }
+        if simulation.plan.enforcesMonitorInvariants {
+            simulation.checker.report(.monitorInvariants, "mon.\(host.name): \(invariant)")
+        }
         return !simulation.plan.enforcesMonitorInvariants
     }
 

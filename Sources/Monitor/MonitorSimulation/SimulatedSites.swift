@@ -31,7 +31,8 @@ final class SimulatedSites {
 
     /// Whether two sites can reach each other, judging by the link between their first monitors.
     func isLinked(_ one: Int, _ other: Int) -> Bool {
-        one == other || !simulation.network.isBlocked(Self.hosts[one].lowerBound, Self.hosts[other].lowerBound)
+        one == other
+            || !simulation.network.isBlocked(Self.hosts[one].lowerBound, Self.hosts[other].lowerBound)
     }
 
     /// The monitor that OSDs of a site talk to.

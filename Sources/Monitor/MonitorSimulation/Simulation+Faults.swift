@@ -163,7 +163,9 @@ extension Simulation {
     }
 
     private func loseDisk(of host: SimulatedHost, _ fault: PlannedFault) {
-        guard hasFullQuorum, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else { return }
+        guard hasFullQuorum, hosts.count > 2, network.isOpen, !hosts.contains(where: \.hasLostStore) else {
+            return
+        }
         if fault.kind == .oldStore, oldDisks[host.index] == nil {
             // The first such fault on a host only saves the snapshot that later ones restore.
             oldDisks[host.index] = host.disk.copy()

@@ -88,7 +88,7 @@ extension Simulation {
 
     /// Restores both sites.
     func returnSites() {
-        note(.fault("both sites are there"))
+        note(.fault("both sites are restored"))
         network.openAll()
         for osd in sites?.osds ?? [] { osd.isRunning = true }
         for host in hosts { start(host) }

@@ -71,6 +71,6 @@ extension InvariantChecker {
         let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest)
             .min()
         guard let oldest, level != oldest else { return }
-        report(.level, "the cluster stays at \(level), and the oldest of Ceph's monitors is of \(oldest)")
+        report(.level, "the cluster stays at \(level), but the oldest ceph-mon is \(oldest)")
     }
 }

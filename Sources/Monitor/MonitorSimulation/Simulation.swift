@@ -125,7 +125,7 @@ public final class Simulation {
         run(seconds: 60) { self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum }
         guard violation == nil else { return violation }
         if checker.lastWriteTime <= quiet, !clients.isEmpty {
-            checker.report(.progress, "no write within 60 s of quiet: \(stateText)")
+            checker.report(.progress, "no write within 60 s after the faults ended: \(stateText)")
             return violation
         }
         // A monitor whose sync provider fell silent waits for `mon_sync_timeout`, a minute, before it tries
@@ -137,7 +137,7 @@ public final class Simulation {
         }
         guard violation == nil else { return violation }
         if !hasFullQuorum {
-            checker.report(.progress, "no quorum of all within 90 s of quiet: \(stateText)")
+            checker.report(.progress, "no full quorum within 90 s after the faults ended: \(stateText)")
             return violation
         }
         for client in clients { client.stop() }

@@ -41,7 +41,7 @@ extension TraceEvent {
         case .answered(let host, let client, let text): body = "\(names[host]) → client.\(client)  \(text)"
         case .started(let host): body = "\(names[host]) starts"
         case .crashed(let host): body = "\(names[host]) crashes"
-        case .failure(let host, let reason): body = "\(names[host]) gives up: \(reason)"
+        case .failure(let host, let reason): body = "\(names[host]) aborts: \(reason)"
         case .fault(let text): body = "fault: \(text)"
         case .verdict(let text): body = "VIOLATED: \(text)"
         }

@@ -93,7 +93,7 @@ package struct ClusterPicture {
                     if let answer = monitor.probeResult(of: name) {
                         fields.string("absence", answer.text)
                         fields.bool("silent", answer.isNone)
-                        fields.bool("hasQuorum", answer == .hasQuorum)
+                        fields.bool("hasQuorum", answer == .inQuorum)
                     } else if let reachability = absences[name] {
                         fields.string("absence", reachability.absence(seenFromQuorum: monitor.isInQuorum))
                         fields.bool("silent", reachability != .connected)

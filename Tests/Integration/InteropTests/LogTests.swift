@@ -22,9 +22,9 @@ struct LogTests {
         for line in [
             " 0 ceph version .*, process swift-ceph-mon, pid [0-9]+\n",
             " 0 starting mon.b rank 1 at public addrs .* mon_data .*/mon.b fsid [0-9a-f-]{36}\n",
-            " 0 mon.b@1\\(probing\\) e[0-9]+ looking for a quorum: asking mon.a, mon.c\n",
+            " 0 mon.b@1\\(probing\\) e[0-9]+ looking for a quorum: probing mon.a, mon.c\n",
             " 0 log_channel\\(cluster\\) log \\[INF\\] : mon.b calling monitor election\n",
-            " 0 mon.b@1\\(peon\\) e[0-9]+ mon.a leads, mons a,b(,c)? in quorum, election epoch [0-9]+\n",
+            " 0 mon.b@1\\(peon\\) e[0-9]+ mon.a is the leader, mons a,b(,c)? in quorum, election epoch [0-9]+\n",
         ] {
             try wait(for: line, in: "b", of: cluster)
         }
@@ -35,14 +35,14 @@ struct LogTests {
         try cluster.waitForQuorum(of: ["b", "c"])
         try wait(for: "mon.b is new leader, mons b,c in quorum", in: "b", of: cluster)
         // The one that notices first says so. On a busy host that may be who has waited for a word in vain.
-        let reasons = ["rank 0 is dead,", "no word from rank 0 for a lease,"].map {
+        let reasons = ["rank 0 refuses connections,", "no heartbeat from rank 0 within the lease,"].map {
             $0 + " calling new election\n"
         }
         #expect(["b", "c"].contains { name in reasons.contains { cluster.log(name).contains($0) } })
         let before = cluster.log("b").count
         try cluster.start("a")
         try cluster.waitForQuorum()
-        #expect(cluster.log("b").dropFirst(before).contains("mon.a leads, mons a,b,c in quorum"))
+        #expect(cluster.log("b").dropFirst(before).contains("mon.a is the leader, mons a,b,c in quorum"))
         cluster.stop("b")
         try wait(for: "-1 received  signal: Terminated\n(.*\n)*.* shutdown complete\n", in: "b", of: cluster)
     }

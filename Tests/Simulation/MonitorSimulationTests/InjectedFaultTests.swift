@@ -57,7 +57,7 @@ import Testing
     }
 
     @Test(arguments: InjectedFault.allCases.filter { !plan(for: $0).broken.isEmpty })
-    func `a injectedFaults bug is found`(_ bug: InjectedFault) throws {
+    func `the invariant checker finds an injected bug`(_ bug: InjectedFault) throws {
         let broken = Self.plan(for: bug).broken
         let violation = try #require(
             try firstViolation(of: bug, enforcingInvariants: false, seeds: 1...60),
@@ -73,8 +73,10 @@ import Testing
         #expect(violation.invariant == .monitorInvariants, "\(violation)")
     }
 
-    @Test func `every bug is checked by an invariant or by a rule`() {
-        #expect(InjectedFault.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.isCaughtByMonitor } == [])
+    @Test func `every bug is covered by the invariant checker or by the monitor`() {
+        #expect(
+            InjectedFault.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.isCaughtByMonitor } == []
+        )
     }
 
     @Test func `a corrupt monitor waits for the only peer that has the newest values`() throws {
@@ -99,7 +101,7 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
-    @Test func `the same runs break nothing without a bug`() throws {
+    @Test func `the same runs break nothing without an injected bug`() throws {
         for seed in UInt64(1)...8 {
             let plan = SimulationPlan(
                 seed: seed, monitors: 3, seconds: 40, kinds: [.crashAgain, .wipe, .powerCut, .oneWay])

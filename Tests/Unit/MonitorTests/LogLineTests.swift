@@ -18,9 +18,9 @@ import Testing
         monitor.bootstrap()
         try environment.advance(by: .seconds(70))
         let lines = environment.lines.filter { $0.contains("quorum") }
-        #expect(lines.first == "looking for a quorum: asking mon.y, mon.z")
+        #expect(lines.first == "looking for a quorum: probing mon.y, mon.z")
         let missing =
-            "No quorum: that takes 2 of 3 monitors. mon.y at v2:127.0.0.2:3301/0 has not answered. "
+            "No quorum: 2 of 3 monitors are required. mon.y at v2:127.0.0.2:3301/0 has not answered. "
             + "mon.z at v2:127.0.0.2:3302/0 has not answered."
         #expect(lines.dropFirst() == [missing, missing])
         #expect(

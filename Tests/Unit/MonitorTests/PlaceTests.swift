@@ -75,7 +75,7 @@ import Testing
         let other = CephUUID(high: 3, low: 4)
         try Self.hear(monitor, .probe, from: "z", at: 9, number: 7, fsid: other)
         let line = try
-            "mon.z at \(Self.addresses(9)) belongs to another cluster, \(other); this is \(monitor.monmap.fsid)"
+            "mon.z at \(Self.addresses(9)) belongs to another cluster, \(other); this cluster is \(monitor.monmap.fsid)"
         #expect(environment.lines.contains { $0.contains(line) })
     }
 

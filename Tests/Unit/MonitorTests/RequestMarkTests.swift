@@ -123,7 +123,7 @@ import Testing
             let request = Request(
                 MessageEnvelope(message, tid: 1, source: name), session: session, received: .zero)
             request.number = 7
-            request.carriedOut = RequestMark(monitor: "a", number: 7, answer: nil)
+            request.committedMark = RequestMark(monitor: "a", number: 7, answer: nil)
             return monitor.forwarder.answerIfApplied(request)
         }
         let fsid = monitor.monmap.fsid

@@ -44,7 +44,8 @@ import Testing
             let metadata = program.map { [Monitor.programKey: $0] as CephMap } ?? [:]
             let voters = offers.map {
                 Voter(
-                    features: .own, monFeatures: .supported, release: .reef, metadata: metadata, shortLeaseOffer: $0)
+                    features: .own, monFeatures: .supported, release: .reef, metadata: metadata,
+                    shortLeaseOffer: $0)
             }
             return QuorumTerms(of: voters, at: .reef).leaseDoublings
         }

@@ -28,7 +28,8 @@ struct AuditLog: MonitorComponent {
     /// Writes an audit line for an admin socket or `tell` command (`Monitor::do_admin_command`).
     func recordTell(_ arguments: CommandArguments, _ stage: TellCommandStage) {
         let prefix = arguments.prefix
-        guard let command = monitor.commands[prefix], command.isTellOnly, !["injectargs", "version"].contains(prefix)
+        guard let command = monitor.commands[prefix], command.isTellOnly,
+            !["injectargs", "version"].contains(prefix)
         else {
             return
         }

@@ -23,7 +23,7 @@ public struct CommandCall {
         return CephFormatter.Style(rawValue: name)
     }
 
-    var form: AnswerForm { AnswerForm(style: style, level: level) }
+    var form: ReplyFormat { ReplyFormat(style: style, level: level) }
 
     /// Output in the requested format, or in `fallback` where that is plain text.
     public func formatted(

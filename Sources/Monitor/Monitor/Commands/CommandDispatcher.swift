@@ -69,7 +69,8 @@ struct CommandDispatcher: MonitorComponent {
         if monitor.forwarder.answerIfApplied(request) { return }
         monitor.settle(request) {
             guard let (command, arguments) = request.command else { return .answered }
-            try checkAccess(CommandCall(monitor: monitor, arguments: arguments, request: request), to: command)
+            try checkAccess(
+                CommandCall(monitor: monitor, arguments: arguments, request: request), to: command)
             runHandler(request)
             return .later
         }
@@ -85,7 +86,9 @@ struct CommandDispatcher: MonitorComponent {
     /// - Throws: ``CommandError`` if the command is unknown or obsolete, or the sender may not run it.
     private func command(of call: CommandCall) throws -> Command {
         let own = monitor.commands[call.prefix]
-        guard let command = monitor.manager.command(for: call, insteadOf: own) ?? own else { throw unknown(call.prefix) }
+        guard let command = monitor.manager.command(for: call, insteadOf: own) ?? own else {
+            throw unknown(call.prefix)
+        }
         guard !isObsolete(command) else { throw CommandError.obsolete }
         try checkAccess(call, to: command)
         if call.session.proxy != nil, command.flags.contains(.noForward) {
@@ -109,7 +112,9 @@ struct CommandDispatcher: MonitorComponent {
     /// names, and each service has its own error text.
     private func unknown(_ prefix: String) -> CommandError {
         guard !prefix.isEmpty else { return CommandError(.invalid, "command prefix must not be empty") }
-        let known = monitor.commands.commands.map(\.description.signature) + monitor.manager.registeredCommands.map(\.signature)
+        let known =
+            monitor.commands.commands.map(\.description.signature)
+            + monitor.manager.registeredCommands.map(\.signature)
         guard known.contains(where: { $0.hasPrefix(prefix) }) else {
             return CommandError(.invalid, "command not known")
         }
@@ -135,7 +140,9 @@ struct CommandDispatcher: MonitorComponent {
         // Only the leader decides on a write, so forward it without waiting for a lease: under continuous
         // commits a peon may have none for a long time. A request that was forwarded before may already have
         // been executed, so it waits until this monitor is up to date.
-        if command.kind == .write, monitor.isPeon, request.number == nil { return monitor.settle(request) { .forward } }
+        if command.kind == .write, monitor.isPeon, request.number == nil {
+            return monitor.settle(request) { .forward }
+        }
         monitor.gate.pass(
             request, to: service, read: { command.kind == .read ? try command.handler(service, call) : nil },
             change: { try command.handler(service, call) })

@@ -8,7 +8,7 @@ enum CommandLineMismatch: Error {
     case wrong(String)
 }
 
-/// Matches words with the parts of one signature, in their order. `--name value` and `--name=value` may stand anywhere.
+/// Matches words against the parts of one signature, in order. `--name value` and `--name=value` may appear anywhere.
 struct CommandLineMatch {
     private(set) var values: [String: CommandValue] = [:]
     private let named: [String: CommandParameter]
@@ -35,7 +35,8 @@ struct CommandLineMatch {
             throw CommandLineMismatch.otherCommand
         }
         guard rest.isEmpty else {
-            throw CommandLineMismatch.wrong(passedOver ?? "'\(rest.joined(separator: " "))' is too much")
+            throw CommandLineMismatch.wrong(
+                passedOver ?? "unexpected argument '\(rest.joined(separator: " "))'")
         }
     }
 
@@ -63,7 +64,7 @@ struct CommandLineMatch {
             }
             do {
                 store(try parameter.values(of: word), for: parameter)
-            } catch let unfit as UnfitWord {
+            } catch let unfit as InvalidWord {
                 guard !parameter.isRequired else { throw CommandLineMismatch.wrong(unfit.reason) }
                 passedOver = unfit.reason
                 return
@@ -96,7 +97,7 @@ struct CommandLineMatch {
         }
         do {
             store(try parameter.values(of: text, isNamed: true), for: parameter)
-        } catch let unfit as UnfitWord {
+        } catch let unfit as InvalidWord {
             throw CommandLineMismatch.wrong(unfit.reason)
         }
         return parameter.name
@@ -112,7 +113,7 @@ struct CommandLineMatch {
     }
 
     private func complaint(about word: String) -> String {
-        guard word.hasPrefix("--") else { return "'\(word)' is too much" }
+        guard word.hasPrefix("--") else { return "unexpected argument '\(word)'" }
         if named[String(word.dropFirst(2).replacing("-", with: "_"))] != nil {
             return "\(word) needs a value"
         }
@@ -123,7 +124,7 @@ struct CommandLineMatch {
 }
 
 extension CommandParameter {
-    /// Whether a word with two dashes may be its value: before 14, switches were words.
+    /// Whether a word that starts with `--` may be this parameter's value. Before release 14, flags were choices.
     fileprivate func takesSwitch(_ word: String) -> Bool {
         type == "CephChoices"
             || [

@@ -1,6 +1,6 @@
 import CephTypes
 
-/// Finds the command that was typed among those of a cluster, as `ceph` does (src/pybind/ceph_argparse.py), so that
+/// Matches a command line against a cluster's commands, as `ceph` does (src/pybind/ceph_argparse.py), so that
 /// the same words send the same JSON.
 public struct CommandLineMatcher: Sendable {
     let commands: [CommandDescription]

@@ -1,8 +1,8 @@
 import CephEncoding
 import CephTypes
 
-/// A typed word that a parameter doesn't take.
-struct UnfitWord: Error {
+/// The error for a word that is not a valid value of a parameter.
+struct InvalidWord: Error {
     let reason: String
     init(_ reason: String) { self.reason = reason }
 }
@@ -12,7 +12,7 @@ extension CommandParameter {
     /// The value of a word; several for a list, whose values may also be joined by commas.
     /// - Parameter isNamed: whether the word was given as `--name value`. A positional string is not split at
     ///   commas.
-    /// - Throws: ``UnfitWord``
+    /// - Throws: ``InvalidWord``
     func values(of word: String, isNamed: Bool = false) throws -> [CommandValue] {
         guard isList, isNamed || type != "CephString" else { return [try value(of: word)] }
         return try word.split(separator: ",", omittingEmptySubsequences: false).map {
@@ -24,12 +24,14 @@ extension CommandParameter {
         switch type {
         case "CephString": try checkLetters(of: word)
         case "CephInt":
-            guard let value = Self.integer(word) else { throw UnfitWord("\(word) doesn't represent an int") }
+            guard let value = Self.integer(word) else {
+                throw InvalidWord("\(word) doesn't represent an int")
+            }
             try check(Double(value), word)
             return .int(value)
         case "CephFloat":
             guard let value = Self.fraction(word) else {
-                throw UnfitWord("\(word) doesn't represent a float")
+                throw InvalidWord("\(word) doesn't represent a float")
             }
             try check(value, word)
             return .float(value)
@@ -37,25 +39,25 @@ extension CommandParameter {
             switch word.lowercased() {
             case "true", "1": return .bool(true)
             case "false", "0": return .bool(false)
-            default: throw UnfitWord("\(word) is neither true nor false")
+            default: throw InvalidWord("\(word) is neither true nor false")
             }
         case "CephChoices":
             guard !choices.contains(word) else { break }
             let near = choices.nearest(to: word).map { "is unknown; did you mean '\($0)'?" }
-            throw UnfitWord("\(word) \(near ?? "is not one of \(choices.joined(separator: ", "))")")
+            throw InvalidWord("\(word) \(near ?? "is not one of \(choices.joined(separator: ", "))")")
         case "CephOsdName": return try osd(word)
         case "CephName": try checkName(word)
         case "CephPgid":
             let parts = word.split(separator: ".", maxSplits: 1)
             guard parts.count == 2, UInt64(parts[0]) != nil, UInt32(parts[1], radix: 16) != nil else {
-                throw UnfitWord("\(word) is no placement group: these are named like 2.1f")
+                throw InvalidWord("\(word) is not a PG id, such as 2.1f")
             }
         case "CephIPAddr", "CephEntityAddr":
             guard EntityAddressVector(word) != nil || EntityAddress("[\(word)]") != nil else {
-                throw UnfitWord("\(word) is not an IP address")
+                throw InvalidWord("\(word) is not an IP address")
             }
         case "CephUUID":
-            guard CephUUID(word) != nil else { throw UnfitWord("\(word) is not a uuid") }
+            guard CephUUID(word) != nil else { throw InvalidWord("\(word) is not a uuid") }
         default: break
         }
         return .string(word)
@@ -64,7 +66,7 @@ extension CommandParameter {
     private func osd(_ word: String) throws -> CommandValue {
         if word == "*" { return .string(word) }
         let number = word.hasPrefix("osd.") ? word.dropFirst(4) : word[...]
-        guard let id = Int64(number), id >= 0 else { throw UnfitWord("\(word) is not an osd id") }
+        guard let id = Int64(number), id >= 0 else { throw InvalidWord("\(word) is not an osd id") }
         return .int(id)
     }
 
@@ -73,16 +75,16 @@ extension CommandParameter {
         let parts = word.split(separator: ".", maxSplits: 1, omittingEmptySubsequences: false)
         guard parts.count == 2, ["osd", "mon", "client", "mds", "mgr"].contains(parts[0]),
             parts[0] != "osd" || parts[1] == "*" || Int64(parts[1]) != nil
-        else { throw UnfitWord("\(word) is not a daemon's name, such as osd.3 or mds.a") }
+        else { throw InvalidWord("\(word) is not a daemon's name, such as osd.3 or mds.a") }
     }
 
     private func check(_ value: Double, _ word: String) throws {
         guard let range = self["range"] else { return }
         let bounds = range.split(separator: "|").compactMap { Double($0) }
         guard let least = bounds.first else { return }
-        if value < least { throw UnfitWord("\(word) is less than \(least.shortText)") }
+        if value < least { throw InvalidWord("\(word) is less than \(least.shortText)") }
         if bounds.count > 1, value > bounds[1] {
-            throw UnfitWord("\(word) is more than \(bounds[1].shortText)")
+            throw InvalidWord("\(word) is more than \(bounds[1].shortText)")
         }
     }
 
@@ -91,7 +93,7 @@ extension CommandParameter {
         guard let allowed = self["goodchars"].flatMap(CharacterClass.init) else { return }
         let bad = word.unicodeScalars.filter { !allowed.contains($0) }
         guard bad.isEmpty else {
-            throw UnfitWord(
+            throw InvalidWord(
                 "\(word) has characters that <\(name)> may not have: \(String(String.UnicodeScalarView(bad)))"
             )
         }

@@ -115,8 +115,8 @@ public struct CommandRegistry: Sendable {
     /// The commands that were added beyond the table.
     private var own: [Command] = []
 
-    /// - Parameter handlers: a command without one is not listed, as if the level did not have it.
-    /// - Parameter table: the descriptions, if they are not those of the level.
+    /// - Parameter handlers: a command without one is not listed, as if the release did not have it.
+    /// - Parameter table: the descriptions, if they are not those of the release.
     init(level: CephRelease, handlers: [Command], table: [CommandDescription]? = nil) {
         self.level = level
         let known = Dictionary(handlers.map { ($0.prefix, $0) }, uniquingKeysWith: { first, _ in first })
@@ -139,7 +139,7 @@ public struct CommandRegistry: Sendable {
         own += more
     }
 
-    /// The same monitor's commands at the level and with the features of another monmap.
+    /// The same monitor's commands for the release and the features of another monmap.
     func matching(_ map: MonMap) -> CommandRegistry {
         let isBackport = map.hasCiphers && map.level < .tentacle
         var registry = (isBackport ? Self.withCipherCommands : Self.ofMonitor)[map.level]

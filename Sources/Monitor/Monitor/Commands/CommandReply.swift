@@ -6,7 +6,7 @@ import NIOCore
 public struct CommandReply: Equatable, Sendable {
     /// 0, or a negative error number.
     public var code: Int32
-    /// Text for people, which `ceph` prints to standard error.
+    /// The status message, which `ceph` prints to standard error.
     public var status: String
     /// Data, which `ceph` prints to standard output and programs parse.
     public var output: ByteBuffer

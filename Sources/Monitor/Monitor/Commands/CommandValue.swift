@@ -69,7 +69,7 @@ public struct CommandArguments: Hashable, Sendable {
         guard lines.reduce(0, { $0 + $1.utf8.count }) <= longest else {
             throw CommandError(
                 .argumentListTooLong,
-                "a command may have \(longest >> 10) KiB; give what is longer as a file (-i FILE)")
+                "the command is longer than \(longest >> 10) KiB; pass large values in a file, with -i FILE")
         }
         let text = lines.count == 1 ? lines[0] : lines.joined()
         var parsed: [String: CommandValue]

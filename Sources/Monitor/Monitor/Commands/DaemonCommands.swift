@@ -47,7 +47,8 @@ struct DaemonCommands: MonitorComponent {
     private func versionCounts() throws -> [(kind: String, counts: CephMap<String, Int>)] {
         let field = "ceph_version"
         let daemons = [
-            ("mon", try inventory.monitors()), ("mgr", try inventory.managers()), ("osd", try inventory.osds(onlyUp: true)),
+            ("mon", try inventory.monitors()), ("mgr", try inventory.managers()),
+            ("osd", try inventory.osds(onlyUp: true)),
             ("mds", try inventory.mdsDaemons()),
         ].map { ($0.0, $0.1.counts(of: field)) }
         let services = monitor.service(MgrStatService.self).serviceMap.extraServices

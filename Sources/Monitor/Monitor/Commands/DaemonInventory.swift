@@ -84,7 +84,7 @@ struct DaemonInventory: MonitorComponent {
                     versions[version, default: []].append("\(kind).\(name)")
                 }
             } catch {
-                environment.log(0, .mon, "metadata of \(kind): \(error)")
+                environment.log(0, .mon, "cannot read \(kind) metadata: \(error)")
             }
         }
         return versions

@@ -12,7 +12,7 @@ public enum DocumentPart {
 extension [DocumentPart] {
     /// Renders the small parts now, and returns a closure that renders the whole document on any thread. Only
     /// JSON can be assembled from parts; the other formats are rarely used and are rendered at once.
-    func writer(named name: String, _ form: AnswerForm) -> @Sendable () -> ByteBuffer {
+    func writer(named name: String, _ form: ReplyFormat) -> @Sendable () -> ByteBuffer {
         let style = form.style ?? .json
         guard style == .json || style == .jsonPretty else {
             var formatter = CephFormatter(style, level: form.level)

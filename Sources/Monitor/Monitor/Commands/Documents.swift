@@ -3,7 +3,7 @@ import CephTypes
 import NIOCore
 
 /// The output format of a reply.
-struct AnswerForm: Sendable {
+struct ReplyFormat: Sendable {
     /// The requested style; nil for plain text.
     var style: CephFormatter.Style?
     /// The release whose output format the reply uses.
@@ -33,7 +33,7 @@ struct AnswerForm: Sendable {
 final class Documents {
     typealias Writer = @Sendable () -> CommandReply
 
-    private struct Question: Hashable {
+    private struct Query: Hashable {
         let arguments: CommandArguments
         let level: CephRelease
         let service: String
@@ -42,47 +42,47 @@ final class Documents {
 
     /// The limit on cached replies and on concurrent renderings; enough for the queries that are usually
     /// polled.
-    private static let most = 8
+    private static let limit = 8
 
-    private var answers: [Question: CommandReply] = [:]
+    private var replies: [Query: CommandReply] = [:]
     /// The calls that wait for each reply that is being rendered.
-    private var waiting: [Question: [CommandCall]] = [:]
+    private var waiting: [Query: [CommandCall]] = [:]
 
     func answer(
         _ call: CommandCall, from service: any PaxosService, _ writer: () throws -> Writer
     ) throws -> RequestOutcome {
         guard service.isLarge else { return .reply(try writer()()) }
-        let question = Question(
+        let query = Query(
             arguments: call.arguments, level: call.level, service: service.name,
             version: service.lastCommitted)
-        if let answer = answers[question] { return .reply(answer) }
+        if let answer = replies[query] { return .reply(answer) }
         // Each background rendering holds a whole map in memory, so beyond the limit render synchronously.
-        guard waiting.count < Self.most || waiting[question] != nil else { return .reply(try writer()()) }
-        guard waiting[question] == nil else {
-            waiting[question]?.append(call)
+        guard waiting.count < Self.limit || waiting[query] != nil else { return .reply(try writer()()) }
+        guard waiting[query] == nil else {
+            waiting[query]?.append(call)
             return .later
         }
         let writer = try writer()
-        waiting[question] = [call]
+        waiting[query] = [call]
         let monitor = call.monitor
         monitor.environment.compute(writer) { answer in
             guard monitor.state != .shutdown else { return }
-            monitor.turn { self.finish(question, answer, service) }
+            monitor.turn { self.finish(query, answer, service) }
         }
         return .later
     }
 
-    private func finish(_ question: Question, _ answer: CommandReply, _ service: any PaxosService) {
-        for call in waiting.removeValue(forKey: question) ?? [] { call.reply(answer) }
-        guard question.version == service.lastCommitted else { return }
-        if answers.count >= Self.most { answers = [:] }
-        answers[question] = answer
+    private func finish(_ query: Query, _ answer: CommandReply, _ service: any PaxosService) {
+        for call in waiting.removeValue(forKey: query) ?? [] { call.reply(answer) }
+        guard query.version == service.lastCommitted else { return }
+        if replies.count >= Self.limit { replies = [:] }
+        replies[query] = answer
     }
 
     /// Drops the cached replies of a service that has committed a new version.
     func forget(_ service: any PaxosService) {
-        guard !answers.isEmpty else { return }
-        answers = answers.filter { $0.key.service != service.name }
+        guard !replies.isEmpty else { return }
+        replies = replies.filter { $0.key.service != service.name }
     }
 }
 

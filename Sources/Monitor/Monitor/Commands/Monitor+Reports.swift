@@ -21,13 +21,17 @@ extension Monitor {
     public var perfCounters: [PerfCounter] { MonitorPerfCounters(monitor: self).all }
 
     /// Writes the output of `mon_status`.
-    func dumpStatus(to formatter: inout CephFormatter) { StatusReport(monitor: self).dumpStatus(to: &formatter) }
+    func dumpStatus(to formatter: inout CephFormatter) {
+        StatusReport(monitor: self).dumpStatus(to: &formatter)
+    }
 
     func mgrMetadata() throws -> DaemonCensus { try DaemonInventory(monitor: self).managers() }
 
     func mdsMetadata() throws -> DaemonCensus { try DaemonInventory(monitor: self).mdsDaemons() }
 
-    func osdMetadata(onlyUp: Bool) throws -> DaemonCensus { try DaemonInventory(monitor: self).osds(onlyUp: onlyUp) }
+    func osdMetadata(onlyUp: Bool) throws -> DaemonCensus {
+        try DaemonInventory(monitor: self).osds(onlyUp: onlyUp)
+    }
 
     /// The daemons' names by version.
     func daemonsByVersion() -> CephMap<String, [String]> { DaemonInventory(monitor: self).daemonsByVersion() }

@@ -10,7 +10,9 @@ struct QuorumCommands: MonitorComponent {
         .monitor("quorum_status") { monitor, call in
             try call.requireQuorum()
             return .reply(
-                CommandReply(output: .streamed(call.text(.json) { StatusReport(monitor: monitor).dumpQuorumStatus(to: &$0) })))
+                CommandReply(
+                    output: .streamed(
+                        call.text(.json) { StatusReport(monitor: monitor).dumpQuorumStatus(to: &$0) })))
         },
         .monitor("mon_status") { monitor, call in
             .reply(call.formatted(.jsonPretty) { monitor.dumpStatus(to: &$0) })
@@ -49,7 +51,8 @@ struct QuorumCommands: MonitorComponent {
         }
         let left = CephSet(monitor.quorumNames.filter { !names.contains($0) }).joined(separator: ",")
         let list = "[" + names.joined(separator: ",") + "]"
-        guard monitor.quorumNames.filter({ !names.contains($0) }).count >= Self.majority(of: monmap.count) else {
+        guard monitor.quorumNames.filter({ !names.contains($0) }).count >= Self.majority(of: monmap.count)
+        else {
             throw CommandError(
                 .busy, "not enough monitors would be available (\(left)) after stopping mons \(list)")
         }

@@ -45,7 +45,7 @@ enum QuorumControlCommands {
         transaction.put(MonitorKeys.sync, "latest_monmap", monitor.encodedMonMap)
         monitor.environment.submit(transaction, sync: true) { error in
             monitor.turn {
-                if let error { monitor.fail("the store cannot be written: \(error)") }
+                if let error { monitor.fail("cannot write to the store: \(error)") }
                 call.reply(
                     call.formatted(.jsonPretty) { formatter in
                         formatter.object("sync_force") { body in

@@ -14,7 +14,7 @@ struct ReportCommand: MonitorComponent {
             guard monitor.isLeader else { return .forward }
             let tags = try call.arguments.strings("tags")
             let fingerprint = try MonitorMetadataStore(monitor: monitor).fingerprint()
-            let form = AnswerForm(style: call.style ?? .jsonPretty, level: call.level)
+            let form = ReplyFormat(style: call.style ?? .jsonPretty, level: call.level)
             let write = Self(monitor: monitor).parts(tags, fingerprint).writer(named: "report", form)
             monitor.environment.compute {
                 let text = write()
@@ -34,8 +34,10 @@ struct ReportCommand: MonitorComponent {
     private func parts(_ tags: [String], _ fingerprint: CephUUID) -> [DocumentPart] {
         var parts: [DocumentPart] = [.small { dumpReportHead(tags, fingerprint, to: &$0) }]
         let order: [any PaxosService] = [
-            monitor.service(MonMapService.self), monitor.service(OSDMapService.self), monitor.service(MDSMapService.self),
-            monitor.service(AuthService.self), monitor.service(MgrStatService.self), monitor.service(LogService.self),
+            monitor.service(MonMapService.self), monitor.service(OSDMapService.self),
+            monitor.service(MDSMapService.self),
+            monitor.service(AuthService.self), monitor.service(MgrStatService.self),
+            monitor.service(LogService.self),
         ]
         for service in order {
             parts += service.reportParts()
@@ -59,7 +61,9 @@ struct ReportCommand: MonitorComponent {
         formatter.stream("timestamp", environment.now)
         // Ceph drops the last of several tags.
         formatter.string("tag", (tags.count > 1 ? tags.dropLast() : tags[...]).joined(separator: " "))
-        formatter.object("health") { monitor.service(HealthService.self).report.dump(to: &$0, withDetail: true) }
+        formatter.object("health") {
+            monitor.service(HealthService.self).report.dump(to: &$0, withDetail: true)
+        }
     }
 
     private func dumpPaxos(to formatter: inout CephFormatter) {

@@ -7,7 +7,9 @@ enum StatusCommands {
     static let all: [Command] = [
         .monitor("status") { monitor, call in
             guard let style = call.style else {
-                return .reply(CommandReply(output: .streamed(StatusReport(monitor: monitor).statusText(for: call.session))))
+                return .reply(
+                    CommandReply(
+                        output: .streamed(StatusReport(monitor: monitor).statusText(for: call.session))))
             }
             var formatter = CephFormatter(style, level: call.level)
             StatusReport(monitor: monitor).dumpClusterStatus(for: call.session, to: &formatter)

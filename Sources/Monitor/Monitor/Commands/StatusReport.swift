@@ -14,7 +14,9 @@ struct StatusReport: MonitorComponent {
         let stat = monitor.service(MgrStatService.self)
         formatter.object("status") { status in
             status.stream("fsid", monmap.fsid)
-            status.object("health") { monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false) }
+            status.object("health") {
+                monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)
+            }
             status.int("election_epoch", monitor.electionEpoch)
             status.ints("quorum", each: "rank", monitor.quorum.sorted())
             status.strings("quorum_names", each: "id", monitor.quorumNames)
@@ -35,7 +37,8 @@ struct StatusReport: MonitorComponent {
         let now = environment.now
         let stat = monitor.service(MgrStatService.self)
         let indent = "\n            "
-        let health = monitor.service(HealthService.self).report.summary(now: now, lead: indent, separator: indent)
+        let health = monitor.service(HealthService.self).report.summary(
+            now: now, lead: indent, separator: indent)
         var text = "  cluster:\n    id:     \(monmap.fsid)\n"
         if monitor.level >= .tentacle, monitor.isStretched { text += "    stretch_mode: ENABLED\n" }
         text += "    health: \(health)\n\n"
@@ -88,7 +91,8 @@ struct StatusReport: MonitorComponent {
             status.int("election_epoch", monitor.electionEpoch)
             status.ints("quorum", each: "mon", monitor.quorum.sorted())
             status.strings("quorum_names", each: "mon", monitor.quorumNames)
-            status.string("quorum_leader_name", monitor.quorum.isEmpty ? "" : monmap.name(ofRank: monitor.leader) ?? "")
+            status.string(
+                "quorum_leader_name", monitor.quorum.isEmpty ? "" : monmap.name(ofRank: monitor.leader) ?? "")
             if !monitor.quorum.isEmpty { status.int("quorum_age", quorumAge) }
             status.object("features") { dumpQuorumFeatures(to: &$0) }
             status.dump("monmap", monmap)
@@ -129,7 +133,9 @@ struct StatusReport: MonitorComponent {
     func replyToPing(_ request: Request) {
         var formatter = CephFormatter(.jsonPretty, level: monitor.level)
         formatter.object("pong") { pong in
-            pong.object("health") { monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false) }
+            pong.object("health") {
+                monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)
+            }
             dumpStatus(to: &pong)
         }
         monitor.reply(to: request, MPing(status: String(buffer: formatter.output)))
@@ -141,7 +147,9 @@ struct StatusReport: MonitorComponent {
             for name in monitor.prober.outsideQuorum.sorted() { list.string("mon", name) }
         }
         formatter.array("extra_probe_peers") { list in
-            for peer in monitor.prober.extraPeers.sorted(by: { "\($0)" < "\($1)" }) { list.dump("peer", peer) }
+            for peer in monitor.prober.extraPeers.sorted(by: { "\($0)" < "\($1)" }) {
+                list.dump("peer", peer)
+            }
         }
         formatter.array("sync_provider") { _ in }
     }

@@ -26,13 +26,19 @@ struct TellDispatcher: MonitorComponent {
     private func run(_ message: MCommand, _ request: Request) throws {
         guard message.fsid == monmap.fsid else { throw CommandError(.accessDenied, "wrong fsid") }
         let arguments = try CommandArguments(json: message.command)
-        if let command = monitor.commands[arguments.prefix], CommandDispatcher(monitor: monitor).isObsolete(command) { throw CommandError.obsolete }
+        if let command = monitor.commands[arguments.prefix],
+            CommandDispatcher(monitor: monitor).isObsolete(command)
+        {
+            throw CommandError.obsolete
+        }
         let session = request.session
         let call = CommandCall(monitor: monitor, arguments: arguments, request: request)
         guard call.isAllowed(module: "mon", needs: [.read, .write, .execute]) else {
             throw CommandError(.accessDenied, "insufficient caps")
         }
-        guard let onTell = monitor.onTell else { throw CommandError(.notSupported, "this process answers no commands") }
+        guard let onTell = monitor.onTell else {
+            throw CommandError(.notSupported, "this process does not handle tell commands")
+        }
         onTell(arguments, session) { answer in
             if monitor.state != .shutdown { reply(request, answer) }
         }

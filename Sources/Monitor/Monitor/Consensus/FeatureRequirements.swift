@@ -23,7 +23,7 @@ struct FeatureRequirements {
         }
         guard monmap.level <= program.newest else {
             throw MonitorStartError(
-                "the store is one of Ceph \(monmap.level.rawValue), and this monitor knows releases up to "
+                "the store is from Ceph \(monmap.level.rawValue), but this monitor supports releases up to "
                     + "\(program.newest.rawValue) (\(program.newest)): start that release's ceph-mon on it"
             )
         }

@@ -44,7 +44,9 @@ extension Monitor: ElectorHost {
 extension Monitor: StoreSyncHost {
     var servicePrefixes: [String] { services.map(\.name) }
 
-    func send(_ body: any CephMessage, to addresses: EntityAddressVector) { send(body, to: addresses, tid: 0) }
+    func send(_ body: any CephMessage, to addresses: EntityAddressVector) {
+        send(body, to: addresses, tid: 0)
+    }
 
     func syncStarted(isFull: Bool) {
         prober.cancelTimer()

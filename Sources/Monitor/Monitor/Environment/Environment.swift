@@ -19,11 +19,11 @@ public protocol Environment: AnyObject {
     /// Cancels a timer, if it has neither fired nor been cancelled.
     func cancel(_ timer: TimerID)
 
-    /// `count` unpredictable bytes. (The simulator takes them from its seed.)
+    /// Returns `count` unpredictable bytes. The simulator derives them from its seed.
     func randomBytes(_ count: Int) -> [UInt8]
 
-    /// The store's contents: all transactions whose completion was called, and perhaps some of those under
-    /// way.
+    /// The store's contents: all transactions whose completion was called, and perhaps some that are still in
+    /// progress.
     var store: any KeyValueReader { get }
     /// Submits a transaction. They are applied in the order of these calls. `completion` gets the error if
     /// one occurred; it is never called from within this call.
@@ -91,7 +91,7 @@ public protocol Environment: AnyObject {
     func shouldContinue(afterViolating invariant: String) -> Bool
     /// Stops the monitor because it was removed from the cluster. Nothing is called afterwards.
     func shutDownAsRemoved(_ reason: String)
-    /// The monitor has shut down, and is to start again on another store. Nothing more is called.
+    /// Restarts the monitor, which has shut down, on another store. Nothing is called afterwards.
     func restart(for change: StoreChange)
 }
 
@@ -119,7 +119,7 @@ extension Environment {
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     public func corruptStores() -> [String] { [] }
     public func restart(for change: StoreChange) {
-        shutDown("the store has \(change), and cannot be replaced here")
+        shutDown("the store must be replaced (\(change)), which this environment does not support")
     }
 }
 

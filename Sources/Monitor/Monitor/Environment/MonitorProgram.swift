@@ -15,7 +15,7 @@ public struct MonitorProgram: Hashable, Sendable {
         self.isCephs = isCephs
     }
 
-    /// The feature bits of its connections.
+    /// The feature bits of the program's connections.
     public var features: CephFeatures { isCephs ? .all(of: newest) : .own }
     var monFeatures: MonFeatures { .supported(by: newest) }
 }

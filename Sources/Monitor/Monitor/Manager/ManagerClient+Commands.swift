@@ -56,7 +56,7 @@ extension ManagerClient {
 
     func finish(_ tid: UInt64, _ answer: CommandReply) {
         guard let command = commands.removeValue(forKey: tid) else {
-            return environment.log(4, .mon, "mgr.\(map.activeName) answers an unknown command, \(tid)")
+            return environment.log(4, .mon, "mgr.\(map.activeName) replied to unknown command \(tid)")
         }
         commandBytes -= command.size
         command.done(answer)

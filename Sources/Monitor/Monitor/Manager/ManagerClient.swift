@@ -55,7 +55,7 @@ public final class ManagerClient {
     /// Ends the session after its connection broke, and starts a new one.
     func connectionBroke() {
         guard link != nil else { return }
-        environment.log(4, .mon, "the connection with mgr.\(map.activeName) is over")
+        environment.log(4, .mon, "lost the connection to mgr.\(map.activeName)")
         reconnect()
     }
 
@@ -129,7 +129,7 @@ public final class ManagerClient {
                 message.tid, CommandReply(code: body.result, status: body.resultString, output: body.data))
         default:
             environment.log(
-                10, .mon, "mgr.\(map.activeName) sent a message that is not for monitors: \(message)")
+                10, .mon, "mgr.\(map.activeName) sent an unexpected message: \(message)")
         }
     }
 }

@@ -56,22 +56,27 @@ struct MonitorPerfCounters: MonitorComponent {
         }
         return [
             PerfCounter(
-                "mon", "num_sessions", "Client and daemon sessions now", .gauge(UInt64(monitor.sessions.count)),
+                "mon", "num_sessions", "Client and daemon sessions now",
+                .gauge(UInt64(monitor.sessions.count)),
                 nick: "sess"),
             counter("session_add", "Sessions opened", monitor.counters.sessionsAdded, "sadd", priority: 8),
             counter("session_rm", "Sessions closed", monitor.counters.sessionsRemoved, "srm", priority: 8),
             counter(
-                "session_trim", "Sessions closed as stale", monitor.counters.sessionsTrimmed, "strm", priority: 5),
+                "session_trim", "Sessions closed as stale", monitor.counters.sessionsTrimmed, "strm",
+                priority: 5),
             counter(
-                "num_elections", "Elections completed", monitor.counters.electionsWon + monitor.counters.electionsLost,
+                "num_elections", "Elections completed",
+                monitor.counters.electionsWon + monitor.counters.electionsLost,
                 "ecnt", priority: 5),
             counter(
                 "election_call", "Elections called by this monitor", monitor.counters.electionsCalled, "estt",
                 priority: 8),
             counter(
-                "election_win", "Elections that ended as leader", monitor.counters.electionsWon, "ewon", priority: 8),
+                "election_win", "Elections that ended as leader", monitor.counters.electionsWon, "ewon",
+                priority: 8),
             counter(
-                "election_lose", "Elections that ended as peon", monitor.counters.electionsLost, "elst", priority: 8),
+                "election_lose", "Elections that ended as peon", monitor.counters.electionsLost, "elst",
+                priority: 8),
         ]
     }
 }

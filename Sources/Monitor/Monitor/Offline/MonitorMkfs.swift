@@ -57,7 +57,7 @@ extension MonMap {
             return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(latest)")
         }
         guard let value = try store.value(of: StoreKey(MonitorKeys.mkfs, "monmap")) else {
-            throw MonitorStartError("the store has no monmap, neither a committed one nor that of mkfs")
+            throw MonitorStartError("the store has neither a committed monmap nor one from --mkfs")
         }
         return try CephDecoder.decode(MonMap.self, from: value, named: "mkfs/monmap")
     }

@@ -7,11 +7,13 @@ import NIOCore
 struct MessageDispatcher: MonitorComponent {
     let monitor: Monitor
 
-    func receive(_ message: MessageEnvelope, on connection: ConnectionID, size: Int, holding reservation: AnyObject?) {
+    func receive(
+        _ message: MessageEnvelope, on connection: ConnectionID, size: Int, holding reservation: AnyObject?
+    ) {
         guard monitor.state != .shutdown else { return }
         monitor.turn {
             guard let session = monitor.sessions[connection] else {
-                return environment.log(5, .mon, "a message on a connection without session, dropped")
+                return environment.log(5, .mon, "dropping a message on a connection without a session")
             }
             session.timeout = environment.monotonicTime + monitor.tunables.sessionTimeout
             let request = Request(
@@ -36,7 +38,9 @@ struct MessageDispatcher: MonitorComponent {
         if mustReconnect(request) { return }
         // Every failed cast takes time, so commands and the messages that they cause are tested first.
         let body = request.message.body
-        if let message = body.as(MMonCommand.self) { return CommandDispatcher(monitor: monitor).receive(message, request) }
+        if let message = body.as(MMonCommand.self) {
+            return CommandDispatcher(monitor: monitor).receive(message, request)
+        }
         if let message = body.as(MForward.self) { return monitor.forwarder.receiveForward(message, request) }
         if let message = body.as(MRoute.self) { return monitor.forwarder.receiveRoute(message, request) }
         if let message = body.as(MMonPaxos.self) { return receivePaxos(message, request) }
@@ -80,11 +84,15 @@ struct MessageDispatcher: MonitorComponent {
         case let message as MMonSync: monitor.sync.handle(message, request.session)
         case let message as MMonGetVersionReply: monitor.rebuild?.take(message, from: request.session)
         case let message as MTimeCheck2:
-            if let sender = monitor.rank(of: request.session) { monitor.timeCheck.handle(message, from: sender) }
+            if let sender = monitor.rank(of: request.session) {
+                monitor.timeCheck.handle(message, from: sender)
+            }
         case let message as MMonScrub:
             if let sender = monitor.rank(of: request.session) { monitor.scrub.handle(message, from: sender) }
         case let message as MMonPing:
-            if let sender = monitor.rank(of: request.session) { monitor.elector.handlePing(message, from: sender) }
+            if let sender = monitor.rank(of: request.session) {
+                monitor.elector.handlePing(message, from: sender)
+            }
         // The acknowledgement is not needed: a monitor resends its log entries until it sees them committed.
         case is MLogAck: break
         default: return false
@@ -98,7 +106,8 @@ struct MessageDispatcher: MonitorComponent {
     }
 
     private func receiveElection(_ message: MMonElection, _ request: Request) {
-        guard monitor.state != .probing, monitor.state != .synchronizing, monitor.state != .initializing else { return }
+        guard monitor.state != .probing, monitor.state != .synchronizing, monitor.state != .initializing
+        else { return }
         paxos.writer.whenIdle {
             guard monitor.state != .probing, monitor.state != .shutdown else { return }
             guard let sender = monitor.rank(of: request.session) else { return }
@@ -114,7 +123,7 @@ struct MessageDispatcher: MonitorComponent {
                 read: { try service.preprocess(request) ? .answered : nil },
                 change: { try service.prepare(request) })
         }
-        environment.log(1, .mon, "no service takes \(type(of: request.message.body))")
+        environment.log(1, .mon, "no service handles \(type(of: request.message.body))")
     }
 
     // MARK: Access
@@ -125,7 +134,7 @@ struct MessageDispatcher: MonitorComponent {
         if maySend(kind, session) { return true }
         environment.log(
             1, .mon,
-            "\(kind) of \(session.name) (\(session.authName)) dropped: it is not entitled to send one")
+            "\(kind) of \(session.name) (\(session.authName)) dropped: the sender lacks permission")
         return false
     }
 

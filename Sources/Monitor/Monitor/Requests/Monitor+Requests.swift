@@ -30,7 +30,9 @@ extension Monitor {
     var handledRequest: Request? { gate.currentRequest }
 
     /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
-    func settle(_ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome) {
+    func settle(
+        _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
+    ) {
         gate.settle(request, service, handle)
     }
 

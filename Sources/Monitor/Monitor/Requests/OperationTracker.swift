@@ -22,7 +22,7 @@ public final class OperationTracker {
     private struct Entry { unowned let request: Request }
 
     private let environment: any Environment
-    /// The requests in flight. Each stores its index here in `placeInTracker`.
+    /// The requests in flight. Each stores its index here in `trackerIndex`.
     private var inFlight: [Entry] = []
     /// The requests in flight that have a number, by which Paxos values can name them.
     private var numbered: [UInt64: Entry] = [:]
@@ -31,7 +31,7 @@ public final class OperationTracker {
     private var recent: Deque<Operation> = []
     /// The last finished requests that reached `mon_op_history_slow_op_threshold`, oldest first.
     private var slow: Deque<Operation> = []
-    var limits: Limits { didSet { forgetWhatIsTooMuch() } }
+    var limits: Limits { didSet { trimHistory() } }
 
     /// The size in bytes of the largest message that the history keeps in full.
     private static let largestKept = 16 << 10
@@ -60,7 +60,7 @@ public final class OperationTracker {
     }
 
     func begin(_ request: Request) {
-        (request.tracker, request.placeInTracker) = (self, inFlight.count)
+        (request.tracker, request.trackerIndex) = (self, inFlight.count)
         inFlight.append(Entry(request: request))
     }
 
@@ -80,19 +80,19 @@ public final class OperationTracker {
     /// Moves a request to the history. Called just before the request is deallocated.
     func end(_ request: Request) {
         let last = inFlight.removeLast()
-        if request.placeInTracker < inFlight.count {
-            last.request.placeInTracker = request.placeInTracker
-            inFlight[request.placeInTracker] = last
+        if request.trackerIndex < inFlight.count {
+            last.request.trackerIndex = request.trackerIndex
+            inFlight[request.trackerIndex] = last
         }
         if let number = request.number { numbered[number] = nil }
         guard !isStopped else { return }
         let operation = describe(request, isDone: true)
         recent.append(operation)
         if operation.duration >= limits.slowThreshold { slow.append(operation) }
-        forgetWhatIsTooMuch()
+        trimHistory()
     }
 
-    private func forgetWhatIsTooMuch() {
+    private func trimHistory() {
         while recent.count > max(limits.recent, 0) { recent.removeFirst() }
         while slow.count > max(limits.slow, 0) { slow.removeFirst() }
     }

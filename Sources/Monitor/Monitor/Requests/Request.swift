@@ -19,7 +19,7 @@ public final class Request {
     /// On the leader: whether the Paxos value carries the reply, which the forwarding peon then sends itself.
     var isAnsweredByValue = false
     /// The request's mark in a committed value, which proves that the request was executed.
-    var carriedOut: RequestMark?
+    var committedMark: RequestMark?
     /// Receives the reply if the caller is in this process (the admin socket) instead of on a connection.
     let localReply: ((MessageEnvelope) -> Void)?
     /// The parsed command, set once it has passed the access check.
@@ -33,7 +33,7 @@ public final class Request {
     var size = 0
     /// The tracker that lists this request as in flight.
     var tracker: OperationTracker?
-    var placeInTracker = 0
+    var trackerIndex = 0
 
     init(
         _ message: MessageEnvelope, session: Session, received: Duration, epoch: UInt32 = 0,

@@ -42,7 +42,9 @@ final class RequestForwarder: MonitorComponent {
         // election.
         guard request.session.proxy == nil else { return }
         // Messages that only monitors may send are never forwarded on another sender's behalf.
-        guard type(of: request.message.body).access.isForwardable else { return monitor.endWithoutReply(request) }
+        guard type(of: request.message.body).access.isForwardable else {
+            return monitor.endWithoutReply(request)
+        }
         guard monitor.isPeon else { return monitor.settle(request) { .retry(.whenInQuorum) } }
         guard !request.isLocal || request.command == nil else {
             return monitor.gate.refuse(request, CommandError(.again, "this monitor is not the leader"))
@@ -104,7 +106,8 @@ final class RequestForwarder: MonitorComponent {
         else { return }
         // A ceph-mon leader leaves it to the peon to send osdmaps.
         if message.sendOSDMapFirst > 0 {
-            monitor.service(OSDMapService.self).pushMaps(to: routed.request.session, from: message.sendOSDMapFirst)
+            monitor.service(OSDMapService.self).pushMaps(
+                to: routed.request.session, from: message.sendOSDMapFirst)
         }
         guard let answer = message.message else { return monitor.endWithoutReply(routed.request) }
         guard routed.request.takeAnswer() else { return }
@@ -121,7 +124,7 @@ final class RequestForwarder: MonitorComponent {
         guard monitor.isLeader, isOfThisEpoch(request.message) else { return }
         let forwardedMessage = message.message.message
         guard type(of: forwardedMessage.body).access.isForwardable else {
-            return environment.log(1, .mon, "\(forwardedMessage) is not to be forwarded, ignored")
+            return environment.log(1, .mon, "\(forwardedMessage) must not be forwarded, ignored")
         }
         let peer = monitor.rank(of: request.session).flatMap { monmap.name(ofRank: $0) } ?? ""
         var isDuplicate = !forwardsSeen.insert(message.tid, from: peer)
@@ -179,7 +182,7 @@ final class RequestForwarder: MonitorComponent {
     func noteMarks(in transaction: StoreTransaction) {
         guard monitor.operations.hasNumbered else { return }
         for mark in RequestMark.all(of: monitor.name, in: transaction) {
-            monitor.operations.request(number: mark.number)?.carriedOut = mark
+            monitor.operations.request(number: mark.number)?.committedMark = mark
             answerRouted(by: mark)
         }
     }
@@ -188,7 +191,8 @@ final class RequestForwarder: MonitorComponent {
     /// serves reads from the state before it, so the client need not wait until this monitor has applied it.
     private func answerRouted(by mark: RequestMark) {
         guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.answer,
-            routed[mark.number]?.epoch == monitor.electionEpoch, let entry = routed.removeValue(forKey: mark.number)
+            routed[mark.number]?.epoch == monitor.electionEpoch,
+            let entry = routed.removeValue(forKey: mark.number)
         else { return }
         monitor.reply(to: entry.request, answer, version: paxos.lastCommitted + 1)
     }
@@ -198,13 +202,13 @@ final class RequestForwarder: MonitorComponent {
     func answerIfApplied(_ request: Request) -> Bool {
         if monitor.hasFault(.applyForwardedTwice) { return false }
         guard let number = request.number else { return false }
-        guard let mark = request.carriedOut else {
+        guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }
             // The outcome is unknown, so close the connection and leave the retry to the client.
             if request.takeAnswer() { environment.close(request.session.connection) }
             return true
         }
-        environment.log(5, .mon, "request \(number) was carried out by an earlier leader")
+        environment.log(5, .mon, "request \(number) was executed by an earlier leader")
         switch request.message.body {
         case is MMonCommand: monitor.reply(to: request, mark.answer ?? CommandReply())
         // These senders need a reply that only the old leader had, so the requests run again. That is safe:

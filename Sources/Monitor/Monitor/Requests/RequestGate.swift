@@ -18,7 +18,9 @@ final class RequestGate: MonitorComponent {
         request.session.proxy != nil && request.epoch != monitor.electionEpoch
     }
 
-    func wakeQuorumWaiters(_ reason: WakeReason) { for waiter in waitingForQuorum.takeAll() { waiter(reason) } }
+    func wakeQuorumWaiters(_ reason: WakeReason) {
+        for waiter in waitingForQuorum.takeAll() { waiter(reason) }
+    }
 
     /// Hands a request to a service as soon as the service can handle it.
     /// - Parameters:
@@ -108,7 +110,8 @@ final class RequestGate: MonitorComponent {
     }
 
     private func retry(_ request: Request, _ time: Retry, _ service: (any PaxosService)?) {
-        let again: Waiters.Action = { [self] reason in if reason != .cancelled { monitor.redispatch(request) } }
+        let again: Waiters.Action = { [self] reason in if reason != .cancelled { monitor.redispatch(request) }
+        }
         func named(_ name: String) -> (any PaxosService)? {
             service?.name == name ? service : monitor.services.first { $0.name == name }
         }

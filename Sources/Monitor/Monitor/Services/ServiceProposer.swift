@@ -52,7 +52,7 @@ final class ServiceProposer: MonitorComponent {
     /// - Returns: the services whose changes were discarded.
     private func reject(_ service: any PaxosService, _ error: any Error) -> [any PaxosService] {
         guard service.lastCommitted > 0 else {
-            monitor.fail("service \(service.name) cannot begin: \(error)")
+            monitor.fail("service \(service.name) cannot create its initial state: \(error)")
             return monitor.services
         }
         var (rejected, requests) = ([service], service.changers)
@@ -65,9 +65,10 @@ final class ServiceProposer: MonitorComponent {
                 requests.append(changer)
             }
         }
-        environment.log(0, .mon, "service \(service.name): its changes are not proposed: \(error)")
+        environment.log(0, .mon, "service \(service.name): discarding its pending changes: \(error)")
         for request in requests {
-            environment.log(0, .mon, "  \(request.session.authName) asked for one: \(request.message)")
+            environment.log(
+                0, .mon, "  \(request.session.authName) requested one of them: \(request.message)")
         }
         if requests.count == 1 {
             monitor.gate.refuse(
@@ -99,7 +100,7 @@ extension PaxosService {
         guard changes.byteCount <= Self.longestProposal else {
             throw CommandError(
                 .fileTooLarge,
-                "this changes \(changes.byteCount >> 20) MiB at once; monitors agree on \(Self.longestProposal >> 20) MiB at most"
+                "this changes \(changes.byteCount >> 20) MiB at once; the limit for one proposal is \(Self.longestProposal >> 20) MiB"
             )
         }
         try read(changes)

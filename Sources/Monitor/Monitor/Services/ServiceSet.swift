@@ -54,7 +54,7 @@ final class ServiceSet: MonitorComponent {
                 monitor.documents.forget(service)
                 try service.refresh(changes)
             } catch {
-                monitor.fail("service \(service.name) cannot read what was committed: \(error)")
+                monitor.fail("service \(service.name) cannot read the committed changes: \(error)")
                 return .failed
             }
         }

@@ -108,7 +108,7 @@ final class FormerAddressKeeper: MonitorComponent {
         if environment.now.since(formerAddresses.lastUse) > grace {
             let old = formerAddresses.all.map(\.description).joined(separator: ", ")
             environment.log(
-                0, .mon, "nobody comes by \(old) any more: this monitor does not listen there from now on")
+                0, .mon, "no client has used \(old) for mon_old_address_grace; no longer listening there")
             formerAddresses = FormerAddresses()
             formerAddresses.isSaved = false
             environment.leaveFormerAddresses()

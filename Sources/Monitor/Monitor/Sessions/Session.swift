@@ -41,7 +41,7 @@ public final class Session {
     var isAtHome = false
     /// The monotonic time at which the session is closed unless the peer sends something.
     public var timeout: Duration
-    /// Set if a peon forwards this peer's requests: answers go back through that peon, to its request `tid`.
+    /// Set if a peon forwards this peer's requests: replies go back through that peon, under its request `tid`.
     public var proxy: Proxy?
     /// The name of the forwarding peon.
     public var proxyName: String?
@@ -120,7 +120,7 @@ public final class Session {
         subscriptions = [:]
     }
 
-    /// Whether its capabilities allow `permissions` on a service's messages.
+    /// Whether the session's capabilities allow `permissions` on a service's messages.
     public func isCapable(_ service: String, _ permissions: CapPermissions) -> Bool {
         caps.isCapable(authName, service: service, needs: permissions, peer: socketAddress)
     }

@@ -42,7 +42,7 @@ final class SessionTable: MonitorComponent {
             monitor.counters.sessionsAdded += 1
             environment.log(
                 10, .mon,
-                "session \(session.connection.rawValue) of \(session.name) (\(session.authName)) at \(session.addresses) begins"
+                "session \(session.connection.rawValue) of \(session.name) (\(session.authName)) at \(session.addresses) opened"
             )
             checkKey(of: session)
             monitor.service(AuthService.self).noteKey(of: session)
@@ -68,7 +68,7 @@ final class SessionTable: MonitorComponent {
         guard let session = sessions.removeValue(forKey: connection) else { return }
         monitor.counters.sessionsRemoved += 1
         environment.log(
-            10, .mon, "session \(connection.rawValue) of \(session.name) (\(session.authName)) is over")
+            10, .mon, "session \(connection.rawValue) of \(session.name) (\(session.authName)) closed")
     }
 
     /// Closes a session and its connection.
@@ -81,14 +81,20 @@ final class SessionTable: MonitorComponent {
 
     /// Records when the monitor leaves a quorum. Called after each change of the monitor's state.
     func quorumChanged(wasInQuorum: Bool) {
-        if monitor.isInQuorum { leftQuorum = nil } else if wasInQuorum { leftQuorum = environment.monotonicTime }
+        if monitor.isInQuorum {
+            leftQuorum = nil
+        } else if wasInQuorum {
+            leftQuorum = environment.monotonicTime
+        }
     }
 
     /// How long clients may wait for this monitor to rejoin the quorum.
     private var outOfQuorumTimeout: Duration { monitor.tunables.lease * 2 }
 
     /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
-    var isOutForTooLong: Bool { leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false }
+    var isOutForTooLong: Bool {
+        leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false
+    }
 
     /// Schedules the closing of client sessions in case this monitor stays out of the quorum for too long.
     func scheduleOutOfQuorumCheck() {
@@ -138,7 +144,9 @@ final class SessionTable: MonitorComponent {
     /// Revokes a session whose key was removed or replaced; otherwise applies the entity's current
     /// capabilities.
     private func checkKey(of session: Session) {
-        guard let key = session.provenKey, let keys = monitor.service(AuthService.self).keyServer else { return }
+        guard let key = session.provenKey, let keys = monitor.service(AuthService.self).keyServer else {
+            return
+        }
         guard let auth = keys.auth(of: session.authName),
             auth.key.secret == key.secret || !key.isEmpty && auth.pendingKey.secret == key.secret
         else { return revoke(session) }
@@ -149,11 +157,13 @@ final class SessionTable: MonitorComponent {
     private func revoke(_ session: Session) {
         environment.log(
             0, .mon,
-            "\(session.authName) has another key now, or none: ending \(session.name) \(session.addresses)")
+            "\(session.authName) was removed or has a new key; closing the session of \(session.name) \(session.addresses)"
+        )
         session.revoke()
         // The delay lets a client that has removed its own key receive the reply.
         _ = monitor.schedule(after: .seconds(1)) { [self] in
-            guard monitor.state != .shutdown, !session.isAuthenticated, sessions[session.connection] === session
+            guard monitor.state != .shutdown, !session.isAuthenticated,
+                sessions[session.connection] === session
             else {
                 return
             }

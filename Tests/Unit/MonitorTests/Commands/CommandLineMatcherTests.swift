@@ -60,7 +60,7 @@ import Testing
         ("osd find osd.x", "osd.x is not an osd id"),
         ("osd new 12", "12 is not a uuid"),
         ("mon add d nowhere", "nowhere is not an IP address"),
-        ("pg map 1", "1 is no placement group"),
+        ("pg map 1", "1 is not a PG id"),
         ("osd tier cache-mode hot writebac", "did you mean 'writeback'?"),
     ])
     func `a mistake is named`(typed: String, reason: String) throws {

@@ -12,7 +12,7 @@ import Testing
         ("osd df tree", "'osd df tree' is answered by the cluster's manager, not by a monitor: use 'ceph'"),
         (
             "mgr module",
-            "'mgr module' is not complete; it may go on as: mgr module disable, mgr module enable, "
+            "'mgr module' is incomplete; possible completions: mgr module disable, mgr module enable, "
                 + "mgr module force disable, mgr module ls"
         ),
         ("something else altogether", "no valid command found"),

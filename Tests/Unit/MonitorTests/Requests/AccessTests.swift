@@ -34,7 +34,10 @@ import Testing
 
     /// The messages that a session may send.
     private func allowed(_ session: Session) -> Set<String> {
-        Set(MessageCatalog.all.filter { MessageDispatcher(monitor: monitor).maySend($0, session) }.map { "\($0)" })
+        Set(
+            MessageCatalog.all.filter { MessageDispatcher(monitor: monitor).maySend($0, session) }.map {
+                "\($0)"
+            })
     }
 
     private static let ofStrangers: Set = ["MAuth", "MPing"]

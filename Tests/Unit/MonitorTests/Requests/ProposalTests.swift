@@ -56,7 +56,7 @@ import Testing
         #expect(answer?.code == 0, "\(answer?.status ?? "not answered")")
         #expect(world.map.pool(named: "other") != nil)
         #expect(!world.environment.sent.contains { $0.message.body is MRemoveSnaps })
-        #expect(world.environment.lines.contains { $0.contains("asked for one: remove_snaps") })
+        #expect(world.environment.lines.contains { $0.contains("requested one of them: remove_snaps") })
         try checkAlive()
     }
 

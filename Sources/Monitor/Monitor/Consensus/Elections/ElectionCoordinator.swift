@@ -65,8 +65,11 @@ final class ElectionCoordinator: MonitorComponent {
     private func lead(_ outcome: ElectionOutcome) {
         monitor.counters.electionsWon += 1
         raiseReleaseOfNewCluster(to: outcome.terms.release)
-        let (names, ranks) = (monitor.quorumNames.joined(separator: ","), outcome.quorum.sorted().commaSeparated)
-        monitor.clusterLog(.info, "mon.\(monitor.name) is new leader, mons \(names) in quorum (ranks \(ranks))")
+        let (names, ranks) = (
+            monitor.quorumNames.joined(separator: ","), outcome.quorum.sorted().commaSeparated
+        )
+        monitor.clusterLog(
+            .info, "mon.\(monitor.name) is new leader, mons \(names) in quorum (ranks \(ranks))")
         paxos.startAsLeader(noCommitBefore: outcome.noCommitBefore, lease: adoptLease(of: outcome))
         MonitorMetadataStore(monitor: monitor).propose(outcome.metadata)
         activate()
@@ -79,7 +82,8 @@ final class ElectionCoordinator: MonitorComponent {
         let (leader, names) = (monmap.name(ofRank: outcome.leader) ?? "?", monitor.quorumNames)
         environment.log(
             0, .mon,
-            "mon.\(leader) leads, mons \(names.joined(separator: ",")) in quorum, election epoch \(elector.epoch)")
+            "mon.\(leader) is the leader, mons \(names.joined(separator: ",")) in quorum, election epoch \(elector.epoch)"
+        )
         paxos.startAsPeon(lease: adoptLease(of: outcome))
         activate()
     }

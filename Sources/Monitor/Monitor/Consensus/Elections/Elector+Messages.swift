@@ -8,7 +8,8 @@ extension Elector {
     /// The vote that this monitor casts for itself.
     var ownVote: Voter {
         Voter(
-            features: host.program.features, monFeatures: host.program.monFeatures, release: host.program.newest,
+            features: host.program.features, monFeatures: host.program.monFeatures,
+            release: host.program.newest,
             metadata: host.ownMetadata.values, shortLeaseOffer: shortLeaseOffer)
     }
 
@@ -16,7 +17,8 @@ extension Elector {
     /// whose elections depend on ping scores that take longer to reflect a failure.
     var usesShortLeases: Bool {
         let tunables = host.tunables
-        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease && strategy != .connectivity
+        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease
+            && strategy != .connectivity
     }
 
     /// See ``Voter/shortLeaseOffer``.
@@ -48,5 +50,30 @@ extension Elector {
         let waiting = outbox
         outbox = []
         for (message, peer) in waiting { send(message, to: peer) }
+    }
+
+    // MARK: Missing features
+
+    /// Stops this monitor if the nak shows that it lacks features that the quorum requires.
+    func handleNak(_ message: MMonElection) {
+        let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(host.program.features)
+        let missingMon = message.monFeatures.subtracting(host.program.monFeatures)
+        var needs: [String] = []
+        if message.monRelease > host.program.newest { needs.append("release \(message.monRelease)") }
+        if !missingMon.isEmpty { needs.append("\(missingMon)") }
+        if !missing.isEmpty { needs.append("connection features \(missing.rawValue)") }
+        guard !needs.isEmpty else { return }
+        host.fail(
+            "this monitor is too old for the quorum, which needs \(needs.joined(separator: ", ")): upgrade it"
+        )
+    }
+
+    func sendNak(to peer: Int) {
+        var reply = message(.nak)
+        reply.quorumFeatures = host.featureRequirements.connections.rawValue
+        reply.monFeatures = host.monmap.requiredFeatures
+        reply.monRelease = host.monmap.minMonRelease
+        reply.sharing = CephEncoder.encode(host.featureRequirements.store)
+        send(reply, to: peer)
     }
 }

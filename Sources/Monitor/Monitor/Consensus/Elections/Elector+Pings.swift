@@ -37,7 +37,7 @@ extension Elector {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, Self.scoresKey, CephEncoder.encode(tracker))
         environment.submit(transaction, sync: false) { [host] error in
-            if let error { host.fail("the store cannot be written: \(error)") }
+            if let error { host.fail("cannot write to the store: \(error)") }
         }
     }
 

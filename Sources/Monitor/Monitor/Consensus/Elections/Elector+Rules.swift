@@ -33,10 +33,12 @@ extension Elector {
     /// needs a new election to join.
     private func answerOldProposal(of sender: Int) {
         guard epoch % 2 == 0, !host.quorum.contains(sender) else {
-            environment.log(5, .mon, "ignoring old propose of rank \(sender)")
+            environment.log(5, .mon, "ignoring old proposal from rank \(sender)")
             return repeatProposal(to: sender)
         }
-        environment.log(5, .mon, "got propose from old epoch, rank \(sender) must have just started")
+        environment.log(
+            5, .mon,
+            "rank \(sender) proposed in an old epoch and has probably just started; calling an election")
         host.startElection()
     }
 
@@ -80,7 +82,8 @@ extension Elector {
         from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?
     ) {
         if epoch % 2 == 0, lastWinner != rank, !host.quorum.contains(sender), !wouldVoteOtherwise() {
-            return environment.log(5, .mon, "propose of rank \(sender) would not change our vote, dropped")
+            return environment.log(
+                5, .mon, "ignoring proposal from rank \(sender), which would not change this monitor's vote")
         }
         if peerEpoch > epoch {
             advance(to: peerEpoch)

@@ -28,7 +28,7 @@ final class Elector {
     private(set) var durableEpoch: UInt32 = 0
     /// Whether this monitor takes part in elections (`quorum enter`, `quorum exit`).
     var isParticipating = true
-    /// Whether this monitor is a candidate now.
+    /// Whether this monitor is a candidate in the current epoch.
     private(set) var isCandidate = false
     /// How many proposals of each other candidate this monitor has answered with its own.
     var rivalProposals: [Int: Int] = [:]
@@ -121,7 +121,7 @@ final class Elector {
         environment.submit(transaction, sync: true) { [self, host] error in
             guard host.state != .shutdown else { return }
             host.turn {
-                if let error { return host.fail("the store cannot be written: \(error)") }
+                if let error { return host.fail("cannot write to the store: \(error)") }
                 durableEpoch = max(durableEpoch, written)
                 flush()
             }
@@ -197,7 +197,7 @@ final class Elector {
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
         votedFor = candidate
-        environment.log(10, .mon, "election: votes for rank \(candidate) in epoch \(epoch)")
+        environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
         reply.metadata = host.ownMetadata.values
         reply.patience = shortLeaseOffer
@@ -212,7 +212,9 @@ final class Elector {
         outbox = []
     }
 
-    private func cancelTimers() { for timer in [expireTimer, absenceTimer, lateTimer, voteTimer] { timer.cancel() } }
+    private func cancelTimers() {
+        for timer in [expireTimer, absenceTimer, lateTimer, voteTimer] { timer.cancel() }
+    }
 
     private func resetTimer(plus more: Duration = .zero) {
         cancelTimers()
@@ -238,7 +240,7 @@ final class Elector {
     /// - Parameter features: the features of the sender's connection.
     func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
         guard isParticipating, message.fsid == host.monmap.fsid, sender != rank, rank >= 0 else { return }
-        environment.log(10, .mon, "election: \(message.op) of rank \(sender) in epoch \(message.epoch)")
+        environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
         host.shortLease.heard(from: sender, at: environment.monotonicTime, majority: host.monmap.majority)
         guard adoptsNoNewerMap(message) else { return }
         switch message.op {
@@ -285,7 +287,9 @@ final class Elector {
     private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
         guard message.epoch % 2 == 1 else { return }
         if message.epoch > epoch {
-            environment.log(5, .mon, "acknowledged in a newer epoch, this must have restarted")
+            environment.log(
+                5, .mon,
+                "received a vote for a newer epoch, probably from before a restart; calling an election")
             advance(to: message.epoch)
             return host.startElection()
         }
@@ -293,7 +297,8 @@ final class Elector {
         guard host.featureRequirements.connections.isSubset(of: features),
             host.monmap.requiredFeatures.isSubset(of: message.monFeatures)
         else {
-            return environment.log(5, .mon, "ignoring ack of rank \(sender), which lacks required features")
+            return environment.log(
+                5, .mon, "ignoring vote from rank \(sender), which lacks required features")
         }
         let voter = Voter(
             features: features, monFeatures: message.monFeatures, release: message.monRelease,
@@ -329,30 +334,8 @@ final class Elector {
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
             release: message.monRelease, reach: message.monRelease)
         if message.patience > 0 { terms.leaseDoublings = Int(clamping: message.patience - 1) }
-        host.electionEnded(ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
-    }
-
-    /// Stops this monitor if the nak shows that it lacks features that the quorum requires.
-    private func handleNak(_ message: MMonElection) {
-        let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(host.program.features)
-        let missingMon = message.monFeatures.subtracting(host.program.monFeatures)
-        var needs: [String] = []
-        if message.monRelease > host.program.newest { needs.append("release \(message.monRelease)") }
-        if !missingMon.isEmpty { needs.append("\(missingMon)") }
-        if !missing.isEmpty { needs.append("connection features \(missing.rawValue)") }
-        guard !needs.isEmpty else { return }
-        host.fail(
-            "this monitor is too old for the quorum, which needs \(needs.joined(separator: ", ")): upgrade it"
-        )
-    }
-
-    private func sendNak(to peer: Int) {
-        var reply = message(.nak)
-        reply.quorumFeatures = host.featureRequirements.connections.rawValue
-        reply.monFeatures = host.monmap.requiredFeatures
-        reply.monRelease = host.monmap.minMonRelease
-        reply.sharing = CephEncoder.encode(host.featureRequirements.store)
-        send(reply, to: peer)
+        host.electionEnded(
+            ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
     }
 
     // MARK: Winning
@@ -390,7 +373,8 @@ final class Elector {
         }
         host.electionEnded(
             ElectionOutcome(
-                leader: rank, quorum: ranks, terms: terms, metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
+                leader: rank, quorum: ranks, terms: terms,
+                metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
                 noCommitBefore: everyoneAccounted ? .zero : leasesEnd))
     }
 }

@@ -23,7 +23,9 @@ final class PeerFailureDetector: MonitorComponent {
         monitor.turn {
             guard let peer = monitor.rank(of: addresses), peer != monitor.rank else { return }
             suspects.insert(peer)
-            if monitor.isInQuorum, peer == monitor.leader || (monitor.isLeader && monitor.quorum.contains(peer)) {
+            if monitor.isInQuorum,
+                peer == monitor.leader || (monitor.isLeader && monitor.quorum.contains(peer))
+            {
                 confirmDeath(of: peer, addresses)
             } else if monitor.state == .electing {
                 monitor.elector.probeMissingVoters()
@@ -38,7 +40,7 @@ final class PeerFailureDetector: MonitorComponent {
         environment.probe(addresses) { [self, monitor] result in
             monitor.turn {
                 guard result == .refused, monitor.sync.isCopying(from: addresses) else { return }
-                environment.log(0, .mon, "the provider is dead, sync starts over")
+                environment.log(0, .mon, "the sync provider is down; restarting the sync")
                 monitor.bootstrap()
             }
         }
@@ -47,7 +49,7 @@ final class PeerFailureDetector: MonitorComponent {
     /// Calls an election because members of the quorum have been silent for a whole short lease.
     func electWithout(_ silent: [Int]) {
         environment.log(
-            0, .mon, "no word from rank \(silent.commaSeparated) for a lease, calling new election")
+            0, .mon, "no heartbeat from rank \(silent.commaSeparated) within the lease, calling new election")
         suspects.formUnion(silent)
         monitor.shortLease.miss(silent, at: environment.monotonicTime)
         monitor.startElection()
@@ -62,7 +64,7 @@ final class PeerFailureDetector: MonitorComponent {
                 case .connected: suspects.remove(peer)
                 case .unknown: break
                 case .refused:
-                    environment.log(0, .mon, "rank \(peer) is dead, calling new election")
+                    environment.log(0, .mon, "rank \(peer) refuses connections, calling new election")
                     monitor.startElection()
                 }
             }

@@ -17,7 +17,8 @@ struct InitialMembers: MonitorComponent {
     /// Restricts a new cluster's monmap to `mon_initial_members`. The other monitors in the initial monmap
     /// may join later, and are still probed for an existing quorum (`MonMap::set_initial_members`).
     func restrictToConfigured() {
-        let members = monitor.options.string("mon_initial_members").split { " ,;=\t".contains($0) }.map(String.init)
+        let members = monitor.options.string("mon_initial_members").split { " ,;=\t".contains($0) }.map(
+            String.init)
         guard !monitor.hasEverJoined, monmap.epoch == 0, !members.isEmpty else { return }
         // If the monmap names other monitors but not this one, this monitor is joining an existing cluster.
         guard monmap.contains(monitor.name) || monmap.ranks.allSatisfy(MonMap.isPlaceholder) else { return }
@@ -37,7 +38,7 @@ struct InitialMembers: MonitorComponent {
         }
         map.calculateLegacyRanks()
         monitor.prober.removeExtraPeer(monitor.listeningAddresses)
-        environment.log(1, .mon, "mon_initial_members: the new cluster is to have \(map.summary)")
+        environment.log(1, .mon, "mon_initial_members: the initial monmap is \(map.summary)")
         monitor.replaceMap(map)
     }
 

@@ -14,7 +14,9 @@ final class OwnMonMapEntry: MonitorComponent {
 
     /// This monitor's name in the monmap: its own name, or the placeholder at its address. A cluster's first
     /// monmap may have been committed with placeholder names.
-    var memberName: String? { monmap.contains(monitor.name) ? monitor.name : placeholder(at: listeningAddresses) }
+    var memberName: String? {
+        monmap.contains(monitor.name) ? monitor.name : placeholder(at: listeningAddresses)
+    }
 
     var rankInMonMap: Int { memberName.flatMap(monmap.rank(of:)) ?? -1 }
 
@@ -34,7 +36,7 @@ final class OwnMonMapEntry: MonitorComponent {
         let reason = "mon.\(monitor.name) is not in the monmap and has been in a quorum before; "
         if let other = listeningAddresses.addresses.lazy.compactMap(monmap.name(of:)).first {
             return reason
-                + "mon.\(other) has its address there: start it under that name, if it only was renamed"
+                + "mon.\(other) has its address in the monmap; if the monitor was renamed, start it under that name"
         }
         return reason
             + "it must have been removed (mon_force_quorum_join = true lets it ask to be added again)"
@@ -46,7 +48,7 @@ final class OwnMonMapEntry: MonitorComponent {
         moveIfDue()
         let newRank = rankInMonMap
         if newRank < 0, monitor.rank >= 0 || monitor.hasEverJoined {
-            environment.log(0, .mon, "I am not in the monmap any more")
+            environment.log(0, .mon, "this monitor is no longer in the monmap")
             if let removalReason {
                 monitor.end(asRemoved: removalReason)
                 return false
@@ -79,7 +81,8 @@ final class OwnMonMapEntry: MonitorComponent {
         guard let new = monmap.monitors[monitor.name]?.publicAddresses, new != listeningAddresses,
             !new.front.socket.isBlank
         else { return }
-        environment.log(0, .mon, "the monmap has me at \(new) now; I was at \(listeningAddresses)")
+        environment.log(
+            0, .mon, "the monmap has changed this monitor's addresses from \(listeningAddresses) to \(new)")
         monitor.formerAddressKeeper.keep(listeningAddresses, insteadOf: new)
         listeningAddresses = new
         environment.move(to: new)
@@ -92,12 +95,13 @@ final class OwnMonMapEntry: MonitorComponent {
         guard !listeningAddresses.addresses.isEmpty, let memberName, let info = monmap.monitors[memberName]
         else { return }
         let hasNewLocation = monitor.ownPlace.isDue && info.crushLocation != monitor.ownPlace.location
-        guard memberName != monitor.name || info.publicAddresses != listeningAddresses || hasNewLocation else {
+        guard memberName != monitor.name || info.publicAddresses != listeningAddresses || hasNewLocation
+        else {
             return
         }
         environment.log(
             0, .mon,
-            "the monmap has me as mon.\(memberName) at \(info.publicAddresses); asking for my name, address and place"
+            "the monmap lists this monitor as mon.\(memberName) at \(info.publicAddresses); requesting an update of its name, addresses and CRUSH location"
         )
         requestJoin(from: monitor.leader, forcingLocation: hasNewLocation)
     }

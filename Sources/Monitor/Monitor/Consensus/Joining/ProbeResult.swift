@@ -18,12 +18,12 @@ public enum ProbeResult: Hashable, Sendable {
     public var text: String {
         switch self {
         case .unreachable(let reason):
-            "cannot be reached: \(reason). Does it run there, and is that its address?"
+            "cannot be reached: \(reason). Check that it is running at that address"
         case .wrongKey:
             "has a different mon. key: give both monitors the same keyring in their data directories"
         case .otherCluster(let fsid): "belongs to another cluster, \(fsid): compare fsid and mon_host"
-        case .requiresRelease(let release): "asks for monitors of \(release) or newer: upgrade this one"
-        case .noQuorum: "is there, and has no quorum either"
+        case .requiresRelease(let release): "requires release \(release) or newer: upgrade this monitor"
+        case .noQuorum: "is running, and has no quorum either"
         case .inQuorum: "is in a quorum"
         }
     }
@@ -35,7 +35,9 @@ extension Prober {
     var whyNoQuorum: String? {
         switch monitor.state {
         case .leader, .peon, .shutdown, .initializing: return nil
-        case .synchronizing: return "It copies the store of another monitor, and joins the quorum then."
+        case .synchronizing:
+            return
+                "This monitor is syncing its store from another monitor, and will join the quorum afterwards."
         case .probing, .electing: break
         }
         let others = monmap.ranks.filter { $0 != monitor.ownEntry.memberName }.map { name in
@@ -48,8 +50,8 @@ extension Prober {
         }
         let need =
             monitor.ownEntry.memberName == nil
-            ? "it is not in the monmap, and asks a quorum to add it"
-            : "that takes \(monmap.majority) of \(monmap.count) monitors"
+            ? "this monitor is not in the monmap, and needs a quorum to add it"
+            : "\(monmap.majority) of \(monmap.count) monitors are required"
         let peers = (others + found).map { "\($0)." }.joined(separator: " ")
         guard let rebuild = monitor.rebuild else { return "No quorum: \(need). " + peers }
         return

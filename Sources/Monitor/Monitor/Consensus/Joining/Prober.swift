@@ -56,7 +56,7 @@ final class Prober: MonitorComponent {
         environment.compact(prefixes: nil) { [self, monitor] error in
             guard monitor.state == .probing else { return }
             monitor.turn {
-                if let error { return monitor.fail("the store cannot be compacted: \(error)") }
+                if let error { return monitor.fail("cannot compact the store: \(error)") }
                 let after = environment.dataStatistics().storeStats.bytesTotal
                 let seconds = (environment.monotonicTime - began).inSeconds
                 environment.log(
@@ -96,7 +96,7 @@ final class Prober: MonitorComponent {
             let others = monmap.ranks.filter { $0 != monitor.name }
             guard !others.isEmpty else { return }
             return environment.log(
-                0, .mon, "looking for a quorum: asking mon.\(others.joined(separator: ", mon."))")
+                0, .mon, "looking for a quorum: probing mon.\(others.joined(separator: ", mon."))")
         }
         guard let lastWarning, now - lastWarning >= .seconds(30) else { return }
         self.lastWarning = now
@@ -146,11 +146,11 @@ final class Prober: MonitorComponent {
 
     func handle(_ message: MMonProbe, _ request: Request) {
         let sender = request.session.addresses
-        environment.log(10, .mon, "\(message) of mon.\(message.name) at \(sender)")
+        environment.log(10, .mon, "\(message) from mon.\(message.name) at \(sender)")
         guard message.fsid == monmap.fsid else {
             environment.log(
                 0, .mon,
-                "mon.\(message.name) at \(sender) belongs to another cluster, \(message.fsid); this is \(monmap.fsid)"
+                "mon.\(message.name) at \(sender) belongs to another cluster, \(message.fsid); this cluster is \(monmap.fsid)"
             )
             record(.otherCluster(message.fsid), at: sender)
             // Reply anyway, so that the peer can report the fsid mismatch too.
@@ -170,7 +170,7 @@ final class Prober: MonitorComponent {
             environment.log(0, .mon, "probe: mon.\(message.name) says that this monitor lacks features")
             record(.requiresRelease(message.monRelease), at: sender)
         case .slurp, .slurpLatest, .data:
-            environment.log(0, .mon, "probe \(message.op) of a monitor older than 0.61, ignored")
+            environment.log(0, .mon, "ignoring probe \(message.op) from a monitor older than 0.61")
         }
     }
 
@@ -209,7 +209,8 @@ final class Prober: MonitorComponent {
             initialMembers.learn(from: message, at: session.addresses)
             return
         }
-        guard adoptMonMap(of: message, session), !initialMembers.learn(from: message, at: session.addresses), monitor.state == .probing
+        guard adoptMonMap(of: message, session), !initialMembers.learn(from: message, at: session.addresses),
+            monitor.state == .probing
         else { return }
         if let rebuild = monitor.rebuild { return rebuild.take(message, from: session) }
         if message.paxosLastVersion >= monitor.sync.lastCommittedFloor {
@@ -226,7 +227,9 @@ final class Prober: MonitorComponent {
             joinQuorum(message)
         } else if let peer = monitor.ownEntry.memberName(of: message.name, at: session.addresses) {
             outsideQuorum.insert(peer)
-            if outsideQuorum.count >= monmap.majority, monitor.ownEntry.memberName != nil { monitor.startElection() }
+            if outsideQuorum.count >= monmap.majority, monitor.ownEntry.memberName != nil {
+                monitor.startElection()
+            }
         }
     }
 
@@ -234,7 +237,7 @@ final class Prober: MonitorComponent {
         if let info = monmap.monitors[monitor.name], !info.publicAddresses.front.socket.isBlank {
             return monitor.startElection()
         }
-        environment.log(0, .mon, "ready to join, but I am not in the monmap; asking to be added")
+        environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")
         monitor.ownEntry.requestJoin(from: Int(message.leader), forcingLocation: monitor.ownPlace.isDue)
     }
 

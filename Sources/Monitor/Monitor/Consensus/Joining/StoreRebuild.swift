@@ -36,7 +36,9 @@ final class StoreRebuild {
     func beginRound() { reportedLeaders = [:] }
 
     func take(_ reply: MMonProbe, from session: Session) {
-        if monitor.hasFault(.copyFromAnyPeer) { return monitor.sync.start(from: session.addresses, full: true) }
+        if monitor.hasFault(.copyFromAnyPeer) {
+            return monitor.sync.start(from: session.addresses, full: true)
+        }
         guard let sender = monitor.rank(of: session), isOfCurrentMap(reply) else { return }
         let isIndependent =
             reply.quorum.contains(Int32(clamping: sender))

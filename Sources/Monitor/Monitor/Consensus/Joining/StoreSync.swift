@@ -141,7 +141,8 @@ final class StoreSync {
 
     private func resetTimer() {
         timer.start(after: host.tunables.syncTimeout) { [self] in
-            environment.log(0, .mon, "the provider is silent, sync starts over")
+            environment.log(
+                0, .mon, "the sync provider has not replied within mon_sync_timeout; restarting the sync")
             host.bootstrap()
         }
     }
@@ -180,7 +181,7 @@ final class StoreSync {
         }
     }
 
-    /// Whether a copy from this peer is under way.
+    /// Whether a copy from this peer is in progress.
     func isCopying(from peer: EntityAddressVector) -> Bool {
         host.state == .synchronizing && provider == peer
     }
@@ -205,7 +206,7 @@ final class StoreSync {
                 if isLast { finish(message) } else { requestChunk() }
             }
         } catch {
-            environment.log(0, .mon, "the provider sent an unusable chunk: \(error)")
+            environment.log(0, .mon, "the sync provider sent an invalid chunk: \(error)")
             host.bootstrap()
         }
     }

@@ -98,7 +98,8 @@ extension Paxos {
     /// has changed, because the peons already use the new duration to detect a silent leader.
     func resumeLeases() {
         let peons = host.quorumPeers
-        guard let statedLease, statedLease == host.shortLeaseLength, leaderLeases.isAcknowledged(by: host.quorum),
+        guard let statedLease, statedLease == host.shortLeaseLength,
+            leaderLeases.isAcknowledged(by: host.quorum),
             peons.allSatisfy({ leaderLeases.grant(for: $0) != nil }),
             environment.monotonicTime < leaderLeases.roundEnd - leaseSpan + statedLease / 4
         else { return extendLease() }
@@ -152,7 +153,7 @@ extension Paxos {
     private func leaseAckTimedOut() {
         guard host.isLeader else { return }
         counters.leaseAckTimeouts += 1
-        environment.log(1, .paxos, "no lease acknowledgement from everyone, calling new election")
+        environment.log(1, .paxos, "lease acknowledgement timeout, calling new election")
         host.bootstrap()
     }
 
@@ -163,7 +164,8 @@ extension Paxos {
         guard message.lastCommitted == lastCommitted else {
             if message.lastCommitted > lastCommitted { return deferred.holdUntilCommit(message, from: rank) }
             return environment.log(
-                10, .paxos, "lease for \(message.lastCommitted), but this is at \(lastCommitted), ignored")
+                10, .paxos,
+                "ignoring lease for version \(message.lastCommitted); last committed is \(lastCommitted)")
         }
         let isExtended = peonLease.extend(by: message, newestToken: token(), monLease: host.tunables.lease)
         // A token from before the last accepted value is invalid, because that value may be committed by now.

@@ -26,10 +26,11 @@ extension Paxos {
         var promised = acceptedPN
         if host.hasFault(.acceptLowerNumber) { promised = message.pn }
         guard message.pn >= promised else {
-            return environment.log(10, .paxos, "begin with pn \(message.pn) < \(acceptedPN), ignored")
+            return environment.log(
+                10, .paxos, "ignoring begin with pn \(message.pn), below accepted pn \(acceptedPN)")
         }
         if message.lastCommitted < lastCommitted {
-            return environment.log(10, .paxos, "begin for what is committed already, ignored")
+            return environment.log(10, .paxos, "ignoring begin for a version that is already committed")
         }
         if message.lastCommitted > lastCommitted { return deferred.holdUntilCommit(message, from: rank) }
         let version = lastCommitted + 1
@@ -43,7 +44,7 @@ extension Paxos {
         guard
             host.require(
                 message.pn >= acceptedPN, "a value is accepted under the highest number that was promised",
-                "version \(version) comes under \(message.pn) after \(acceptedPN)")
+                "version \(version) has proposal number \(message.pn), below \(acceptedPN)")
         else { return }
         state = .updating
         round = PaxosRound(accepting: value)
@@ -81,7 +82,8 @@ extension Paxos {
         if host.hasFault(.readWithoutLease) { holdsLease = false }
         guard
             host.require(
-                !holdsLease, "who accepts a value has given up its lease", "it answers until \(peonLease.end)")
+                !holdsLease, "a peon gives up its lease before it accepts a value",
+                "its lease is valid until \(peonLease.end)")
         else { return }
         var reply = message(.accept)
         reply.pn = begin.pn
@@ -118,8 +120,10 @@ extension Paxos {
     func storeCommitted(in message: MMonPaxos, _ done: @escaping (Bool) -> Void) {
         let missing = message.values.filter { $0.key > lastCommitted && $0.key <= message.lastCommitted }
         guard let first = missing.first else { return done(false) }
-        guard first.key == lastCommitted + 1, missing.last?.key == lastCommitted + UInt64(missing.count) else {
-            environment.log(1, .paxos, "values from \(first.key) do not continue \(lastCommitted), ignored")
+        guard first.key == lastCommitted + 1, missing.last?.key == lastCommitted + UInt64(missing.count)
+        else {
+            environment.log(
+                1, .paxos, "ignoring values from \(first.key), which do not follow \(lastCommitted)")
             return done(false)
         }
         var transaction = StoreTransaction()
@@ -138,7 +142,7 @@ extension Paxos {
         } catch {
             // The quorum has committed the value and would resend it forever. If this monitor exits, the
             // others can continue without it.
-            return host.fail("what the quorum has committed can't be read here: \(error)")
+            return host.fail("cannot decode a value that the quorum has committed: \(error)")
         }
         let newLast = lastCommitted + UInt64(missing.count)
         if host.isPeon { round = PaxosRound() }

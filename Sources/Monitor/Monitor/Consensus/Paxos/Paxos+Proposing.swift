@@ -27,7 +27,10 @@ extension Paxos {
     private func proposePending() {
         // A member stores only one accepted, uncommitted value. A second round would overwrite the first
         // value on some members while others commit it.
-        guard host.require(isActive, "a round begins when the last one is over", "Paxos is \(state)") else {
+        guard
+            host.require(
+                isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
+        else {
             return
         }
         let changes = proposals.takeForRound()
@@ -102,7 +105,7 @@ extension Paxos {
     func handleAccept(_ message: MMonPaxos, from rank: Int) {
         guard isUpdating || isWriting else { return }
         guard message.pn == acceptedPN else {
-            return environment.log(10, .paxos, "accept of an old proposal \(message.pn), ignored")
+            return environment.log(10, .paxos, "ignoring accept with old pn \(message.pn)")
         }
         guard message.lastCommitted == lastCommitted, host.quorum.contains(rank) else { return }
         guard round.addAcceptance(of: rank) else { return }
@@ -126,15 +129,16 @@ extension Paxos {
         // be lost with this monitor's disk.
         guard
             host.require(
-                round.acceptedBy == host.quorum, "a value is committed when the whole quorum has accepted it",
-                "of \(host.quorum.sorted()) only \(round.acceptedBy.sorted()) have")
+                round.acceptedBy == host.quorum,
+                "a value is committed only after all quorum members have accepted it",
+                "only ranks \(round.acceptedBy.sorted()) of \(host.quorum.sorted()) have")
         else { return }
         // Monitors outside the quorum have not given up their leases from the previous leader, so those must
         // expire.
         guard
             host.require(
                 now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
-                "that may be for \(noCommitBefore - now) more")
+                "such a lease may be valid for another \(noCommitBefore - now)")
         else { return }
         timers.accept.cancel()
         grantPeonLeases(until: round.leaseEnd)
@@ -222,7 +226,7 @@ extension Paxos {
         // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
         guard
             host.require(
-                end <= lastCommitted, "the newest value stays",
+                end <= lastCommitted, "trimming keeps the newest value",
                 "\(firstCommitted) to \(end - 1) of \(lastCommitted) would be erased")
         else { return }
         environment.log(10, .paxos, "trim to \(end) (was \(firstCommitted))")

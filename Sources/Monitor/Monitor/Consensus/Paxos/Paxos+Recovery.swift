@@ -61,7 +61,7 @@ extension Paxos {
             return host.fail("\(error)")
         }
         let number = promiseNewNumber(above: floor)
-        environment.log(10, .paxos, "asks the quorum what it has accepted, with proposal number \(number)")
+        environment.log(10, .paxos, "starting recovery with proposal number \(number)")
         var transaction = StoreTransaction()
         transaction.put(Self.prefix, "last_pn", version: lastPN)
         transaction.put(Self.prefix, "accepted_pn", version: acceptedPN)
@@ -94,7 +94,8 @@ extension Paxos {
         guard message.firstCommitted <= lastCommitted &+ 1 || message.firstCommitted <= 1 else {
             environment.log(
                 1, .paxos,
-                "the leader's log begins at \(message.firstCommitted), but ours ends at \(lastCommitted)")
+                "the leader's log begins at \(message.firstCommitted), but this monitor's log ends at \(lastCommitted)"
+            )
             return host.bootstrap()
         }
         var transaction = StoreTransaction()
@@ -159,7 +160,8 @@ extension Paxos {
         guard message.firstCommitted <= lastCommitted &+ 1 else {
             environment.log(
                 1, .paxos,
-                "rank \(rank)'s log begins at \(message.firstCommitted), but ours ends at \(lastCommitted)")
+                "rank \(rank)'s log begins at \(message.firstCommitted), but this monitor's log ends at \(lastCommitted)"
+            )
             return host.bootstrap()
         }
         storeCommitted(in: message) { [self] isNew in
@@ -172,7 +174,8 @@ extension Paxos {
         guard state == .recovering else { return }
         // A peer whose versions end before this monitor's log begins needs a store sync.
         if firstCommitted > 1, let (peer, last) = recovery.peers(lacking: firstCommitted - 1).first {
-            environment.log(1, .paxos, "rank \(peer) is at \(last), our log begins at \(firstCommitted)")
+            environment.log(
+                1, .paxos, "rank \(peer) is at \(last), but this monitor's log begins at \(firstCommitted)")
             return host.bootstrap()
         }
         if message.pn > acceptedPN {
@@ -193,8 +196,8 @@ extension Paxos {
         guard
             host.require(
                 recovery.promisedBy == host.quorum,
-                "a leader proposes when the whole quorum has promised to follow",
-                "of \(host.quorum.sorted()) only \(recovery.promisedBy.sorted()) have")
+                "a leader proposes only after all quorum members have promised to follow it",
+                "only ranks \(recovery.promisedBy.sorted()) of \(host.quorum.sorted()) have")
         else { return }
         timers.collect.cancel()
         for (peer, last) in recovery.peers(lacking: lastCommitted) {

@@ -91,7 +91,9 @@ public final class Paxos {
             (commit, heartbeat, lease) = (OneShotTimer(host), OneShotTimer(host), OneShotTimer(host))
         }
 
-        func cancelAll() { for timer in [collect, accept, leaseAck, commit, heartbeat, lease] { timer.cancel() } }
+        func cancelAll() {
+            for timer in [collect, accept, leaseAck, commit, heartbeat, lease] { timer.cancel() }
+        }
     }
 
     init(host: any PaxosHost) {
@@ -129,7 +131,7 @@ public final class Paxos {
     /// corruption.
     static func checkVersion(_ version: UInt64, _ prefix: String) throws {
         guard version < 1 << 62 else {
-            throw MonitorStartError("\(prefix)/last_committed is \(version), more than any cluster reaches")
+            throw MonitorStartError("\(prefix)/last_committed is \(version), which is impossibly high")
         }
     }
 
@@ -231,7 +233,7 @@ public final class Paxos {
         if host.hasFault(.acceptLowerNumber) { isFromLeader = true }
         guard isLeader || (isPeon && isFromLeader) else { return }
         let isAboutLease = message.op == .lease || message.op == .leaseAck
-        environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) of rank \(rank)")
+        environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) from rank \(rank)")
         // A message must see the changes of the write in progress, so it is held until that write completes.
         if isPeon, writer.isBusy { return deferred.holdUntilWritten(message, from: rank) }
         switch message.op {

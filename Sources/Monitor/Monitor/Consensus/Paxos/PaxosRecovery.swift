@@ -29,7 +29,9 @@ struct PaxosRecovery {
 
     /// The peers that have not committed `version`, in the order of their ranks.
     func peers(lacking version: UInt64) -> [(rank: Int, lastCommitted: UInt64)] {
-        lastCommittedByPeer.filter { $0.value < version }.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+        lastCommittedByPeer.filter { $0.value < version }.sorted { $0.key < $1.key }.map {
+            ($0.key, $0.value)
+        }
     }
 
     /// Records a peon's promise and its uncommitted value. Returns false for a duplicate.

@@ -16,7 +16,9 @@ struct PaxosRound {
     init() {}
 
     /// Starts a round on the leader.
-    init(proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration, leaseSpan: Duration) {
+    init(
+        proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration, leaseSpan: Duration
+    ) {
         (self.value, self.changes) = (value, changes)
         (started, leaseEnd) = (now, now + leaseSpan)
     }

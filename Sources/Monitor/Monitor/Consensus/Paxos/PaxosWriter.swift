@@ -22,7 +22,7 @@ final class PaxosWriter {
         host.environment.submit(transaction, sync: sync) { [self, host] error in
             guard !isShutDown else { return }
             host.turn {
-                if let error { return host.fail("the store cannot be written: \(error)") }
+                if let error { return host.fail("cannot write to the store: \(error)") }
                 writesInProgress -= 1
                 if submittedIn == generation { done() }
                 while !isBusy, let action = waitingForIdle.popFirst() { action() }

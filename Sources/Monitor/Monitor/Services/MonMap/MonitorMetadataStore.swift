@@ -79,7 +79,9 @@ extension Monitor {
     }
 
     /// The committed metadata of all monitors, by rank.
-    func storedMonitorMetadata() throws -> MonitorMetadata { try MonitorMetadataStore(monitor: self).stored() }
+    func storedMonitorMetadata() throws -> MonitorMetadata {
+        try MonitorMetadataStore(monitor: self).stored()
+    }
 
     /// Adds a random number that identifies the cluster in reports.
     func putNewFingerprint(into transaction: inout StoreTransaction) {

@@ -68,7 +68,9 @@ struct LeaderLeases {
     }
 
     /// Grants each peon a lease of a fixed length.
-    mutating func grantLeases(of length: Duration) { grants = receivedTokens.mapValues { ($0.token, length) } }
+    mutating func grantLeases(of length: Duration) {
+        grants = receivedTokens.mapValues { ($0.token, length) }
+    }
 
     mutating func revokeGrants() { grants = [:] }
 

@@ -11,7 +11,7 @@ extension CommandLineMatcher {
         let longer = beginning(with: typed)
         if !longer.isEmpty {
             let shown = longer.prefix(12).joined(separator: ", ")
-            return "'\(typed)' is not complete; it may go on as: \(shown)\(longer.count > 12 ? ", …" : "")"
+            return "'\(typed)' is incomplete; possible completions: \(shown)\(longer.count > 12 ? ", …" : "")"
         }
         guard let near = nearest(to: words) else { return "no valid command found" }
         return "no valid command found; did you mean '\(near)'?"

@@ -3,10 +3,10 @@ public struct MonitorStartError: Error, CustomStringConvertible {
     public let description: String
 
     public init(_ reason: String) {
-        description = "\(reason); `monstore-tool PATH check` tells all that is wrong with the store"
+        description = "\(reason); `monstore-tool PATH check` lists all problems in the store"
     }
 
-    /// Runs `body`, and turns whatever it throws into this error, with `context` in front.
+    /// Runs `body`, and converts any error that it throws into this type, prefixed with `context`.
     static func naming<T>(_ context: String = "", _ body: () throws -> T) throws(MonitorStartError) -> T {
         do {
             return try body()
