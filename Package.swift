@@ -70,24 +70,30 @@ let package = Package(
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
+        .target(name: "SystemSupport", dependencies: [system], path: "Sources/System/SystemSupport"),
         .target(name: "CephEncoding", dependencies: ["CCRC32C", nio], path: "Sources/Ceph/CephEncoding"),
         .target(name: "CephTypes", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephTypes"),
         .target(
             name: "DatabaseReader",
-            dependencies: ["CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", heap],
+            dependencies: [
+                "CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", "SystemSupport",
+                heap,
+            ],
             path: "Sources/Store/DatabaseReader"),
         .target(
-            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader"],
+            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader", "SystemSupport"],
             path: "Sources/Store/LevelDBWriter"),
         .target(
             name: "MonitorStore",
             dependencies: [
                 "CephEncoding", "CephTypes", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB",
-                "DatabaseReader", "LevelDBWriter", nio,
+                "DatabaseReader", "LevelDBWriter", "SystemSupport", nio,
             ], path: "Sources/Store/MonitorStore"),
         .target(
             name: "StoreAnalysis",
-            dependencies: ["CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", nio],
+            dependencies: [
+                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
+            ],
             path: "Sources/Store/StoreAnalysis"),
         .target(
             name: "ClusterArchive",
@@ -137,14 +143,14 @@ let package = Package(
             name: "Messenger",
             dependencies: [
                 "CLZ4", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth", "CLinux", "CephEncoding",
-                "CephMessages", "CephTypes", nio, nioConcurrency, nioPosix,
+                "CephMessages", "CephTypes", "SystemSupport", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Ceph/Messenger"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
                 "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
                 "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorStore", "StatusPage",
-                "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
+                "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["MonitorDaemon"], path: "tools/swift-ceph-mon"),
@@ -204,6 +210,9 @@ let package = Package(
                 "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport", nio,
             ], path: "Tests/Support/DamagedStores"),
         .testTarget(
+            name: "SystemSupportTests", dependencies: ["SystemSupport", "TestSupport"],
+            path: "Tests/Unit/SystemSupportTests"),
+        .testTarget(
             name: "CephEncodingTests", dependencies: ["CephEncoding", "SeededRandom", "TestSupport", nio],
             path: "Tests/Unit/CephEncodingTests"),
         .testTarget(
@@ -237,7 +246,7 @@ let package = Package(
             name: "LevelDBWriterTests",
             dependencies: [
                 "monstore-tool", "LevelDBWriter", "DatabaseReader", "MonitorStore", "CLevelDB",
-                "SeededRandom", "TestSupport",
+                "SeededRandom", "SystemSupport", "TestSupport",
             ], path: "Tests/Unit/LevelDBWriterTests"),
         .testTarget(
             name: "MonstoreToolTests",
