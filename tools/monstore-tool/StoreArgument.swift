@@ -98,8 +98,8 @@ struct StoreArgument: ParsableArguments {
     /// Gives the room back that a monitor keeps aside on a disk that fills up, if less than `bytes` are left there.
     func makeRoom(for bytes: UInt64) throws {
         guard let folder = try directory.path else { return }
-        let reserve = DiskReserve(folder: folder)
-        if reserve.giveUp(ifLeft: bytes) {
+        let reserve = DiskReserve(directory: folder)
+        if reserve.release(ifLeft: bytes) {
             Terminal.note("the disk is nearly full: using the space reserved in \(reserve.path)")
         }
     }

@@ -15,7 +15,7 @@ extension Archive {
             let end = next.map { "\($0.time.toTheSecond) UTC" } ?? "the end of the archive"
             for (file, reason) in losses {
                 let sentence = "\(reason); no states between \(start) and \(end)"
-                findings.append(Finding(.error, file, sentence, mend: .advice(Self.restoreAdvice)))
+                findings.append(Finding(.error, file, sentence, fix: .advice(Self.restoreAdvice)))
             }
             losses = []
         }
@@ -58,7 +58,7 @@ extension Archive {
             segments.contains(name)
             ? "move the file away; 'monctl follow' extracts the events again" : Self.restoreAdvice
         _ = try unlessCorrupt(ToldEvents(name, keys)) {
-            findings.append(Finding(.error, name.text + SegmentName.eventsEnding, $0, mend: .advice(advice)))
+            findings.append(Finding(.error, name.text + SegmentName.eventsEnding, $0, fix: .advice(advice)))
         }
         return findings
     }

@@ -3,15 +3,15 @@ import CephEncoding
 import CephMessages
 import NIOCore
 
-// The steps that a socket's handler takes in its connection's state. Each holds the connection's lock, and
-// each names the socket: one that was replaced by the peer's own attempt may still be in its handshake on
-// another thread, and must neither see nor change what belongs to its successor.
+// The changes that a socket's handler makes to its connection's state. Each holds the connection's lock and
+// names its socket. A socket that the peer's own attempt has replaced may still be in its handshake on another
+// thread, and must neither read nor change the state of its successor.
 
-/// Messages that go out together.
+/// Messages that are sent together.
 struct OutgoingBatch {
-    private static let mostMessages = 32
+    private static let maximumMessages = 32
     /// Bounds a batch, because a socket holds its data in memory until the peer reads it.
-    private static let mostBytes = 256 << 10
+    private static let maximumBytes = 256 << 10
 
     private(set) var messages: [Session.Sent] = []
     private(set) var bytes = 0
@@ -23,7 +23,7 @@ struct OutgoingBatch {
     let features: CephFeatures
 
     /// Whether there may be more messages.
-    var isFull: Bool { messages.count >= Self.mostMessages || bytes >= Self.mostBytes }
+    var isFull: Bool { messages.count >= Self.maximumMessages || bytes >= Self.maximumBytes }
 
     mutating func append(_ message: Session.Sent) {
         messages.append(message)
@@ -31,7 +31,7 @@ struct OutgoingBatch {
     }
 }
 
-/// The consequence of the accepting side's answer.
+/// The next step after the accepting side's reply to a session request.
 enum AnswerOutcome: Hashable {
     case agreed
     /// Retry the session request. With `isReset`, queued messages are lost.
@@ -41,7 +41,7 @@ enum AnswerOutcome: Hashable {
 
 extension Connection {
     /// Gives the connection a socket.
-    /// - Returns: whether the connection still wants it.
+    /// - Returns: whether the connection still needs the socket.
     func attach(_ transport: Transport, attempt: Int, at address: EntityAddress, isV2: Bool) -> Bool {
         state.withLockedValue { state in
             guard state.attempt == attempt, state.transport == nil, state.phase != .closed else {
@@ -56,7 +56,7 @@ extension Connection {
     }
 
     /// Updates the connection after its socket has moved to another event loop.
-    /// - Returns: whether the connection still wants it.
+    /// - Returns: whether the connection still needs the socket.
     func follow(_ transport: Transport) -> Bool {
         step(over: transport.id) { state in
             state.transport = transport
@@ -74,7 +74,7 @@ extension Connection {
         }
     }
 
-    func heard(type: EntityType, policy: ConnectionPolicy, over transport: UInt64) {
+    func recordPeer(type: EntityType, policy: ConnectionPolicy, over transport: UInt64) {
         _ = step(over: transport) { state in
             state.peerName.type = type
             guard target == nil else { return }
@@ -83,7 +83,7 @@ extension Connection {
         }
     }
 
-    /// The request for a session; nil if the socket is not wanted any more.
+    /// The request for a session; nil if the socket was replaced or closed.
     func makeOpening(
         _ peerAddress: EntityAddress, _ messenger: Messenger, over transport: UInt64
     ) -> SessionOpening? {
@@ -101,7 +101,7 @@ extension Connection {
         }
     }
 
-    /// - Returns: nil if the socket is not wanted any more.
+    /// - Returns: nil if the socket was replaced or closed.
     func apply(_ answer: SessionAnswer, _ messenger: Messenger, over transport: UInt64) -> AnswerOutcome? {
         step(over: transport) { state in
             switch answer {
@@ -135,7 +135,7 @@ extension Connection {
         }
     }
 
-    /// - Returns: whether the socket is still wanted.
+    /// - Returns: false if the socket was replaced or closed.
     func becameReady(_ wire: any WireProtocol, acknowledged: UInt64?, over transport: UInt64) -> Bool {
         step(over: transport) { state in
             state.phase = .ready
@@ -152,7 +152,7 @@ extension Connection {
         } ?? false
     }
 
-    /// Counts a message that came over this socket.
+    /// Counts a message received on this socket.
     /// - Returns: whether to deliver it: it must be new, and the socket still this connection's.
     func receive(_ header: MessageHeader, over transport: UInt64) -> Bool {
         step(over: transport) { state in
@@ -167,16 +167,16 @@ extension Connection {
     }
 
     /// Whether an authenticated identity matches this connection's peer. All monitors share one key.
-    func isWith(_ type: EntityType, _ proof: AuthResult?) -> Bool {
+    func hasPeer(_ type: EntityType, _ identity: AuthResult?) -> Bool {
         state.withLockedValue { state in
             guard state.peerName.type == type else { return false }
             guard type != .mon, state.policy.isServer, let known = state.authentication else { return true }
-            return known.entityName == proof?.entityName
+            return known.entityName == identity?.entityName
         }
     }
 
     /// The sender of a message. A peer may claim its own number, but not another entity type.
-    func name(saying claimed: EntityName) -> EntityName {
+    func senderName(claimed: EntityName) -> EntityName {
         let known = peerName
         return claimed.type == known.type && claimed.number != EntityName.anyNumber ? claimed : known
     }
@@ -196,7 +196,7 @@ extension Connection {
         } ?? nil
     }
 
-    /// Called when a message has carried the acknowledgement of all up to `seq`.
+    /// Called when a message has carried the acknowledgement of all messages up to `seq`.
     func acknowledgementSent(_ seq: UInt64, over transport: UInt64) {
         _ = step(over: transport) { if $0.session.inSeq == seq { $0.session.unacknowledged = 0 } }
     }

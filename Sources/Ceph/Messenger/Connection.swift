@@ -4,7 +4,7 @@ import CephMessages
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// A peer, and the session with it, over whichever socket it has at the time.
+/// The session with one peer, independent of the socket that currently carries it.
 ///
 /// A lossless connection is the same object for as long as the session lasts, through any number of
 /// sockets. A lossy one ends with its socket.
@@ -20,7 +20,7 @@ public final class Connection: Sendable {
     /// Held while a message is delivered, so that messages from an old socket come before those from a new
     /// one.
     let delivery = NIOLock()
-    /// Requests of the peer that this side has not finished.
+    /// Limits the peer's unfinished requests.
     let requests: MessageThrottle
 
     init(
@@ -39,16 +39,16 @@ public final class Connection: Sendable {
 
     // MARK: the peer
 
-    /// The peer's name; its number is -1 until it has said it.
+    /// The peer's name; its number is -1 until the peer has sent it.
     public var peerName: EntityName { state.withLockedValue { $0.peerName } }
     public var peerType: EntityType { state.withLockedValue { $0.peerName.type } }
     /// The peer's addresses, as it has sent them or as they were connected to.
     public var peerAddresses: EntityAddressVector { state.withLockedValue { $0.peerAddresses } }
-    /// The other end of the socket; blank where there is none.
+    /// The remote address of the socket; blank if there is no socket.
     public var socketAddress: EntityAddress { state.withLockedValue { $0.socketAddress } }
     /// The global id that a monitor gave the peer; 0 if it has none.
     public var peerGlobalID: UInt64 { state.withLockedValue { $0.authentication?.globalID ?? 0 } }
-    /// The features of both sides; empty until a session has been opened.
+    /// The features that both sides support; empty until a session has been opened.
     public var features: CephFeatures { state.withLockedValue { $0.features } }
     /// The peer's authenticated identity. Nil before authentication, and for clients of msgr v1, which authenticate by
     /// messages.
@@ -56,9 +56,9 @@ public final class Connection: Sendable {
     public var isV2: Bool { state.withLockedValue { $0.isV2 } }
     public var mode: ConnectionMode { state.withLockedValue { $0.mode } }
     public var isLossy: Bool { state.withLockedValue { $0.isLossy } }
-    /// Bytes of messages that wait to be sent to the peer.
+    /// The size of the messages that are queued for the peer.
     public var waitingBytes: Int { state.withLockedValue { $0.session.queue.bytes } }
-    /// Whether messages can go out now.
+    /// Whether messages can be sent now.
     public var isReady: Bool { state.withLockedValue { $0.phase == .ready } }
     public var isClosed: Bool { state.withLockedValue { $0.phase == .closed } }
     /// When the peer last sent a keepalive, and when it last answered one (by the time in this side's keepalive).
@@ -72,7 +72,7 @@ public final class Connection: Sendable {
         announced.flatMap { $0 == messenger.ownAddresses ? nil : $0 }
     }
 
-    // MARK: use
+    // MARK: sending and closing
 
     /// Sends a message, after those with the same or a higher priority. On a closed connection it is dropped.
     public func send(_ envelope: MessageEnvelope) {
@@ -85,8 +85,8 @@ public final class Connection: Sendable {
             || bytes >= messenger.configuration.maximumQueuedBytes
         guard !isLossy || !isTooMuch else {
             messenger.log(
-                0, "\(self) does not take its messages; \(count) of \(bytes) bytes are waiting: closing it")
-            return messenger.close(self, telling: .lossy)
+                0, "closing \(self): the peer is not reading; \(count) messages (\(bytes) bytes) are queued")
+            return messenger.close(self, notifying: .lossy)
         }
         let message = QueuedMessage(envelope, madeFor: features)
         let size = message.size
@@ -100,19 +100,19 @@ public final class Connection: Sendable {
     }
 
     /// Sends a keepalive to the peer.
-    public func sendKeepalive() { act { $0.askForLife() } }
+    public func sendKeepalive() { act { $0.requestKeepalive() } }
 
-    /// The peer waits for this side to connect: begins an attempt now, if there is none.
+    /// Starts a connection attempt now, unless one is running, because the peer is waiting for this side to connect.
     func wake() { act { $0.wake() } }
 
     /// Closes the connection without notifying the dispatcher. The peer may connect again.
-    public func markDown() { messenger.close(self, telling: nil) }
+    public func markDown() { messenger.close(self, notifying: nil) }
 
     /// Marks the peer as authenticated by `MAuth` messages, as msgr v1 clients are. Until then the limits and the
     /// timeout for unauthenticated peers apply.
-    public func proved() {
+    public func markAuthenticated() {
         state.withLockedValue { $0.transport }?.run {
-            $0.prove()
+            $0.markAuthenticated()
             $0.process()
         }
     }

@@ -2,14 +2,15 @@ import CephEncoding
 import Glibc
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// Moves the socket of a newly authenticated peer off the event loop for unauthenticated peers.
 ///
-/// NIO ties a channel to its loop. So the socket gets a second descriptor and with it a new channel, whose handler goes on
-/// with the protocol where this one has stopped.
+/// NIO ties a channel to its loop. The socket therefore gets a second descriptor and a new channel, whose
+/// handler continues the protocol where this handler stopped.
 extension ConnectionHandler {
     func moveIfDue() {
-        guard mustMove, !isMoving, !isGone, let context else { return }
+        guard mustMove, !isMoving, !isDetached, let context else { return }
         // A throttle or the arrival budget refers to this socket until its message is admitted.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
         isMoving = true
@@ -25,13 +26,13 @@ extension ConnectionHandler {
     }
 
     private func move() {
-        guard !isGone, let context else { return }
+        guard !isDetached, let context else { return }
         (mustMove, isMoving) = (false, false)
         guard let descriptor = duplicate() else {
             // The socket still works here, but shares its loop with unauthenticated peers.
             messenger.log(
                 0,
-                "\(connection) stays on the event loop for unauthenticated peers: \(String(cString: strerror(errno)))"
+                "\(connection) stays on the event loop for unauthenticated peers: \(Errno.last)"
             )
             context.channel.setOption(.autoRead, value: true).whenFailure { _ in }
             needsFlush = true
@@ -42,7 +43,7 @@ extension ConnectionHandler {
             arriving: arrival?.size)
         endArrival()
         if isCountedActive { counters.activeConnections.subtract() }
-        isGone = true
+        isDetached = true
         context.close(promise: nil)
         messenger.receive(socket)
     }
@@ -81,14 +82,14 @@ extension Messenger {
     func receive(_ socket: MovingSocket) {
         ClientBootstrap(group: loop(for: socket.connection.peerType))
             // NIO would turn it on otherwise.
-            .channelOption(.tcpOption(.tcp_nodelay), value: configuration.socketOptions.sendsAtOnce ? 1 : 0)
+            .channelOption(.tcpOption(.tcp_nodelay), value: configuration.socketOptions.noDelay ? 1 : 0)
             .channelInitializer { channel in
                 channel.eventLoop.makeCompletedFuture {
                     let handler = ConnectionHandler(
                         id: socket.id, messenger: self, connection: socket.connection, wire: socket.wire,
                         isServer: true, attempt: 0, peerAddress: socket.peerAddress,
                         counters: self.counters(of: channel.eventLoop))
-                    (handler.hasBegun, handler.isProven) = (true, true)
+                    (handler.hasBegun, handler.isAuthenticated) = (true, true)
                     handler.descriptor = socket.descriptor
                     handler.arrival = socket.arriving.map {
                         ConnectionHandler.Arrival(size: $0, began: .now())

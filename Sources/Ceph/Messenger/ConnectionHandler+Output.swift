@@ -7,7 +7,7 @@ import NIOCore
 /// The channel is therefore used only for bytes that must wait, and after a failed write, to report the error.
 extension ConnectionHandler {
     /// The buffer capacity kept for the next output. It is small for clients, of which there are thousands.
-    private var keptRoom: Int { isLossless ? 256 << 10 : 1024 }
+    private var retainedCapacity: Int { isLossless ? 256 << 10 : 1024 }
 
     func writeOutput() {
         guard !isMoving, let context, var bytes = wire.takeOutput() else { return }
@@ -18,7 +18,7 @@ extension ConnectionHandler {
             let sent = bytes.withUnsafeReadableBytes {
                 send(descriptor, $0.baseAddress, $0.count, Int32(MSG_DONTWAIT | MSG_NOSIGNAL))
             }
-            if sent == bytes.readableBytes { return wire.reuse(output: &bytes, upTo: keptRoom) }
+            if sent == bytes.readableBytes { return wire.reuse(output: &bytes, upTo: retainedCapacity) }
             bytes.moveReaderIndex(forwardBy: max(sent, 0))
         }
         unfinishedWrites += 1

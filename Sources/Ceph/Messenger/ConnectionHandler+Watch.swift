@@ -11,18 +11,18 @@ extension ConnectionHandler {
     /// Schedules a timeout check. Timers are never cancelled, because cancellation gets slower with their number; the
     /// timer of a closed socket does nothing.
     func watch(after delay: TimeAmount) {
-        _ = context?.eventLoop.assumeIsolated().scheduleTask(deadline: Self.together(after: delay)) {
+        _ = context?.eventLoop.assumeIsolated().scheduleTask(deadline: Self.coalesced(after: delay)) {
             [link] in link.handler?.check()
         }
     }
 
     private func check() {
-        guard !isGone else { return }
+        guard !isDetached else { return }
         let configuration = messenger.configuration
-        guard wire.isReady, isProven else {
-            let wanted = wire.isReady ? "proof of who it is" : "session"
-            return fail(
-                WireError("no \(wanted) after \(configuration.readyTimeout.nanoseconds / 1_000_000) ms"))
+        guard wire.isReady, isAuthenticated else {
+            let step = wire.isReady ? "authentication" : "the handshake"
+            let milliseconds = configuration.readyTimeout.nanoseconds / 1_000_000
+            return fail(WireError("\(step) timed out after \(milliseconds) ms"))
         }
         let rest = lastActivity + configuration.idleTimeout - .now()
         guard rest > .zero else {
@@ -35,7 +35,7 @@ extension ConnectionHandler {
 
     /// Rounds a deadline up so that many connections share it. Waking a thread for each of thousands of connections
     /// would cost more than the checks.
-    private static func together(after delay: TimeAmount) -> NIODeadline {
+    private static func coalesced(after delay: TimeAmount) -> NIODeadline {
         let step = UInt64(max(delay.nanoseconds / 16, 1))
         return .uptimeNanoseconds(((.now() + delay) as NIODeadline).uptimeNanoseconds / step * step + step)
     }

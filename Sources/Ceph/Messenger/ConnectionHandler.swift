@@ -28,7 +28,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     private(set) var isProcessing = false
     var needsFlush = false
     var isPaused = false
-    var isGone = false
+    var isDetached = false
     /// Whether the socket is about to change its event loop. Nothing is read from it then, and nothing written.
     var isMoving = false
     /// Whether the peer has authenticated but its socket is still on the event loop for unauthenticated peers.
@@ -45,9 +45,9 @@ final class ConnectionHandler: ChannelInboundHandler {
     /// The number of writes that the channel has not finished.
     var unfinishedWrites = 0
     /// Whether the peer has authenticated, or this side opened the connection.
-    var isProven: Bool
+    var isAuthenticated: Bool
     /// The number of bytes that the peer has sent before authenticating.
-    var strangerBytes = 0
+    var unauthenticatedBytes = 0
     /// The message that was announced and is not complete.
     var arrival: Arrival?
     var isArrivalCounted = false
@@ -71,7 +71,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         self.connection = connection
         self.wire = wire
         self.isServer = isServer
-        isProven = !isServer
+        isAuthenticated = !isServer
         self.attempt = attempt
         self.peerAddress = peerAddress
         self.counters = counters
@@ -100,7 +100,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         guard connection.attach(transport, attempt: attempt, at: peerAddress, isV2: wire is WireV2) else {
             return abandon()
         }
-        enterAsStranger(transport)
+        registerUnauthenticated(transport)
         watch(after: messenger.configuration.readyTimeout)
         wire.start()
         writeOutput()
@@ -110,7 +110,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         lastActivity = .now()
         let bytes = unwrapInboundIn(data)
         counters.receivedBytes.add(bytes.readableBytes)
-        guard hear(bytes.readableBytes) else { return }
+        guard countUnauthenticated(bytes.readableBytes) else { return }
         counters.receiving.measure {
             wire.receive(bytes)
             if !isPaused { handleEvents() }
@@ -130,7 +130,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     func errorCaught(context: ChannelHandlerContext, error: any Error) { fail(.end("\(error)")) }
 
     func handlerRemoved(context: ChannelHandlerContext) {
-        if !isGone { fail(.end("the socket is closed")) }
+        if !isDetached { fail(.end("the socket is closed")) }
         (self.context, descriptor, link.handler) = (nil, nil, nil)
     }
 
@@ -141,13 +141,13 @@ final class ConnectionHandler: ChannelInboundHandler {
         finishTurn()
     }
 
-    /// Handles all events that the bytes so far contain.
+    /// Handles all events in the bytes received so far.
     private func handleEvents() {
-        guard !isProcessing, !isGone else { return }
+        guard !isProcessing, !isDetached else { return }
         isProcessing = true
         defer { isProcessing = false }
         do {
-            while !isPaused, !isMoving, !isGone {
+            while !isPaused, !isMoving, !isDetached {
                 if let message = admitted {
                     admitted = nil
                     try deliver(message)
@@ -162,7 +162,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         }
     }
 
-    /// Writes the results of those events in one piece.
+    /// Sends the output of the handled events in one write.
     private func finishTurn() {
         guard !isProcessing else { return }
         if needsFlush { flush() }
@@ -174,7 +174,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         switch event {
         case .hello(let type, let ownAddress):
             if !isServer { messenger.learn(ownAddress) }
-            connection.heard(type: type, policy: messenger.policies[type], over: id)
+            connection.recordPeer(type: type, policy: messenger.policies[type], over: id)
         case .authenticate(let request): authenticate(request)
         case .sessionWanted:
             try openSession()
@@ -192,13 +192,13 @@ final class ConnectionHandler: ChannelInboundHandler {
         case .keepalive: connection.state.withLockedValue { $0.lastKeepalive = .now() }
         case .keepaliveAcknowledged(let time):
             connection.state.withLockedValue { $0.lastKeepaliveAcknowledgement = time }
-        case .closed: fail(WireError("the peer said goodbye"))
+        case .closed: fail(WireError("the peer closed the session"))
         }
     }
 
     private func authenticate(_ request: AuthServerRequest) {
         guard let server = messenger.configuration.authServer, let context else {
-            return fail(WireError("this side accepts no connections: it has no keys to check peers with"))
+            return fail(WireError("cannot accept connections: no keys are available to authenticate peers"))
         }
         let transport = Transport(self, on: context.channel)
         server.authenticate(request) { reply in
@@ -207,17 +207,17 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func authenticated(_ reply: AuthServerReply) {
-        guard !isGone else { return }
-        guard !messenger.isClosed else { return fail(WireError("this side is about to end")) }
+        guard !isDetached else { return }
+        guard !messenger.isClosed else { return fail(WireError("the messenger is shutting down")) }
         if case .refused(_, let reason) = reply {
-            messenger.log(0, "\(peerAddress) is refused: \(reason)")
+            messenger.log(0, "refused \(peerAddress): \(reason)")
         }
         do {
             try wire.answer(reply)
         } catch {
             return fail(error)
         }
-        if wire.authentication != nil { prove() }
+        if wire.authentication != nil { markAuthenticated() }
         process()
     }
 
@@ -255,7 +255,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         case .again(let isReset):
             if isReset { messenger.dispatcher.reset(connection, .remote) }
             try openSession()
-        case .wait: lose(WireError("the peer's own attempt to connect goes first"), mustWait: true)
+        case .wait: lose(WireError("connection race: waiting for the peer's attempt"), mustWait: true)
         }
     }
 
@@ -277,10 +277,12 @@ final class ConnectionHandler: ChannelInboundHandler {
         do {
             envelope = try MessageEnvelope(
                 message.original(features: features), tid: message.header.tid,
-                priority: message.header.priority, source: connection.name(saying: message.header.source))
+                priority: message.header.priority,
+                source: connection.senderName(claimed: message.header.source))
         } catch {
-            messenger.log(0, "\(connection) sent a message of type \(message.header.type.rawValue): \(error)")
-            throw WireError("a message of type \(message.header.type.rawValue): \(error)")
+            messenger.log(
+                0, "\(connection): cannot decode a message of type \(message.header.type.rawValue): \(error)")
+            throw WireError("cannot decode a message of type \(message.header.type.rawValue): \(error)")
         }
         let connection = connection
         connection.delivery.withLock {
@@ -291,7 +293,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func scheduleAcknowledgement() {
-        guard !isAcknowledgementDue, !isGone, isLossless, connection.owesAcknowledgement else { return }
+        guard !isAcknowledgementDue, !isDetached, isLossless, connection.owesAcknowledgement else { return }
         isAcknowledgementDue = true
         let delay = messenger.configuration.acknowledgementDelay
         _ = context?.eventLoop.assumeIsolated().scheduleTask(in: delay) { [link] in
@@ -302,7 +304,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func sendAcknowledgement() {
-        guard !isGone, wire.isReady, let seq = connection.takeAcknowledgement(over: id) else { return }
+        guard !isDetached, wire.isReady, let seq = connection.takeAcknowledgement(over: id) else { return }
         do {
             try wire.writeAcknowledgement(seq)
         } catch {
@@ -313,10 +315,10 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     // MARK: outgoing messages
 
-    /// Writes queued messages for as long as the socket takes them.
+    /// Writes queued messages for as long as the socket is writable.
     func flush() {
         needsFlush = false
-        guard !isGone, !isMoving, let context else { return }
+        guard !isDetached, !isMoving, let context else { return }
         counters.sending.measure { flush(to: context) }
     }
 
@@ -336,7 +338,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func write(_ batch: OutgoingBatch) throws(WireError) {
-        if batch.hasKeepalive { try wire.writeKeepalive(at: messenger.now()) }
+        if batch.hasKeepalive { try wire.writeKeepalive(at: Messenger.now()) }
         let (now, name) = (NIODeadline.now(), messenger.name)
         for sent in batch.messages {
             counters.queueing.add(Duration(now - sent.item.queued))
@@ -348,12 +350,12 @@ final class ConnectionHandler: ChannelInboundHandler {
         connection.acknowledgementSent(batch.inSeq, over: id)
     }
 
-    // MARK: the end
+    // MARK: closing
 
     func fail(_ error: WireError) { lose(error, mustWait: false) }
 
     private func lose(_ error: WireError, mustWait: Bool) {
-        guard !isGone else { return }
+        guard !isDetached else { return }
         // Send pending output, such as a refusal, before closing.
         writeOutput()
         leave()
@@ -362,12 +364,12 @@ final class ConnectionHandler: ChannelInboundHandler {
 
     /// Closes the socket without notifying the connection.
     func abandon() {
-        guard !isGone else { return }
+        guard !isDetached else { return }
         leave()
     }
 
     private func leave() {
-        isGone = true
+        isDetached = true
         if isCountedActive { counters.activeConnections.subtract() }
         admitted = nil
         endArrival()

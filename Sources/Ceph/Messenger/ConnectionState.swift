@@ -5,7 +5,7 @@ import NIOCore
 /// The last batch written to a socket, tracked until the peer has read nearly all of it.
 struct SocketLoad: Sendable {
     let bytes: Int
-    let given = NIODeadline.now()
+    let written = NIODeadline.now()
     /// Keeps the batch counted in the outgoing budget.
     private let charges: [OutgoingBudget.Charge]
 
@@ -46,7 +46,7 @@ struct ConnectionState: Sendable {
     var socketAddress = EntityAddress()
     var features = CephFeatures()
     var authentication: AuthResult?
-    /// Whether the present or next socket speaks msgr v2. Two sides that connect at the same time compare
+    /// Whether the current or next socket speaks msgr v2. Two sides that connect at the same time compare
     /// addresses of the same protocol.
     var isV2: Bool
     var mode = ConnectionMode.unknown
@@ -55,14 +55,14 @@ struct ConnectionState: Sendable {
 
     var transport: Transport? { didSet { if transport?.id != oldValue?.id { inSocket = nil } } }
     var inSocket: SocketLoad?
-    /// Counts attempts and changes of the socket, so that the late end of an older one is recognized.
+    /// Counts attempts and changes of the socket, so that late events from an older socket can be ignored.
     var attempt = 0
     var isFlushing = false
     var wantsKeepalive = false
     var backoff: TimeAmount = .zero
-    /// Whether the next attempt waits for a pause to end, or for the peer to ask for it.
-    var isResting = false
-    /// This side's number for the present attempt.
+    /// Whether the next attempt is delayed by the backoff, which the peer can cut short.
+    var isBackingOff = false
+    /// This side's global sequence number for the current attempt.
     var globalSeq: UInt64 = 0
     var lastKeepalive = NIODeadline.now()
     var lastKeepaliveAcknowledgement = UTime.zero
@@ -78,14 +78,14 @@ struct ConnectionState: Sendable {
 
     /// The backlog that the peer of a lossy connection is failing to read: its socket is full or has long been stalled.
     /// Recent messages do not count, because a large message takes time even when the peer is reading.
-    func untakenBytes(patience: TimeAmount) -> Int {
+    func unreadBytes(olderThan age: TimeAmount) -> Int {
         guard isLossy else { return 0 }
         let now = NIODeadline.now()
         var bytes = 0
-        if let inSocket, now - inSocket.given >= patience { bytes += inSocket.bytes }
+        if let inSocket, now - inSocket.written >= age { bytes += inSocket.bytes }
         guard let oldest = session.queue.oldest else { return bytes }
-        let isTaking = transport?.channel.isWritable ?? false
-        return isTaking && now - oldest < patience ? bytes : bytes + session.queue.bytes
+        let isWritable = transport?.channel.isWritable ?? false
+        return isWritable && now - oldest < age ? bytes : bytes + session.queue.bytes
     }
 
     /// The work to do now that there is something to send.
@@ -142,20 +142,20 @@ struct ConnectionState: Sendable {
                 backoff == .zero ? initialBackoff : min(maximumBackoff, .nanoseconds(backoff.nanoseconds * 2))
         }
         // If each side defers to the other's attempt, they must not wait for each other forever.
-        isResting = backoff > .zero && !mustWait
+        isBackingOff = backoff > .zero && !mustWait
         return .reconnect(after: backoff)
     }
 
-    mutating func askForLife() -> Work {
+    mutating func requestKeepalive() -> Work {
         guard phase != .closed else { return .none }
         wantsKeepalive = true
         return work()
     }
 
-    /// The peer waits for this side to connect, so the next attempt begins now.
+    /// Starts the next attempt now, because the peer is waiting for this side to connect.
     mutating func wake() -> Work {
-        guard phase == .connecting, isResting else { return askForLife() }
-        isResting = false
+        guard phase == .connecting, isBackingOff else { return requestKeepalive() }
+        isBackingOff = false
         // This makes the timer of the planned attempt ineffective.
         attempt += 1
         return .connect

@@ -1,9 +1,9 @@
 import CephMessages
 
-/// The receiver of a messenger's messages. Calls come on the event loop of the connection's socket, one after
-/// another for each connection. They must not block it.
+/// The receiver of a messenger's messages. Its methods are called on the event loop of the connection's socket,
+/// serially for each connection, and must not block.
 public protocol Dispatcher: Sendable {
-    /// A session is open: a new one, or again after a reset or a broken socket.
+    /// A session has opened, or has reopened after a reset or a broken socket.
     func messengerReady(_ connection: Connection)
     /// A message has arrived.
     /// - Parameter reservation: reserves throttle capacity as long as it is held. A receiver that queues the message
@@ -27,12 +27,12 @@ extension Dispatcher {
 public enum ResetKind: Hashable, Sendable {
     /// A lossy connection has ended, and its queued messages are lost (`ms_handle_reset`).
     case lossy
-    /// The peer does not know the session any more. Queued messages are lost, but the connection goes on
+    /// The peer has lost the session. Queued messages are lost, but the connection continues
     /// (`ms_handle_remote_reset`).
     case remote
     /// Nothing listens at the address. More attempts follow until ``Connection/markDown()``
     /// (`ms_handle_refused`).
     case refused
-    /// One side refused the other's authentication. More attempts follow likewise.
+    /// One side refused the other's authentication. More attempts follow until ``Connection/markDown()``.
     case authenticationFailed(errno: Int32)
 }

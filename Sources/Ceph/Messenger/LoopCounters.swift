@@ -1,7 +1,7 @@
 import CephTypes
-import Glibc
 import NIOCore
 import Synchronization
+import SystemSupport
 
 /// Counters of one event loop of a messenger; in Ceph, of one worker (src/msg/async/Stack.h).
 ///
@@ -11,37 +11,28 @@ final class LoopCounters: Sendable {
     let sentMessages = AtomicCounter()
     let receivedBytes = AtomicCounter()
     let sentBytes = AtomicCounter()
-    /// Sockets opened so far, and those that have a session now.
+    /// The number of sockets opened so far, and the number that have a session now.
     let createdConnections = AtomicCounter()
     let activeConnections = AtomicCounter()
     let sending = AtomicLatency()
     let receiving = AtomicLatency()
-    /// From sending a message until it is encoded.
+    /// The time from queueing a message to encoding it.
     let queueing = AtomicLatency()
     let acknowledgements = AtomicLatency()
     private let number: Int
-    /// The clock of the thread's CPU time; 0 until it is known.
-    private let clock = Atomic<clockid_t>(0)
+    /// The clock of the thread's CPU time; nil until the loop has run.
+    private let clock = Mutex<ThreadClock?>(nil)
 
     init() { number = 0 }
 
     /// - Parameter number: the loop's index in its group.
     init(of loop: any EventLoop, number: Int) {
         self.number = number
-        loop.execute { [self] in
-            var clock: clockid_t = 0
-            guard pthread_getcpuclockid(pthread_self(), &clock) == 0 else { return }
-            self.clock.store(clock, ordering: .relaxed)
-        }
+        loop.execute { [self] in clock.withLock { $0 = .current } }
     }
 
     /// The CPU time that the thread has used.
-    private var running: Duration {
-        let clock = clock.load(ordering: .relaxed)
-        var time = timespec()
-        guard clock != 0, clock_gettime(clock, &time) == 0 else { return .zero }
-        return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)
-    }
+    private var running: Duration { clock.withLock { $0?.cpuTime ?? .zero } }
 
     /// The group `AsyncMessenger::Worker-…`. Messages are never handled on the thread that reads them
     /// (`fast_dispatch`).

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-// A peer asks for a session: it gets a new one, or resumes the one that it has.
+// Handles a peer's request to open a new session or to resume an existing one.
 
 extension Messenger {
     /// The answer to the peer, and the connection that owns the socket from now on.
@@ -33,7 +33,7 @@ extension Messenger {
             }
             let known = registry.byAddresses[request.addresses].flatMap { $0 == fresh ? nil : $0 }
             // Addresses are not authenticated, so only the identity that began a session may resume it.
-            if let known, !policy.isAnonymous, !known.isWith(type, wire.authentication) {
+            if let known, !policy.isAnonymous, !known.hasPeer(type, wire.authentication) {
                 return Step(refusal: "the session that \(request.addresses) requests belongs to another peer")
             }
             while true {
@@ -46,7 +46,7 @@ extension Messenger {
         step.abandoned?.abandon()
         step.woken?.wake()
         if let replaced = step.replaced {
-            log(1, "\(replaced) is replaced by a new connection of its peer")
+            log(1, "\(replaced) was replaced by a new connection from the same peer")
             dispatcher.reset(replaced, .lossy)
         }
         guard let verdict = step.verdict else { throw WireError(step.refusal) }
@@ -61,7 +61,7 @@ extension Messenger {
         var fresh: Connection
         var transport: Transport
         var isV2: Bool
-        /// The facts on which the decision was based.
+        /// The state of the existing connection on which the decision was based.
         var existing: SessionRules.Existing?
     }
 
@@ -153,7 +153,7 @@ extension Messenger {
             state.socketAddress = address
             state.phase = .handshaking
             state.isFlushing = false
-            state.isResting = false
+            state.isBackingOff = false
             state.isV2 = incoming.isV2
             if let number = incoming.request.number { state.peerName.number = number }
             return Step(

@@ -1,19 +1,19 @@
 import CephEncoding
-import Glibc
 import NIOCore
 import NIOPosix
+import SystemSupport
 
-// Connections from this side.
+// Outgoing connections.
 
 extension Messenger {
-    /// The connection with a peer, opened if there is none. A lossless peer has a single one; a lossy policy
-    /// makes a new one each time.
+    /// Returns the connection with a peer, and opens it if necessary. A lossless peer has a single connection;
+    /// with a lossy policy, each call opens a new one.
     ///
     /// The first address of msgr v2 is used, or else that of v1. A side that listens with v1 alone uses v1 for lossless
-    /// peers. Attempts go on until ``Connection/markDown()``.
+    /// peers. Attempts continue until ``Connection/markDown()``.
     public func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
         let policy = policy(for: type)
-        let addresses = policy.isLossy ? addresses : asKnownHere(addresses)
+        let addresses = policy.isLossy ? addresses : registryKey(addresses)
         let (connection, isNew) = registry.withLockedValue { registry in
             if !policy.isLossy, let known = registry.byAddresses[addresses] { return (known, false) }
             let isUsable = !registry.isShutDown
@@ -39,7 +39,7 @@ extension Messenger {
     ///
     /// A side that listens only on msgr v1 learns only the peer's v1 address from incoming connections. If it connected
     /// to that peer over v2, it would have two sessions where the peer has one, and each would close the other.
-    private func asKnownHere(_ peer: EntityAddressVector) -> EntityAddressVector {
+    private func registryKey(_ peer: EntityAddressVector) -> EntityAddressVector {
         let own = ownAddresses
         guard own.msgr2 == nil, own.legacy != nil, let legacy = peer.legacy else { return peer }
         return EntityAddressVector([legacy])
@@ -51,7 +51,7 @@ extension Messenger {
         let attempt: (number: Int, addresses: EntityAddressVector, type: EntityType)? =
             connection.state.withLockedValue { state in
                 guard state.phase == .connecting else { return nil }
-                state.isResting = false
+                state.isBackingOff = false
                 state.globalSeq = globalSeq
                 return (state.attempt, state.peerAddresses, state.peerName.type)
             }
@@ -83,10 +83,10 @@ extension Messenger {
             return lose(&state, mustWait: false)
         }
         guard let loss else { return }
-        log(1, "\(connection) cannot be reached: \(error)")
-        let code = (error as? IOError)?.errnoCode
-        dispatcher.failed(connection, code.map { String(cString: strerror($0)) } ?? "no answer")
-        if (error as? IOError)?.errnoCode == ECONNREFUSED { dispatcher.reset(connection, .refused) }
+        log(1, "cannot connect to \(connection): \(error)")
+        let code = (error as? IOError).map { Errno(rawValue: $0.errnoCode) }
+        dispatcher.failed(connection, code?.description ?? "no answer")
+        if code == .connectionRefused { dispatcher.reset(connection, .refused) }
         handle(loss, connection)
     }
 
@@ -96,7 +96,7 @@ extension Messenger {
             mustWait: mustWait)
     }
 
-    /// A connection's socket has ended.
+    /// Handles the loss of a connection's socket.
     func lost(_ connection: Connection, over transport: UInt64, _ error: WireError, mustWait: Bool) {
         let wasAccepting = registry.withLockedValue { $0.accepting.remove(connection) != nil }
         var wasOpen = false
@@ -111,7 +111,7 @@ extension Messenger {
             return lose(&state, mustWait: mustWait)
         }
         guard let loss else { return }
-        // Before there is a session, anything but a plain end is suspicious, and is logged always.
+        // Before there is a session, any error other than a closed socket is suspicious, and is always logged.
         log(wasAccepting && !error.isEnd ? 0 : 1, "\(connection): \(error)")
         guard !wasAccepting else { return }
         if let errno = error.authenticationErrno {
@@ -139,41 +139,44 @@ extension Messenger {
 
     /// Closes the lossy connection with the largest unread backlog.
     func closeSlowest() {
-        let patience = configuration.patience
-        let untaken = connections.map { connection in
-            (connection, connection.state.withLockedValue { $0.untakenBytes(patience: patience) })
+        let age = configuration.slowPeerTimeout
+        let backlogs = connections.map { connection in
+            (connection, connection.state.withLockedValue { $0.unreadBytes(olderThan: age) })
         }
-        guard let (slowest, bytes) = untaken.max(by: { $0.1 < $1.1 }), bytes > 0 else {
-            return outgoing.nobodyIsSlow()
+        guard let (slowest, bytes) = backlogs.max(by: { $0.1 < $1.1 }), bytes > 0 else {
+            return outgoing.postponeSearch()
         }
-        log(0, "too much waits for those who do not take it; \(slowest) has \(bytes) bytes: closing it")
-        close(slowest, telling: .lossy)
+        log(
+            0,
+            "closing \(slowest): the total send backlog is over its limit, and this peer has \(bytes) unread bytes"
+        )
+        close(slowest, notifying: .lossy)
     }
 
-    /// Ends a connection after its queued messages were sent. Later ones go over a new one.
+    /// Closes a connection after flushing its queued messages. Later messages use a new connection.
     func retire(_ connection: Connection) {
         registry.withLockedValue { $0.remove(connection) }
         guard let transport = connection.state.withLockedValue({ $0.transport }) else {
-            return close(connection, telling: .lossy)
+            return close(connection, notifying: .lossy)
         }
         transport.run { [self] handler in
             if !handler.isProcessing { handler.flush() }
-            close(connection, telling: .lossy)
+            close(connection, notifying: .lossy)
         }
     }
 
     /// Closes the connections to unreachable monitors whose addresses are not in `known`.
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {
-        let known = Set(known.map(asKnownHere))
+        let known = Set(known.map(registryKey))
         for connection in connections where connection.peerType == .mon {
             let isLost = connection.state.withLockedValue { $0.phase != .ready }
-            if isLost, !known.contains(connection.peerAddresses) { close(connection, telling: nil) }
+            if isLost, !known.contains(connection.peerAddresses) { close(connection, notifying: nil) }
         }
     }
 
-    /// Ends a connection.
+    /// Closes a connection.
     /// - Parameter kind: the reason for the dispatcher; nil to skip the notification.
-    func close(_ connection: Connection, telling kind: ResetKind?) {
+    func close(_ connection: Connection, notifying kind: ResetKind?) {
         registry.withLockedValue { $0.remove(connection) }
         let (isNew, transport) = connection.state.withLockedValue { state in
             guard state.phase != .closed else { return (false, nil as Transport?) }

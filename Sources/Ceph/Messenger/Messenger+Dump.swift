@@ -40,7 +40,7 @@ extension Messenger {
         }
         list("anon_conns") { dump(anonymous, to: &$0) }
         list("accepting_conns") { dump(accepting, to: &$0) }
-        // Connections that have ended are not kept.
+        // Closed connections are not kept.
         list("deleted_conns") { _ in }
     }
 }

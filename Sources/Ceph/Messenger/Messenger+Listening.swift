@@ -9,7 +9,7 @@ struct Listener: Sendable {
 }
 
 extension Messenger {
-    /// Listens at each of the addresses, with msgr v1 or v2 by their kind. A port 0 becomes a free one. Must
+    /// Listens at each of the addresses, with msgr v1 or v2 by their kind. Port 0 selects a free port. Must
     /// be called before the first connection.
     /// - Parameter announced: the addresses to announce instead (`public_bind_addr`), for use with NAT.
     public func bind(
@@ -74,7 +74,7 @@ extension Messenger {
         }
     }
 
-    /// Closes the sockets at earlier addresses. Connections that came by them go on.
+    /// Closes the sockets at earlier addresses. Connections that they accepted stay open.
     public func leaveFormerAddresses() async {
         let former = registry.withLockedValue { registry in
             defer { registry.former = [:] }
@@ -94,13 +94,13 @@ extension Messenger {
     /// - Returns: the port.
     private func listen(at address: EntityAddress) async throws -> UInt16 {
         let isV1 = address.kind == .legacy
-        let bootstrap = ServerBootstrap(group: strangersGroup ?? group)
+        let bootstrap = ServerBootstrap(group: unauthenticatedGroup ?? group)
             .serverChannelOption(
                 .backlog, value: Int32(clamping: max(configuration.socketOptions.backlog, 1))
             )
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
             .serverChannelInitializer { channel in
-                // Without free file descriptors, the socket waits a while before it accepts again.
+                // Without free file descriptors, the listener backs off before it accepts again.
                 channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.addHandler(AcceptBackoffHandler())
                 }

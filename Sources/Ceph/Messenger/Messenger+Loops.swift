@@ -3,17 +3,16 @@ import NIOCore
 
 extension Messenger {
     /// The number of active connections up to which the dispatcher's own loop takes new sockets.
-    static let mostBesideDispatcher: UInt64 = 16
+    static let dispatcherLoopLimit: UInt64 = 16
 
     /// The event loop for a peer's socket.
-    ///
-    /// A message on another loop than the dispatcher's costs two wake-ups of threads, there and back. Every commit
-    /// waits for the messages between monitors, so these stay with the dispatcher. So do the first few other peers, for
-    /// which a second thread would only be slower. Further peers are read and encrypted elsewhere, while the dispatcher
-    /// works.
+    /// A message received on another loop than the dispatcher's costs two thread wake-ups. Every commit waits for
+    /// messages between monitors, so their sockets use the dispatcher's loop. So do the first few other peers, for
+    /// which a second thread would only add latency. Further peers use the other loops, which read and encrypt in
+    /// parallel with the dispatcher.
     func loop(for peer: EntityType) -> any EventLoop {
-        guard let own = dispatchersLoop else { return group.next() }
-        if peer == .mon || counters(of: own).activeConnections.value < Self.mostBesideDispatcher {
+        guard let own = dispatcherLoop else { return group.next() }
+        if peer == .mon || counters(of: own).activeConnections.value < Self.dispatcherLoopLimit {
             return own
         }
         let next = group.next()

@@ -1,10 +1,10 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// A program's endpoint on the network: it listens, connects, and keeps the connections with its peers.
 ///
@@ -15,9 +15,9 @@ public final class Messenger: Sendable {
     let dispatcher: any Dispatcher
     let group: any EventLoopGroup
     /// The event loops for unauthenticated peers; nil if they share the loops of `group`.
-    let strangersGroup: (any EventLoopGroup)?
-    /// The loop of `group` on which the dispatcher does its work; nil where it has none.
-    let dispatchersLoop: (any EventLoop)?
+    let unauthenticatedGroup: (any EventLoopGroup)?
+    /// The loop of `group` on which the dispatcher does its work; nil if there is no such loop.
+    let dispatcherLoop: (any EventLoop)?
     let registry = NIOLockedValueBox(Registry())
     let own: NIOLockedValueBox<EntityAddressVector>
     private let number: NIOLockedValueBox<Int64>
@@ -35,11 +35,11 @@ public final class Messenger: Sendable {
         var listeners: [Listener] = []
         /// The former addresses that still have listeners, and the addresses announced to peers that connect to them.
         var former: [EntityAddress: EntityAddressVector] = [:]
-        /// Open or being reopened, by the peer's addresses.
+        /// Connections that are open or being reopened, by the peer's addresses.
         var byAddresses: [EntityAddressVector: Connection] = [:]
-        /// Open, but never looked up by address.
+        /// Open connections that are never looked up by address.
         var anonymous: Set<Connection> = []
-        /// Accepted, without a session so far.
+        /// Accepted connections that have no session yet.
         var accepting: Set<Connection> = []
         var lastID: UInt64 = 0
         var isShutDown = false
@@ -61,22 +61,22 @@ public final class Messenger: Sendable {
 
     /// - Parameters:
     ///   - group: the event loops for the sockets.
-    ///   - strangersGroup: event loops for unauthenticated peers, so that a flood of them delays no other peer. A
+    ///   - unauthenticatedGroup: event loops for unauthenticated peers, so that a flood of them delays no other peer. A
     ///     peer's socket moves to `group` when it has authenticated.
     ///   - configuration: this side's identity, and its policies for peers.
     ///   - dispatcher: receives the messages.
-    ///   - dispatchersLoop: the loop of `group` on which `dispatcher` works on them, if there is one.
+    ///   - dispatcherLoop: the loop of `group` on which `dispatcher` works on them, if there is one.
     public init(
-        group: any EventLoopGroup, strangersGroup: (any EventLoopGroup)? = nil,
+        group: any EventLoopGroup, unauthenticatedGroup: (any EventLoopGroup)? = nil,
         configuration: MessengerConfiguration, dispatcher: any Dispatcher,
-        dispatchersLoop: (any EventLoop)? = nil
+        dispatcherLoop: (any EventLoop)? = nil
     ) {
-        self.dispatchersLoop = dispatchersLoop
+        self.dispatcherLoop = dispatcherLoop
         self.group = group
-        self.strangersGroup = strangersGroup
+        self.unauthenticatedGroup = unauthenticatedGroup
         self.configuration = configuration
         self.dispatcher = dispatcher
-        let all = Array(group.makeIterator()) + (strangersGroup.map { Array($0.makeIterator()) } ?? [])
+        let all = Array(group.makeIterator()) + (unauthenticatedGroup.map { Array($0.makeIterator()) } ?? [])
         loops = all.enumerated().map { number, loop in (loop, LoopCounters(of: loop, number: number)) }
         own = NIOLockedValueBox(EntityAddressVector())
         number = NIOLockedValueBox(configuration.name.number)
@@ -87,10 +87,10 @@ public final class Messenger: Sendable {
         outgoing = OutgoingBudget(maximumBytes: configuration.maximumQueuedBytesOfAll)
         // Peers remember the last global sequence number seen from an address. Starting from the current time keeps the
         // number increasing across restarts.
-        globalSeq = NIOLockedValueBox(UInt64(max(0, Date().timeIntervalSince1970)))
+        globalSeq = NIOLockedValueBox(UInt64(clamping: SystemClock.wall.seconds))
     }
 
-    /// Bytes that wait for peers, on all lossy connections together.
+    /// The total size of the messages that are queued on lossy connections.
     public var waitingBytes: Int { outgoing.waitingBytes }
 
     /// The addresses at which this side listens, or the one that peers see.
@@ -101,22 +101,22 @@ public final class Messenger: Sendable {
         EntityName(configuration.name.type, number.withLockedValue { $0 })
     }
 
-    /// Changes this side's number. Peers learn it when a session begins, so every connection ends.
+    /// Changes this side's number. Peers learn it when a session begins, so every connection is closed.
     public func rename(to number: Int64) {
         self.number.withLockedValue { $0 = number }
-        for connection in connections { close(connection, telling: .lossy) }
+        for connection in connections { close(connection, notifying: .lossy) }
     }
 
     /// Applies `policy` to new msgr v1 connections. Open connections are unaffected.
     public func adopt(_ policy: AuthPolicy) { authPolicy.withLockedValue { $0 = policy } }
 
-    /// The configured policies, with what ``require(_:)`` asks for.
+    /// The configured policies, with the features that ``require(_:)`` has added.
     var policies: PolicySet { currentPolicies.withLockedValue { $0 } }
 
     func policy(for type: EntityType) -> ConnectionPolicy { currentPolicies.withLockedValue { $0[type] } }
 
-    /// Asks for features of new peers, by type, besides those that the configuration requires. Earlier calls are forgotten.
-    /// Open connections stay as they are.
+    /// Requires features of new peers, by type, in addition to the configured ones. Each call replaces the
+    /// previous one. Open connections are unaffected.
     public func require(_ features: [EntityType: CephFeatures]) {
         var policies = configuration.policies
         for (type, needed) in features {
@@ -154,11 +154,11 @@ public final class Messenger: Sendable {
         try channel.pipeline.syncOperations.addHandler(handler)
     }
 
-    // MARK: the end
+    // MARK: shutdown
 
     /// Closes all listeners and connections without notifying the dispatcher.
     public func shutdown() async {
-        letNobodyIn()
+        refuseNewPeers()
         let listeners = registry.withLockedValue { registry in
             registry.isShutDown = true
             defer { registry.listeners = [] }
@@ -174,11 +174,11 @@ public final class Messenger: Sendable {
     }
 
     private func closeAll(_ choice: (Registry) -> [Connection]) {
-        for connection in registry.withLockedValue({ choice($0) }) { close(connection, telling: nil) }
+        for connection in registry.withLockedValue({ choice($0) }) { close(connection, notifying: nil) }
     }
 
     /// Refuses new peers before a shutdown, so that they try another monitor immediately.
-    public func letNobodyIn() { registry.withLockedValue { $0.isClosed = true } }
+    public func refuseNewPeers() { registry.withLockedValue { $0.isClosed = true } }
 
     var isClosed: Bool { registry.withLockedValue { $0.isClosed } }
 
@@ -206,7 +206,7 @@ public final class Messenger: Sendable {
         }
     }
 
-    /// A peer has reported the address at which it sees this side, which listens nowhere.
+    /// Adopts the address at which a peer sees this side, if this side has no address of its own.
     func learn(_ address: EntityAddress) {
         own.withLockedValue { own in
             guard own.addresses.isEmpty, address.socket.family != 0 else { return }
@@ -221,9 +221,9 @@ public final class Messenger: Sendable {
         if level <= configuration.logLevel, let log = configuration.log { log(level, line()) }
     }
 
-    func now() -> UTime {
-        let time = max(0, Date().timeIntervalSince1970)
-        let seconds = UInt32(truncatingIfNeeded: UInt64(time))
-        return UTime(seconds: seconds, nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
+    /// The wall-clock time, for keepalives and tickets.
+    static func now() -> UTime {
+        let time = SystemClock.wall
+        return UTime(seconds: UInt32(truncatingIfNeeded: time.seconds), nanoseconds: UInt32(time.nanoseconds))
     }
 }

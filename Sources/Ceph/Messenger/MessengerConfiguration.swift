@@ -27,14 +27,14 @@ public struct MessengerConfiguration: Sendable {
     public var compression = CompressionPolicy()
     /// The largest message in bytes.
     public var maximumMessageSize: UInt64 = 256 << 20
-    /// A lossy connection ends when more messages than this wait for a slow peer.
+    /// A lossy connection is closed when more messages than this are queued for its peer.
     public var maximumQueuedMessages = 20_000
-    /// A lossy connection also ends when its queued messages exceed this many bytes.
+    /// A lossy connection is also closed when its queued messages exceed this many bytes.
     public var maximumQueuedBytes = 64 << 20
-    /// If more bytes wait on all lossy connections together, the connection with the most is closed.
+    /// The limit on the bytes queued on all lossy connections. Above it, the largest backlog's connection is closed.
     public var maximumQueuedBytesOfAll = 256 << 20
     /// How long a peer may take to read a message before it counts as slow.
-    public var patience = TimeAmount.seconds(5)
+    public var slowPeerTimeout = TimeAmount.seconds(5)
     /// The number of unfinished requests at which this side stops reading from a peer.
     public var maximumRequests = 10_000
     public var maximumRequestBytes = 32 << 20
@@ -44,7 +44,7 @@ public struct MessengerConfiguration: Sendable {
     public var sockets = SocketLimits()
     public var socketOptions = SocketOptions()
 
-    /// `ms_connection_ready_timeout`: from the opening of the socket to that of the session.
+    /// `ms_connection_ready_timeout`: the time allowed from opening the socket to opening the session.
     public var readyTimeout: TimeAmount = .seconds(10)
     /// How long connecting the socket may take. The handshake then has until ``readyTimeout``.
     public var connectTimeout: TimeAmount = .seconds(10)
@@ -54,8 +54,9 @@ public struct MessengerConfiguration: Sendable {
     public var initialBackoff: TimeAmount = .milliseconds(200)
     public var maximumBackoff: TimeAmount = .seconds(15)
     /// How long sent bytes may stay unconfirmed before a lossless session's socket breaks
-    /// (`TCP_USER_TIMEOUT`), so that the session resumes soon after a failure of the network. nil leaves that
-    /// to the kernel, whose pauses grow. Lossy sessions wait: their peers may only be slow.
+    /// (`TCP_USER_TIMEOUT`), so that the session resumes soon after a failure of the network. With nil, the
+    /// kernel retransmits at growing intervals. Lossy sessions have no such timeout, because their peers may
+    /// just be slow.
     public var unsentTimeout: TimeAmount? = .seconds(30)
     /// How long an acknowledgement may wait for a message that can carry it.
     public var acknowledgementDelay: TimeAmount = .milliseconds(50)
@@ -88,14 +89,14 @@ public struct MessengerConfiguration: Sendable {
     ) -> MessengerConfiguration {
         var configuration = MessengerConfiguration(
             name: EntityName(.mon, rank), policies: .monitor, authServer: authServer, authClient: authClient)
-        // Where packets vanish, the kernel resends them at growing intervals, so a new attempt finds out
+        // When packets are dropped, the kernel resends them at growing intervals, so a new attempt finds out
         // sooner that the network is back. There are few monitors, so frequent attempts cost nothing.
         configuration.connectTimeout = .seconds(2)
         configuration.maximumBackoff = .seconds(1)
         configuration.unsentTimeout = .seconds(5)
         configuration.dispatchThrottle = MessageThrottle(
             name: "msgr_dispatch_throttler-mon", maximumBytes: 100 << 20)
-        // The quorum does not wait for clients.
+        // Messages between monitors must not be delayed by those of clients.
         configuration.unthrottled = [.mon]
         let daemons = MessageThrottle(name: "mon_daemon_bytes", maximumBytes: daemonBytes)
         configuration.throttles = [

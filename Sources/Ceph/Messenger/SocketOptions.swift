@@ -3,15 +3,15 @@ import NIOPosix
 
 /// The options set on each socket.
 public struct SocketOptions: Hashable, Sendable {
-    /// `ms_tcp_nodelay`: small messages don't wait for the acknowledgement of those before.
-    public var sendsAtOnce: Bool
+    /// `ms_tcp_nodelay`: disables Nagle's algorithm, so that small messages are sent immediately.
+    public var noDelay: Bool
     /// `ms_tcp_rcvbuf`: the size of the kernel's receive buffer; 0 for the kernel's default.
     public var receiveBuffer: Int
     /// `ms_tcp_listen_backlog`: how many peers may wait to be accepted.
     public var backlog: Int
 
-    public init(sendsAtOnce: Bool = true, receiveBuffer: Int = 0, backlog: Int = 512) {
-        self.sendsAtOnce = sendsAtOnce
+    public init(noDelay: Bool = true, receiveBuffer: Int = 0, backlog: Int = 512) {
+        self.noDelay = noDelay
         self.receiveBuffer = receiveBuffer
         self.backlog = backlog
     }
@@ -19,7 +19,7 @@ public struct SocketOptions: Hashable, Sendable {
     /// Applies the options to an open socket. If the kernel rejects one, the connection works with the default.
     func apply(to channel: any Channel) {
         guard let options = channel.syncOptions else { return }
-        try? options.setOption(.tcpOption(.tcp_nodelay), value: sendsAtOnce ? 1 : 0)
+        try? options.setOption(.tcpOption(.tcp_nodelay), value: noDelay ? 1 : 0)
         guard receiveBuffer > 0 else { return }
         try? options.setOption(.socketOption(.so_rcvbuf), value: SocketOptionValue(clamping: receiveBuffer))
     }

@@ -1,12 +1,12 @@
 import CephAuth
 import CephEncoding
 
-/// The facts that a protocol on one socket needs about its surroundings.
+/// The settings of the protocol on one socket.
 struct WireConfiguration: Sendable {
     enum Role: Hashable, Sendable {
         /// This side has connected, to a program of this type.
         case client(peer: EntityType)
-        /// This side was connected to.
+        /// This side has accepted the connection.
         case server
     }
 
@@ -16,7 +16,7 @@ struct WireConfiguration: Sendable {
     /// This side's number: 0 for `mon.0`, -1 for a client that has none yet.
     var ownNumber: Int64
     var ownAddresses: EntityAddressVector
-    /// The nonce of a side that listens nowhere.
+    /// The nonce of a side that has no listening socket.
     var ownNonce: UInt32
     /// The address that was connected to. For a server, the other end of the socket.
     var peerAddress: EntityAddress

@@ -26,7 +26,7 @@ struct WireMessage: Hashable, Sendable {
     /// The size that the throttles count.
     var size: Int { front.readableBytes + middle.readableBytes + data.readableBytes }
 
-    /// - Parameter features: what both sides of its connection have.
+    /// - Parameter features: the features that both sides of the connection support.
     func original(features: CephFeatures) -> OriginalMessage {
         OriginalMessage(
             type: header.type,

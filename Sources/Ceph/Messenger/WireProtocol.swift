@@ -2,7 +2,7 @@ import CephAuth
 import CephEncoding
 import NIOCore
 
-/// The rules of one protocol on one socket, without the socket: bytes go in, events and bytes come out.
+/// The state machine of one protocol on one socket, without I/O: bytes go in, events and bytes come out.
 ///
 /// The owner passes in the bytes that arrive (``receive(_:)``), asks for events until there are none
 /// (``next()``), and sends the bytes in ``output``. After an event that needs an answer, no other follows
@@ -38,7 +38,7 @@ protocol WireProtocol: Sendable {
     /// Answers ``WireEvent/sessionRequested(_:)``.
     mutating func answer(_ answer: SessionAnswer) throws(WireError)
 
-    /// Appends a message to ``output``. It may carry the acknowledgement of all received up to
+    /// Appends a message to ``output``. It may carry the acknowledgement of all messages received up to
     /// `acknowledging`.
     mutating func write(_ message: WireMessage, acknowledging: UInt64) throws(WireError)
     /// Whether messages carry acknowledgements, so that separate ones are not needed.
@@ -55,7 +55,7 @@ extension WireProtocol {
         return output
     }
 
-    /// Reuses the buffer of sent bytes for the next output, unless its capacity exceeds `most`.
+    /// Reuses the buffer of sent bytes for the next output, unless its capacity exceeds the limit.
     mutating func reuse(output sent: inout ByteBuffer, upTo most: Int) {
         guard sent.capacity <= most else { return }
         sent.clear()

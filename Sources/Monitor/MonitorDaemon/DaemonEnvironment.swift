@@ -2,11 +2,11 @@ import CephEncoding
 import CephMessages
 import CephTypes
 import Dispatch
-import FoundationEssentials
 import Monitor
 import MonitorStore
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// Sends messages to peers. In the daemon, this is the network.
 public protocol MessageTransport: AnyObject, Sendable {
@@ -36,7 +36,7 @@ public final class DaemonEnvironment: Environment {
     /// The store, open for writing.
     public let database: any DatabaseStore
     private let sink: any DaemonLog
-    private let dataFolder: String
+    private let dataDirectory: String
     private let isSynced: Bool
     private var writer: StoreWriter?
     /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
@@ -65,7 +65,7 @@ public final class DaemonEnvironment: Environment {
     var onRestart: ((StoreChange) -> Void)?
     /// Once this is true, nothing is sent or written: the monitor may have acted on a failed read.
     var isStoreCorrupt: () -> Bool = { false }
-    private let started = ContinuousClock.now
+    private let started = SystemClock.monotonic
     private let authLines = LogLimiter(linesPerSecond: 50)
     private let slowWrites = LogLimiter(linesPerSecond: 1)
     /// Returns the prefix for a subsystem's log lines.
@@ -73,10 +73,10 @@ public final class DaemonEnvironment: Environment {
 
     /// Must be called on the loop.
     /// - Parameters:
-    ///   - dataFolder: `mon_data`, which holds `store.db`.
-    ///   - synced: false gives up durability, for measurements.
+    ///   - dataDirectory: `mon_data`, which holds `store.db`.
+    ///   - synced: false disables syncs, for benchmarks.
     public init(
-        loop: any EventLoop, store: any DatabaseStore, dataFolder: String, log: any DaemonLog,
+        loop: any EventLoop, store: any DatabaseStore, dataDirectory: String, log: any DaemonLog,
         synced: Bool = true
     ) {
         loop.preconditionInEventLoop()
@@ -84,7 +84,7 @@ public final class DaemonEnvironment: Environment {
         timers = LoopTimers(on: loop)
         database = store
         sink = log
-        self.dataFolder = dataFolder
+        self.dataDirectory = dataDirectory
         isSynced = synced
         // Until `close`, the writer keeps this environment alive.
         let bound = NIOLoopBound(self, eventLoop: loop)
@@ -123,7 +123,7 @@ public final class DaemonEnvironment: Environment {
     /// Logs a slow write, because it delays commits and every client that is making a change.
     private func noteSlowWrite(_ time: Duration) {
         guard time >= .seconds(1) else { return }
-        let text = "the disk of \(dataFolder) took \(time.inTenths) s for a commit; clients wait for it"
+        let text = "slow disk: a commit to \(dataDirectory) took \(time.inTenths) s, which delays clients"
         for line in slowWrites.admit(text, at: .now()) { sink.write(0, .none, line, at: now) }
     }
 
@@ -146,7 +146,7 @@ public final class DaemonEnvironment: Environment {
 
     public var now: UTime { SystemTime.now }
 
-    public var monotonicTime: Duration { ContinuousClock.now - started }
+    public var monotonicTime: Duration { SystemClock.monotonic - started }
 
     public func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
         let amount = TimeAmount.nanoseconds(
@@ -197,16 +197,16 @@ public final class DaemonEnvironment: Environment {
         pendingWrites[id] = completion
         // A compaction writes the new tables before it deletes the old ones, so it may need the reserved
         // space.
-        DiskReserve(folder: dataFolder).giveUp(ifLeft: dataStatistics().storeStats.bytesTotal)
+        DiskReserve(directory: dataDirectory).release(ifLeft: dataStatistics().storeStats.bytesTotal)
         let bound = NIOLoopBound(self, eventLoop: loop)
         writer?.compact(prefixes) { [loop] error in
             loop.execute { bound.value.finished([id], error) }
         }
     }
 
-    public func dataStatistics() -> DataStats { DataStats(dataFolder: dataFolder, at: now) }
+    public func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
 
-    public func corruptStores() -> [String] { RepairFiles(directory: dataFolder).keptStores }
+    public func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 
     // MARK: Messages
 
@@ -242,7 +242,7 @@ public final class DaemonEnvironment: Environment {
     public func connectToManager(_ addresses: EntityAddressVector) { managerLink?.connect(to: addresses) }
 
     public func sendToManager(_ message: MessageEnvelope) {
-        log(20, .mon, "==> the manager \(message.logged)")
+        log(20, .mon, "==> mgr \(message.logged)")
         managerLink?.send(message)
     }
 
@@ -270,9 +270,9 @@ public final class DaemonEnvironment: Environment {
     }
 
     public func writeFile(_ name: String, _ text: String) {
-        fileWriter.async { [sink, dataFolder] in
+        fileWriter.async { [sink, dataDirectory] in
             do {
-                try MonitorFolder.write(text, to: "\(dataFolder)/\(name)")
+                try MonitorDataDirectory.write(text, to: "\(dataDirectory)/\(name)")
             } catch {
                 sink.write(0, .mon, "\(error)", at: SystemTime.now)
             }
@@ -282,7 +282,7 @@ public final class DaemonEnvironment: Environment {
     public func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
 
     /// The host's metadata, read once because it does not change while the process runs.
-    private lazy var hostMetadata = HostMetadata.collect(dataFolder: dataFolder)
+    private lazy var hostMetadata = HostMetadata.collect(dataDirectory: dataDirectory)
 
     public func metadata() -> DaemonMetadata { hostMetadata }
 

@@ -1,15 +1,13 @@
 import FoundationEssentials
-import Glibc
+import SystemSupport
 
 /// Identifies the disks that hold a directory (src/common/blkdev.cc).
 enum HostDisks {
     /// Returns the metadata fields `devices`, `device_ids` and `device_paths`: lists of names, of `name=id`,
     /// and of `name=path`.
-    static func metadata(of folder: String, root: String = "") -> [String: String] {
-        var status = stat()
-        guard stat(folder, &status) == 0 else { return [:] }
-        // Takes a device's number apart like glibc's major() and minor().
-        let device = UInt64(status.st_dev)
+    static func metadata(of directory: String, root: String = "") -> [String: String] {
+        guard let device = try? FileStatus(of: directory).identity.device else { return [:] }
+        // Splits the device number like glibc's major() and minor().
         let major = device >> 8 & 0xfff | device >> 32 & ~0xfff
         let minor = device & 0xff | device >> 12 & ~0xff
         let disks = wholeDisks(at: "\(root)/sys/dev/block/\(major):\(minor)").sorted()
@@ -23,13 +21,12 @@ enum HostDisks {
 
     /// The disk of a partition, or the disks that a mapped device consists of.
     private static func wholeDisks(at link: String, depth: Int = 0) -> Set<String> {
-        let files = FileManager.default
         let device = URL(fileURLWithPath: link).resolvingSymlinksInPath()
-        guard depth < 8, files.fileExists(atPath: device.path) else { return [] }
-        if files.fileExists(atPath: "\(device.path)/partition") {
+        guard depth < 8, FileSystem.exists(device.path) else { return [] }
+        if FileSystem.exists("\(device.path)/partition") {
             return [device.deletingLastPathComponent().lastPathComponent]
         }
-        let parts = (try? files.contentsOfDirectory(atPath: "\(device.path)/slaves")) ?? []
+        let parts = (try? FileSystem.names(in: "\(device.path)/slaves")) ?? []
         guard !parts.isEmpty else { return [device.lastPathComponent] }
         return parts.reduce(into: []) {
             $0.formUnion(wholeDisks(at: "\(device.path)/slaves/\($1)", depth: depth + 1))
@@ -59,14 +56,14 @@ enum HostDisks {
     }
 
     private static func path(of disk: String, _ root: String) -> String? {
-        let folder = "\(root)/dev/disk/by-path"
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
-        return names.sorted().map { "\(folder)/\($0)" }.first {
+        let directory = "\(root)/dev/disk/by-path"
+        let names = (try? FileSystem.names(in: directory)) ?? []
+        return names.sorted().map { "\(directory)/\($0)" }.first {
             URL(fileURLWithPath: $0).resolvingSymlinksInPath().lastPathComponent == disk
         }
     }
 
     private static func text(_ file: String) -> String? {
-        (try? String(contentsOfFile: file, encoding: .utf8))?.trimmed(\.isWhitespace)
+        FileSystem.text(of: file)?.trimmed(\.isWhitespace)
     }
 }

@@ -2,12 +2,13 @@ import CephEncoding
 import CephTypes
 import FoundationEssentials
 import Glibc
+import SystemSupport
 
 /// The host's part of `ceph mon metadata` (src/common/util.cc: `collect_sys_info`).
 enum HostMetadata {
-    /// - Parameter dataFolder: the directory whose disks are reported.
+    /// - Parameter dataDirectory: the directory whose disks are reported.
     static func collect(
-        dataFolder: String, environment: [String: String] = ProcessInfo.processInfo.environment
+        dataDirectory: String, environment: [String: String] = ProcessInfo.processInfo.environment
     ) -> DaemonMetadata {
         var values: [String: String] = [:]
         addSystem(to: &values)
@@ -18,9 +19,9 @@ enum HostMetadata {
         values["mem_cgroup_limit"] = memoryLimit
         // The compression of LevelDB's tables. Messages are never compressed.
         values["compression_algorithms"] = "none, snappy"
-        values.merge(HostDisks.metadata(of: dataFolder)) { $1 }
+        values.merge(HostDisks.metadata(of: dataDirectory)) { $1 }
         for name in ["created_at", "ceph_version_when_created"] {
-            values[name] = firstLine(of: "\(dataFolder)/\(name)")
+            values[name] = firstLine(of: "\(dataDirectory)/\(name)")
         }
         // Ceph's tests use this variable to make a daemon report an old version.
         values["ceph_version_short"] = environment["ceph_debug_version_for_testing"]
@@ -28,8 +29,7 @@ enum HostMetadata {
     }
 
     private static func firstLine(of path: String) -> String? {
-        let text = try? String(contentsOfFile: path, encoding: .utf8)
-        return text?.split(separator: "\n").first.map(String.init)
+        FileSystem.text(of: path)?.split(separator: "\n").first.map(String.init)
     }
 
     private static func addSystem(to values: inout [String: String]) {
@@ -90,7 +90,7 @@ enum HostMetadata {
     }
 
     private static var release: [String: String] {
-        let text = (try? String(contentsOfFile: "/etc/os-release", encoding: .utf8)) ?? ""
+        let text = FileSystem.text(of: "/etc/os-release") ?? ""
         var fields: [String: String] = [:]
         for line in text.split(separator: "\n") {
             let parts = line.split(separator: "=", maxSplits: 1)
@@ -101,7 +101,7 @@ enum HostMetadata {
     }
 
     private static func line(of file: String, _ name: String) -> String? {
-        guard let text = try? String(contentsOfFile: file, encoding: .utf8) else { return nil }
+        guard let text = FileSystem.text(of: file) else { return nil }
         for line in text.split(separator: "\n") where line.hasPrefix(name) {
             return line.split(separator: ":", maxSplits: 1).last?.trimmed(\.isWhitespace)
         }
@@ -115,7 +115,7 @@ enum HostMetadata {
     /// The cgroup v1 memory limit, if there is one.
     private static var memoryLimit: String? {
         let file = "/sys/fs/cgroup/memory/memory.limit_in_bytes"
-        guard let text = try? String(contentsOfFile: file, encoding: .utf8),
+        guard let text = FileSystem.text(of: file),
             let limit = UInt64(text.trimmed(\.isWhitespace)),
             limit > 0, limit < 0x7fff_ffff_ffff_f000
         else { return nil }

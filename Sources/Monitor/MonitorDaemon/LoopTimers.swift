@@ -15,7 +15,7 @@ final class LoopTimers {
     }
 
     /// The queue is rebuilt when cancelled timers outnumber live ones by more than this.
-    private static let mostCancelled = 1024
+    private static let maximumCancelled = 1024
 
     private let loop: any EventLoop
     private var queue = Heap<Entry>()
@@ -39,7 +39,7 @@ final class LoopTimers {
 
     func cancel(_ id: UInt64) {
         _ = actions.removeValue(forKey: id)
-        guard queue.count > 2 * actions.count + Self.mostCancelled else { return }
+        guard queue.count > 2 * actions.count + Self.maximumCancelled else { return }
         queue = Heap(queue.unordered.filter { actions[$0.id] != nil })
     }
 

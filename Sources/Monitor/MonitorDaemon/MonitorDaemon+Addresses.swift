@@ -1,8 +1,8 @@
 import CephEncoding
-import FoundationEssentials
 import Messenger
 import Monitor
 import NIOCore
+import SystemSupport
 
 /// Changing the monitor's addresses while it runs.
 extension MonitorDaemon {
@@ -11,7 +11,7 @@ extension MonitorDaemon {
     func move(to addresses: EntityAddressVector) {
         guard let messenger, let monitor, monitor.listeningAddresses == addresses else { return }
         if !monitor.formerAddresses.all.isEmpty { messenger.keepAddresses() }
-        // Announce before binding, because peers must know the next messages by the new addresses.
+        // Announce before binding, because the next messages must reach peers from the new addresses.
         messenger.announce(addresses)
         let result = loop.makeFutureWithTask { [configuration] in
             try await messenger.move(
@@ -22,8 +22,8 @@ extension MonitorDaemon {
             guard case .failure(let error) = result else { return self.note("listening at \(addresses)") }
             let code = (error as? IOError)?.errnoCode ?? 0
             self.log.note(
-                "no socket at \(addresses), where the monmap has this monitor: \(Self.reason(error))\(Self.advice(code)); "
-                    + "trying again every 10 s", level: -1)
+                "cannot listen at \(addresses), this monitor's address in the monmap: "
+                    + "\(Self.reason(error))\(Self.advice(code)); retrying every 10 s", level: -1)
             self.loop.assumeIsolated().scheduleTask(in: .seconds(10)) { [weak self] in
                 self?.move(to: addresses)
             }
@@ -32,8 +32,9 @@ extension MonitorDaemon {
 
     /// The addresses that this monitor had before it moved, perhaps in an earlier process.
     var storedFormerAddresses: FormerAddresses {
-        let data = FileManager.default.contents(atPath: "\(configuration.dataFolder)/\(FormerAddresses.file)")
-        return FormerAddresses(text: String(decoding: data ?? Data(), as: UTF8.self))
+        let data = FileSystem.contents(
+            ofRegularFile: "\(configuration.dataDirectory)/\(FormerAddresses.file)")
+        return FormerAddresses(text: String(decoding: data ?? [], as: UTF8.self))
     }
 
     func listenAtFormerAddresses(_ messenger: Messenger) async {
@@ -41,9 +42,9 @@ extension MonitorDaemon {
             do {
                 try await messenger.listen(
                     atFormer: OwnAddresses.bound(for: addresses, configuration), announcing: addresses)
-                note("listening at \(addresses) too, where this monitor was before")
+                note("also listening at former address \(addresses)")
             } catch {
-                note("no socket at \(addresses), where this monitor was before: \(Self.reason(error))")
+                note("cannot listen at former address \(addresses): \(Self.reason(error))")
             }
         }
     }

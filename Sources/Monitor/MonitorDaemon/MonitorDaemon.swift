@@ -1,23 +1,22 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
-import Glibc
 import Messenger
 import Monitor
 import MonitorStore
 import NIOCore
 import NIOPosix
+import SystemSupport
 import WebPort
 
-/// A running monitor with its store, its loop, its network, and its sockets for the operator.
+/// A running monitor with its store, its loop, its network, and its admin and metrics sockets.
 public final class MonitorDaemon: @unchecked Sendable {
     // Unchecked: the monitor's objects are used only on `loop`, and the rest does not change after `start`.
     let configuration: DaemonConfiguration
     private let group: MultiThreadedEventLoopGroup
     /// A separate thread for unauthenticated peers, so that a flood of them cannot occupy the monitor's
     /// thread.
-    private let strangersGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    private let unauthenticatedGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop: any EventLoop
     let log: FileLog
     let daemonStore: DaemonStore
@@ -41,7 +40,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         group = MultiThreadedEventLoopGroup(numberOfThreads: Self.loops(configuration.options))
         loop = group.next()
         descriptors = .raise()
-        try StoreTasks.requireRoom(configuration)
+        try StoreTasks.requireFreeSpace(configuration)
         try StoreTasks.requireConsentToSync(configuration)
         daemonStore = try DaemonStore(configuration, after: handover)
         // Report the engine of the existing store, not the default for new stores.
@@ -80,13 +79,14 @@ public final class MonitorDaemon: @unchecked Sendable {
         }
         try await loop.submit { [settings] in self.openManagerLink(settings) }.get()
         let messenger = Messenger(
-            group: group, strangersGroup: strangersGroup, configuration: settings, dispatcher: network,
-            dispatchersLoop: loop)
+            group: group, unauthenticatedGroup: unauthenticatedGroup, configuration: settings,
+            dispatcher: network,
+            dispatcherLoop: loop)
         do {
             try await messenger.bind(addresses.bound, announcing: addresses.announced)
         } catch let error as IOError {
             throw UsageError(
-                "no socket at \(addresses.bound): \(Self.reason(error))\(Self.advice(error.errnoCode))")
+                "cannot listen at \(addresses.bound): \(Self.reason(error))\(Self.advice(error.errnoCode))")
         }
         network.messenger = messenger
         await listenAtFormerAddresses(messenger)
@@ -105,7 +105,7 @@ public final class MonitorDaemon: @unchecked Sendable {
 
     private func makeMonitor(_ snapshot: KeySnapshot) throws -> (MonitorNetwork, OwnAddresses, Int) {
         let environment = DaemonEnvironment(
-            loop: loop, store: store, dataFolder: configuration.dataFolder, log: log)
+            loop: loop, store: store, dataDirectory: configuration.dataDirectory, log: log)
         let monmap = try MonMap.stored(in: store)
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
@@ -116,7 +116,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         auth.onKeysChanged = { snapshot.update($0) }
         if store.counters.engine == .leveldb {
             monitor.service(HealthService.self).levelDBStore = LevelDBStoreNote(
-                dataDirectory: configuration.dataFolder, replacedRelease: configuration.replacedRelease)
+                dataDirectory: configuration.dataDirectory, replacedRelease: configuration.replacedRelease)
         }
         monitor.service(OSDMapService.self).onRequirementsChanged = { [weak self] features in
             snapshot.requiredFeatures = features
@@ -124,7 +124,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         }
         monitor.onOptionsChanged = { [weak self, log, unowned monitor] in
             log.adopt(monitor.options)
-            // New connections are held to the changed requirements.
+            // The changed requirements apply to new connections.
             let policy = AuthPolicy(options: monitor.options)
             monitor.service(AuthService.self).policy = policy
             snapshot.adopt(policy)
@@ -138,15 +138,15 @@ public final class MonitorDaemon: @unchecked Sendable {
         snapshot.update(auth.keyServer)
         if monitor.options.isSet("auth_supported"), monitor.level >= .tentacle {
             log.note(
-                "auth_supported is left out: 20.2 has no such option; auth_cluster_required, auth_service_required and "
-                    + "auth_client_required say who needs a key", level: -1)
+                "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
+                    + "auth_service_required and auth_client_required", level: -1)
         }
-        let place = Result { try OwnAddresses(configuration, monmap: monitor.monmap) }
-        monitor.listeningAddresses = (try? place.get().announced) ?? EntityAddressVector()
+        let resolved = Result { try OwnAddresses(configuration, monmap: monitor.monmap) }
+        monitor.listeningAddresses = (try? resolved.get().announced) ?? EntityAddressVector()
         // Check for removal first: a removed monitor may have no address, and that error would hide the
         // cause.
         if let reason = monitor.removal { throw UsageError(reason) }
-        let own = try place.get()
+        let own = try resolved.get()
         if !monitor.monmap.contains(configuration.id) {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")
         }
@@ -154,12 +154,12 @@ public final class MonitorDaemon: @unchecked Sendable {
         environment.logPrefix = { monitor.logPrefix(for: $0) }
         note(
             "starting mon.\(configuration.id) rank \(monitor.rank) at public addrs \(own.announced) at bind addrs "
-                + "\(own.bound) mon_data \(configuration.dataFolder) fsid \(monmap.fsid)")
+                + "\(own.bound) mon_data \(configuration.dataDirectory) fsid \(monmap.fsid)")
         environment.onMove = { [weak self] in self?.move(to: $0) }
         environment.onLeave = { [weak self] in self?.leaveFormerAddresses() }
         monitor.formerAddresses = storedFormerAddresses
         environment.onShutdown = { [weak self] reason in
-            self?.messenger?.letNobodyIn()
+            self?.messenger?.refuseNewPeers()
             self?.ended.succeed(reason)
         }
         let network = MonitorNetwork(loop: loop, group: group, monitor: monitor)
@@ -208,31 +208,33 @@ public final class MonitorDaemon: @unchecked Sendable {
             } catch {
                 // The monitor can serve its cluster without an admin socket.
                 log.note(
-                    "admin_socket \(path): \(Self.reason(error)); 'ceph daemon' can't reach this monitor",
+                    "admin_socket \(path): \(Self.reason(error)); 'ceph daemon' cannot reach this monitor",
                     level: -1)
             }
         }
         if let address = configuration.commandLine.metricsAddress {
-            guard let place = WebAddress(address) else {
+            guard let endpoint = WebAddress(address) else {
                 throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9283, not \(address)")
             }
             do {
-                self.metrics = try await WebServer.open(place, on: loop) { [loop] question in
+                self.metrics = try await WebServer.open(endpoint, on: loop) { [loop] question in
                     loop.submit { metrics.value.answer(question) }
                 }.get()
             } catch let error as IOError {
-                let advice = error.errnoCode == EADDRINUSE ? "; 'ss -ltnp' names the process that has it" : ""
+                let advice =
+                    Errno(rawValue: error.errnoCode) == .addressInUse
+                    ? "; 'ss -ltnp' shows the process that uses it" : ""
                 throw UsageError("--metrics-addr \(address): \(Self.reason(error))\(advice)")
             }
         }
     }
 
-    private func adminSocketMode() -> mode_t? {
+    private func adminSocketMode() -> UInt32? {
         let text = configuration.options.string("admin_socket_mode")
         guard !text.isEmpty else { return nil }
-        if let mode = mode_t(text, radix: 8), mode <= 0o777 { return mode }
+        if let mode = UInt32(text, radix: 8), mode <= 0o777 { return mode }
         log.note(
-            "admin_socket_mode '\(text)' is no octal number up to 0777: the socket keeps 0755", level: -1)
+            "admin_socket_mode '\(text)' is not an octal number up to 0777; using 0755", level: -1)
         return nil
     }
 
@@ -254,26 +256,27 @@ public final class MonitorDaemon: @unchecked Sendable {
 
     /// Logs the store's engine, which determines the ceph-mon releases that can open the data directory.
     private func noteEngine() {
-        guard store.counters.engine == .leveldb else { return note("the store is kept by RocksDB") }
+        guard store.counters.engine == .leveldb else { return note("the store uses RocksDB") }
         note(
-            "the store is kept by LevelDB, which ceph-mon 17 and later do not open: for them convert it first "
-                + "(monstore-tool \(configuration.dataFolder) convert --to rocksdb)")
+            "the store uses LevelDB, which ceph-mon 17 and later cannot open; to switch to them, convert it first "
+                + "(monstore-tool \(configuration.dataDirectory) convert --to rocksdb)")
     }
 
     func note(_ line: String) { log.note(line) }
 
     static func advice(_ code: Int32) -> String {
-        if code == EADDRINUSE {
-            return "; another process has it, which 'ss -ltnp' names: perhaps this monitor runs already"
+        switch Errno(rawValue: code) {
+        case .addressInUse:
+            "; this monitor may already be running ('ss -ltnp' shows the process that uses the address)"
+        case .addressNotAvailable:
+            "; no interface of this host has the address. If it is translated (NAT), give the local address "
+                + "with --public-bind-addr"
+        default: ""
         }
-        guard code == EADDRNOTAVAIL else { return "" }
-        return
-            "; no interface of this host has the address: where others reach this monitor through a translated "
-            + "address, give its own with --public-bind-addr"
     }
 
     static func reason(_ error: any Error) -> String {
-        (error as? IOError).map { String(cString: strerror($0.errnoCode)) } ?? "\(error)"
+        (error as? IOError).map { Errno(rawValue: $0.errnoCode).description } ?? "\(error)"
     }
 
     /// The number of event loops. The first loop runs the monitor and serves a few sockets. The second loop
@@ -287,10 +290,10 @@ public final class MonitorDaemon: @unchecked Sendable {
     /// others may form a new quorum as soon as they see one of its sockets close. Then messaging stops,
     /// queued writes are completed, and the store is closed.
     func stop() async throws {
-        messenger?.letNobodyIn()
+        messenger?.refuseNewPeers()
         try await loop.submit { self.monitor?.shutDown() }.get()
         await messenger?.shutdown()
-        try await strangersGroup.shutdownGracefully()
+        try await unauthenticatedGroup.shutdownGracefully()
         await managerLink?.shutdown()
         try await adminSocket?.close()
         try await metrics?.close()

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Monitor
 import MonitorStore
 import NIOCore
@@ -21,26 +20,26 @@ public final class StandaloneMonitor: @unchecked Sendable {
     /// Creates a new cluster's store in a new directory, and starts its only monitor.
     /// - Parameters:
     ///   - engine: the engine of the new store.
-    ///   - synced: false gives up durability, to measure its cost.
+    ///   - synced: false disables syncs, to measure their cost.
     public static func create(
-        in folder: String, on loop: any EventLoop, engine: StoreEngine = .leveldb, synced: Bool = true,
+        in directory: String, on loop: any EventLoop, engine: StoreEngine = .leveldb, synced: Bool = true,
         log: any DaemonLog = QuietLog()
     ) throws -> StandaloneMonitor {
         let mkfs = MonitorMkfs(
             monmap: try initialMap(), keyring: ByteBuffer(string: MonitorKeyring.generate()))
-        try MonitorFolder.mkfs(mkfs, in: folder, engine: engine)
-        return try open(folder, on: loop, synced: synced, log: log)
+        try MonitorDataDirectory.mkfs(mkfs, in: directory, engine: engine)
+        return try open(directory, on: loop, synced: synced, log: log)
     }
 
     /// Starts the monitor of an existing store.
     public static func open(
-        _ folder: String, on loop: any EventLoop, synced: Bool = true, log: any DaemonLog = QuietLog(),
+        _ directory: String, on loop: any EventLoop, synced: Bool = true, log: any DaemonLog = QuietLog(),
         options: MonitorOptions = MonitorOptions()
     ) throws -> StandaloneMonitor {
-        let store = try MonitorDirectory(path: folder).open()
+        let store = try MonitorDirectory(path: directory).open()
         return try loop.submit {
             let environment = DaemonEnvironment(
-                loop: loop, store: store, dataFolder: folder, log: log, synced: synced)
+                loop: loop, store: store, dataDirectory: directory, log: log, synced: synced)
             let monmap = try MonMap.stored(in: store)
             let name = monmap.ranks.first ?? "a"
             let monitor = Monitor(

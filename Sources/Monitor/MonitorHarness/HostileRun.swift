@@ -77,7 +77,8 @@ package struct HostileRun {
         if let failure = environment.failure { throw Fault(description: "the monitor ended: \(failure)") }
         let report = try StoreChecker.check(environment.memory)
         if let finding = report.findings.first(where: { $0.severity != .info }) {
-            throw Fault(description: "its store has \(report.verdict): \(finding.place): \(finding.sentence)")
+            throw Fault(
+                description: "its store has \(report.verdict): \(finding.location): \(finding.sentence)")
         }
         monitor.shutDown()
         let next = SteppedEnvironment(environment.memory)

@@ -6,7 +6,7 @@
 struct BatchExtent {
     enum End: Equatable {
         /// All operations are present, and the batch has this many bytes.
-        case whole(Int)
+        case complete(Int)
         /// The data ends inside an operation. The batch has at least `needs` bytes, and exactly that many if
         /// `isLast`.
         case cutOff(needs: Int, isLast: Bool)
@@ -46,7 +46,7 @@ struct BatchExtent {
         let isNote =
             reader.remaining > 0
             && BatchOperation(type: reader.position.pointee).map { $0.entry == nil } ?? false
-        if isComplete, !isNote { end = .whole(covered) }
+        if isComplete, !isNote { end = .complete(covered) }
     }
 
     /// Skips an operation's bytes.
@@ -75,7 +75,7 @@ struct BatchExtent {
         extent.covered = max(0, covered - count)
         extent.end =
             switch end {
-            case .whole(let size): size < count ? .unknown : .whole(size - count)
+            case .complete(let size): size < count ? .unknown : .complete(size - count)
             case .cutOff(let needs, let isLast): .cutOff(needs: needs - count, isLast: isLast)
             case .unknown: .unknown
             }

@@ -21,10 +21,10 @@ final class BlockCursor {
     /// It is 0 for other tables.
     private var commonSequence: UInt64 = 0
 
-    /// Creates a cursor that stores its current entry at `place`, which must outlive the cursor.
-    init(place: UnsafeMutablePointer<CurrentEntry>) {
+    /// Creates a cursor that stores its current entry in `storage`, which must outlive the cursor.
+    init(storage: UnsafeMutablePointer<CurrentEntry>) {
         base = UnsafePointer(keyBuffer.base)
-        entry = place
+        entry = storage
     }
 
     private var isValid: Bool { entry.pointee.isValid }
@@ -39,12 +39,13 @@ final class BlockCursor {
         self.blockOffset = blockOffset
         self.commonSequence = commonSequence << 8
         do {
-            let form = try BlockForm(block)
+            let form = try BlockLayout(block)
             base = block.baseAddress ?? base
             restartCount = form.restartCount
             entriesEnd = form.entriesEnd
-        } catch let damage as BlockForm.Damage {
-            throw DatabaseReaderError(damage.kind, file: file, offset: blockOffset, reason: damage.reason)
+        } catch let malformed as BlockLayout.Malformed {
+            throw DatabaseReaderError(
+                malformed.kind, file: file, offset: blockOffset, reason: malformed.reason)
         }
         nextEntry = entriesEnd
     }
@@ -78,7 +79,7 @@ final class BlockCursor {
             header.shared <= keyCount, header.shared + header.unshared >= 8
         else {
             entry.pointee.isValid = false
-            throw damage("malformed entry at \(nextEntry) bytes into the block")
+            throw corruption("malformed entry at \(nextEntry) bytes into the block")
         }
         keyCount = header.shared + header.unshared
         if keyCount > keyBuffer.capacity {
@@ -98,7 +99,7 @@ final class BlockCursor {
     private func restartOffset(_ index: Int) throws -> Int {
         let offset = Int(loadFixed32(base + (entriesEnd + index * 4)))
         guard offset <= entriesEnd, offset < entriesEnd || entriesEnd == 0 else {
-            throw damage("restart \(index) points outside of the block's entries")
+            throw corruption("restart \(index) points outside of the block's entries")
         }
         return offset
     }
@@ -107,13 +108,13 @@ final class BlockCursor {
         let entry = base + (try restartOffset(index))
         guard let header = EntryHeader(entry, end: base + entriesEnd), header.shared == 0,
             header.unshared >= 8
-        else { throw damage("restart \(index) points to a malformed entry") }
+        else { throw corruption("restart \(index) points to a malformed entry") }
         var key = InternalKeyView(encoded: header.rest, count: header.unshared)
         key.trailer |= commonSequence
         return key
     }
 
-    private func damage(_ reason: String) -> DatabaseReaderError {
+    private func corruption(_ reason: String) -> DatabaseReaderError {
         DatabaseReaderError(.corruption, file: file, offset: blockOffset, reason: reason)
     }
 }

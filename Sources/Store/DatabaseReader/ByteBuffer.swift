@@ -1,4 +1,5 @@
 import Glibc
+import SystemSupport
 
 /// Uninitialised memory that grows on demand and is reused, so that a scan allocates nothing per entry.
 /// Running out of memory throws instead of trapping, because the sizes come from files.
@@ -20,7 +21,7 @@ final class ByteBuffer {
         let wanted = max(count, min(capacity &* 2, count &+ (64 << 20)), 64)
         guard let memory = malloc(wanted) else {
             throw DatabaseReaderError(
-                .unreadable, file: file, reason: "no memory for \(wanted) bytes", systemError: ENOMEM)
+                .unreadable, file: file, reason: "cannot allocate \(wanted) bytes", systemError: .noMemory)
         }
         if used > 0 { memcpy(memory, base, used) }
         release()

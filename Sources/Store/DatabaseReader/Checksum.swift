@@ -64,9 +64,9 @@ struct BlockChecksum: Sendable {
                     ^ (UInt32(start[count - 1]) &* 0x6b90_83d9)
             }
         guard context != 0 else { return plain }
-        let place = UInt64(truncatingIfNeeded: offset)
-        let low = UInt32(truncatingIfNeeded: place)
-        let high = UInt32(truncatingIfNeeded: place >> 32)
+        let position = UInt64(truncatingIfNeeded: offset)
+        let low = UInt32(truncatingIfNeeded: position)
+        let high = UInt32(truncatingIfNeeded: position >> 32)
         return plain &+ (context ^ (low &+ high))
     }
 }

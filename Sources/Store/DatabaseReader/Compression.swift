@@ -22,7 +22,7 @@ enum Compression {
 
     /// Describes an unsupported type for error messages.
     static func name(of type: UInt8) -> String {
-        type == 6 ? "the compression Xpress, which only Windows has" : "unknown compression \(type)"
+        type == 6 ? "Xpress compression, which exists only on Windows" : "unknown compression \(type)"
     }
 
     /// The largest expansion ratio of a valid block. Snappy's densest element yields 64 bytes from 3, LZ4
@@ -71,7 +71,7 @@ final class BlockScratch {
         }
         try buffer.reserve(size, keeping: 0, for: file)
         let input = UnsafeBufferPointer(start: reader.position, count: reader.remaining)
-        guard try run(compression, input, room: size, dictionary ?? []) == size else {
+        guard try run(compression, input, space: size, dictionary ?? []) == size else {
             throw Problem(reason: "malformed \(compression) block")
         }
         return UnsafeBufferPointer(start: buffer.base, count: size)
@@ -105,50 +105,50 @@ final class BlockScratch {
     private func unpackWithoutSize(
         _ block: UnsafeBufferPointer<UInt8>, _ compression: Compression, _ dictionary: [UInt8], file: String
     ) throws -> UnsafeBufferPointer<UInt8> {
-        var room = block.count * 5 + 4096
-        while room <= Self.largestBlock {
-            try buffer.reserve(room, keeping: 0, for: file)
-            if let size = try run(compression, block, room: room, dictionary) {
+        var space = block.count * 5 + 4096
+        while space <= Self.largestBlock {
+            try buffer.reserve(space, keeping: 0, for: file)
+            if let size = try run(compression, block, space: space, dictionary) {
                 return UnsafeBufferPointer(start: buffer.base, count: size)
             }
-            room *= 4
+            space *= 4
         }
         throw Problem(reason: "\(compression) block with more than \(Self.largestBlock) bytes of contents")
     }
 
-    /// Returns the decompressed size, or nil if `room` is too small. A corrupt block can also appear to need
+    /// Returns the decompressed size, or nil if `space` is too small. A corrupt block can also appear to need
     /// more space.
     private func run(
-        _ compression: Compression, _ input: UnsafeBufferPointer<UInt8>, room: Int, _ dictionary: [UInt8]
+        _ compression: Compression, _ input: UnsafeBufferPointer<UInt8>, space: Int, _ dictionary: [UInt8]
     ) throws -> Int? {
         let count: Int?
         switch compression {
-        case .snappy: count = runSnappy(input, room)
-        case .lz4: count = runLZ4(input, room, dictionary)
-        case .zstandard: count = runZstandard(input, room, dictionary)
-        case .zlib: return try inflate(input, room, dictionary)
-        case .bzip2: return try runBZip2(input, room)
+        case .snappy: count = runSnappy(input, space)
+        case .lz4: count = runLZ4(input, space, dictionary)
+        case .zstandard: count = runZstandard(input, space, dictionary)
+        case .zlib: return try inflate(input, space, dictionary)
+        case .bzip2: return try runBZip2(input, space)
         }
         guard let count else { throw Problem(reason: "malformed \(compression) block") }
         return count
     }
 
-    private func runSnappy(_ input: UnsafeBufferPointer<UInt8>, _ room: Int) -> Int? {
-        var count = room
+    private func runSnappy(_ input: UnsafeBufferPointer<UInt8>, _ space: Int) -> Int? {
+        var count = space
         let status = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: room) {
+            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) {
                 snappy_uncompress(input.baseAddress, input.count, $0, &count)
             }
         }
         return status == SNAPPY_OK ? count : nil
     }
 
-    private func runLZ4(_ input: UnsafeBufferPointer<UInt8>, _ room: Int, _ dictionary: [UInt8]) -> Int? {
+    private func runLZ4(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8]) -> Int? {
         let count = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: room) { output in
+            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) { output in
                 dictionary.withUnsafeBytes {
                     LZ4_decompress_safe_usingDict(
-                        input.baseAddress, output, Int32(input.count), Int32(room),
+                        input.baseAddress, output, Int32(input.count), Int32(space),
                         $0.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(clamping: $0.count))
                 }
             }
@@ -156,21 +156,22 @@ final class BlockScratch {
         return count >= 0 ? Int(count) : nil
     }
 
-    private func runZstandard(_ input: UnsafeBufferPointer<UInt8>, _ room: Int, _ dictionary: [UInt8]) -> Int?
+    private func runZstandard(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8])
+        -> Int?
     {
         let context = zstandard ?? ZSTD_createDCtx()
         zstandard = context
         let count = dictionary.withUnsafeBytes {
             ZSTD_decompress_usingDict(
-                context, buffer.base, room, input.baseAddress, input.count, $0.baseAddress, $0.count)
+                context, buffer.base, space, input.baseAddress, input.count, $0.baseAddress, $0.count)
         }
         return ZSTD_isError(count) == 0 ? count : nil
     }
 
-    private func runBZip2(_ input: UnsafeBufferPointer<UInt8>, _ room: Int) throws -> Int? {
-        var count = UInt32(room)
+    private func runBZip2(_ input: UnsafeBufferPointer<UInt8>, _ space: Int) throws -> Int? {
+        var count = UInt32(space)
         let status = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: room) {
+            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) {
                 BZ2_bzBuffToBuffDecompress(
                     $0, &count, UnsafeMutablePointer(mutating: input.baseAddress), UInt32(input.count), 0, 0)
             }
@@ -181,12 +182,12 @@ final class BlockScratch {
     }
 
     /// RocksDB stores a raw deflate stream, with a window of 2^14 bytes.
-    private func inflate(_ input: UnsafeBufferPointer<UInt8>, _ room: Int, _ dictionary: [UInt8]) throws
+    private func inflate(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8]) throws
         -> Int?
     {
         var stream = z_stream()
         guard inflateInit2_(&stream, -14, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK else {
-            throw Problem(reason: "no memory for a zlib block")
+            throw Problem(reason: "cannot allocate memory for a zlib block")
         }
         defer { inflateEnd(&stream) }
         if !dictionary.isEmpty {
@@ -195,9 +196,9 @@ final class BlockScratch {
         stream.next_in = UnsafeMutablePointer(mutating: input.baseAddress)
         stream.avail_in = UInt32(input.count)
         stream.next_out = buffer.base
-        stream.avail_out = UInt32(room)
+        stream.avail_out = UInt32(space)
         let status = CZlib.inflate(&stream, Z_FINISH)
-        if status == Z_STREAM_END { return room - Int(stream.avail_out) }
+        if status == Z_STREAM_END { return space - Int(stream.avail_out) }
         guard status == Z_BUF_ERROR || status == Z_OK, stream.avail_out == 0 else {
             throw Problem(reason: "malformed zlib block")
         }
@@ -217,7 +218,7 @@ final class RecordUnpacker {
         guard let start = type.baseAddress, type.count >= 4 else {
             throw DatabaseReaderError(
                 .corruption, file: file, offset: offset,
-                reason: "malformed record about the log's compression")
+                reason: "malformed log compression record")
         }
         let number = loadFixed32(start)
         guard let compression = UInt8(exactly: number).flatMap(Compression.init), compression == .zstandard
@@ -226,7 +227,8 @@ final class RecordUnpacker {
                 .unsupported, file: file, offset: offset, reason: "log with unknown compression \(number)")
         }
         guard let context = ZSTD_createDCtx() else {
-            throw DatabaseReaderError(.unreadable, file: file, reason: "no memory for decompression")
+            throw DatabaseReaderError(
+                .unreadable, file: file, reason: "cannot allocate memory for decompression")
         }
         self.context = context
     }

@@ -1,5 +1,3 @@
-import Glibc
-
 /// Walks a snapshot in ascending order of keys; deleted and overwritten entries are hidden.
 ///
 /// A new cursor is not positioned: call `seekToFirst` or `seek` first. After a method throws, the cursor is
@@ -112,7 +110,7 @@ public final class DatabaseCursor {
         guard hasPassed else { return false }
         let order = compareBytes(
             key.userKey, key.userCount, UnsafePointer(passed.base), passedCount)
-        guard order >= 0 else { throw damage("keys out of order") }
+        guard order >= 0 else { throw corruption("keys out of order") }
         return order == 0
     }
 
@@ -125,7 +123,7 @@ public final class DatabaseCursor {
         hasPassed = true
     }
 
-    private func damage(_ reason: String) -> DatabaseReaderError {
+    private func corruption(_ reason: String) -> DatabaseReaderError {
         let location = merged.location
         return DatabaseReaderError(
             .corruption, file: location.file, offset: location.offset, reason: reason)

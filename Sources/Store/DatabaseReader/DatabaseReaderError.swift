@@ -1,8 +1,8 @@
-import Glibc
+import SystemSupport
 
 /// An error in reading a database directory, with its file and offset.
 public struct DatabaseReaderError: Error, CustomStringConvertible, Sendable {
-    /// The classes of failure a caller may want to tell apart.
+    /// The classes of failure a caller may want to distinguish.
     public enum Kind: Sendable {
         /// The path is absent, is not a directory, or holds no `CURRENT` file.
         case notADatabase
@@ -26,10 +26,10 @@ public struct DatabaseReaderError: Error, CustomStringConvertible, Sendable {
     public let offset: Int?
     /// The expected contents, or the system's message.
     public let reason: String
-    /// The system's `errno`; 0 if the failure has another cause.
-    let systemError: Int32
+    /// The system's `errno`; nil if the failure has another cause.
+    let systemError: Errno?
 
-    init(_ kind: Kind, file: String, offset: Int? = nil, reason: String, systemError: Int32 = 0) {
+    init(_ kind: Kind, file: String, offset: Int? = nil, reason: String, systemError: Errno? = nil) {
         self.kind = kind
         self.file = file
         self.offset = offset
@@ -44,5 +44,7 @@ public struct DatabaseReaderError: Error, CustomStringConvertible, Sendable {
     }
 
     /// Whether the process, or the system, may open no more files.
-    var isOutOfDescriptors: Bool { systemError == EMFILE || systemError == ENFILE }
+    var isOutOfDescriptors: Bool {
+        systemError == .tooManyOpenFiles || systemError == .tooManyOpenFilesInSystem
+    }
 }

@@ -58,9 +58,9 @@ public final class DatabaseSnapshot: Sendable {
 
     /// `maximumTables` stands in for the process's limit of open files.
     init(path: String, verifyChecksums: Bool, maximumTables: Int?, isLocked: Bool = false) throws {
-        let folder = try Folder(path: path)
-        let opener = StoreOpener(folder, maximumTables: maximumTables, isLocked: isLocked)
-        let (store, logContents) = try Self.read(opener, folder)
+        let directory = try OpenDirectory(path: path)
+        let opener = StoreOpener(directory, maximumTables: maximumTables, isLocked: isLocked)
+        let (store, logContents) = try Self.read(opener, directory)
         memTable = logContents.table
         logs = logContents.files
         zeroFilledTails = logContents.zeroFilledTails
@@ -70,8 +70,8 @@ public final class DatabaseSnapshot: Sendable {
         nextFileNumber = store.version.nextFileNumber
         oldestLogNumber = store.version.logNumber
         manifest = store.manifest
-        files = try folder.names().sorted().compactMap { name in
-            try folder.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }
+        files = try directory.names().sorted().compactMap { name in
+            try directory.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }
         }
         cache = TableCache(verifyChecksums: verifyChecksums)
         engine =
@@ -81,34 +81,34 @@ public final class DatabaseSnapshot: Sendable {
             logged: memTable.deletedRanges, tables: engine == .rocksDB ? Array(tables.joined()) : [],
             lastSequence: lastSequence, verifyChecksums: verifyChecksums)
         if engine == .rocksDB, logs.isEmpty {
-            try OptionsFile.requireLogs(in: folder, names: files.map(\.name))
+            try OptionsFile.requireLogs(in: directory, names: files.map(\.name))
         }
     }
 
     /// Opens the files and reads the logs. RocksDB can rename an obsolete log and overwrite it meanwhile, in
     /// which case everything is read again.
     private static func read(
-        _ opener: StoreOpener, _ folder: Folder
+        _ opener: StoreOpener, _ directory: OpenDirectory
     ) throws -> (StoreFiles, LogContents) {
         var suspect: String?
         for _ in 0..<mostTries {
             let store = try opener.open()
-            let result = Result { try LogContents(store.logs, in: folder) }
-            let isOverwritten = try store.logs.contains { try folder.hasRenamed($0.file, from: $0.name) }
+            let result = Result { try LogContents(store.logs, in: directory) }
+            let isOverwritten = try store.logs.contains { try directory.hasRenamed($0.file, from: $0.name) }
             if isOverwritten { continue }
             let logs = try result.get()
-            guard let table = try ForgottenTables.first(beside: store, logs, in: folder) else {
-                try logs.requireStart(after: store.version.lastSequence, in: folder)
+            guard let table = try ForgottenTables.first(beside: store, logs, in: directory) else {
+                try logs.requireStart(after: store.version.lastSequence, in: directory)
                 return (store, logs)
             }
             // A writer may have just created the table, in which case the next attempt finds it in the
             // MANIFEST.
-            if table == suspect { throw ForgottenTables.failure(table, store, in: folder) }
+            if table == suspect { throw ForgottenTables.failure(table, store, in: directory) }
             suspect = table
         }
         throw DatabaseReaderError(
-            .changing, file: folder.displayName,
-            reason: "a writer took the logs for new ones during each of \(mostTries) tries to read them")
+            .changing, file: directory.displayName,
+            reason: "a writer recycled the logs during each of \(mostTries) attempts to read them")
     }
 
     /// Returns an unpositioned cursor. Any number of cursors may be in use at a time.
@@ -137,8 +137,8 @@ public final class DatabaseSnapshot: Sendable {
     }
 
     /// About how many bytes on disk the keys from `from` up to and not including `to` take, to the
-    /// accuracy of a block. Only tables count, as for LevelDB's GetApproximateSizes. A table that
-    /// cannot be read counts nothing.
+    /// accuracy of a block. Only tables count, as for LevelDB's GetApproximateSizes. An unreadable table counts
+    /// as empty.
     public func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
         let start = approximateOffset(of: from)
         let end = approximateOffset(of: to)

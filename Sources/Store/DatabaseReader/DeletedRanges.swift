@@ -74,17 +74,17 @@ extension TableFile {
         var ranges: [DeletedRange] = []
         var bytes = 0
         try MetaBlockReader(file: file, decoder: layout.decoder).withContents(of: block) { contents in
-            let place = CurrentEntry.makePlace()
-            defer { place.deallocate() }
-            let cursor = BlockCursor(place: place)
+            let storage = CurrentEntry.makeStorage()
+            defer { storage.deallocate() }
+            let cursor = BlockCursor(storage: storage)
             try cursor.attach(
                 contents, file: file.displayName, blockOffset: block.offset,
                 commonSequence: layout.commonSequence)
             try cursor.seekToFirst()
-            while place.pointee.isValid {
+            while storage.pointee.isValid {
                 var range = DeletedRange(
-                    start: Array(place.pointee.key.userBytes), end: Array(place.pointee.value),
-                    sequence: place.pointee.key.trailer >> 8)
+                    start: Array(storage.pointee.key.userBytes), end: Array(storage.pointee.value),
+                    sequence: storage.pointee.key.trailer >> 8)
                 if range.start.lexicographicallyPrecedes(meta.smallest.userKey) {
                     range.start = meta.smallest.userKey
                 }

@@ -1,4 +1,5 @@
 import Glibc
+import SystemSupport
 
 /// Linux's `O_NOATIME`, which Swift's Glibc module does not export. The value is that of every
 /// architecture Swift runs on (asm-generic/fcntl.h).
@@ -7,11 +8,11 @@ private let openWithoutAccessTime: Int32 = 0o1000000
 /// Opens a file for reading without updating its access time. Another owner's file refuses that with EPERM,
 /// and is then opened normally. `O_NONBLOCK` keeps an unexpected FIFO from blocking. Returns -1 with `errno`
 /// set on failure.
-private func openForReading(_ name: String, in folder: Int32, flags: Int32 = 0) -> Int32 {
+private func openForReading(_ name: String, in directory: Int32, flags: Int32 = 0) -> Int32 {
     let plain = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK | flags
     var mode = plain | openWithoutAccessTime
     while true {
-        let descriptor = openat(folder, name, mode)
+        let descriptor = openat(directory, name, mode)
         if descriptor >= 0 { return descriptor }
         if errno == EPERM, mode != plain {
             mode = plain
@@ -21,29 +22,20 @@ private func openForReading(_ name: String, in folder: Int32, flags: Int32 = 0) 
     }
 }
 
-private func systemFailure(_ code: Int32, file: String, doing action: String) -> DatabaseReaderError {
-    DatabaseReaderError(
-        .unreadable, file: file, reason: "\(action): \(String(cString: strerror(code)))",
-        systemError: code)
+private func systemFailure(_ code: Errno, file: String, doing action: String) -> DatabaseReaderError {
+    DatabaseReaderError(.unreadable, file: file, reason: "\(action): \(code)", systemError: code)
 }
 
 /// A file's identity and size, which distinguish it from other files and from its own earlier states.
-struct FileStatus: Equatable, Sendable {
-    let device: UInt64
-    let inode: UInt64
-    /// In bytes.
+struct FileState: Equatable, Sendable {
+    let identity: FileStatus.Identity
+    /// The size in bytes.
     let size: Int
 
-    fileprivate init(_ status: stat) {
-        device = UInt64(status.st_dev)
-        inode = UInt64(status.st_ino)
-        size = max(0, Int(status.st_size))
-    }
+    fileprivate init(_ status: FileStatus) { (identity, size) = (status.identity, status.size) }
 
-    /// Whether both statuses belong to the same file, regardless of size.
-    func isSameFile(as other: FileStatus) -> Bool {
-        device == other.device && inode == other.inode
-    }
+    /// Whether both states belong to the same file, regardless of size.
+    func isSameFile(as other: FileState) -> Bool { identity == other.identity }
 }
 
 /// Returns the first `limit` bytes of a small file, without updating its access time; nil if the file is
@@ -58,7 +50,9 @@ package func contentsIfReadable(of path: String, limit: Int = 4096) -> [UInt8]? 
 }
 
 /// Returns the names of all files in a directory, in no particular order.
-package func namesOfFiles(in folder: String) throws -> [String] { try Folder(path: folder).names() }
+package func namesOfFiles(in directory: String) throws -> [String] {
+    try OpenDirectory(path: directory).names()
+}
 
 /// A regular file held open for positioned reads. It stays readable when its name is removed.
 final class ReadOnlyFile: Sendable {
@@ -66,38 +60,39 @@ final class ReadOnlyFile: Sendable {
     /// "directory/name", for error messages.
     let displayName: String
     /// The file's status when it was opened.
-    let status: FileStatus
+    let status: FileState
 
     fileprivate init(descriptor: Int32, displayName: String) throws {
-        var status = stat()
-        guard fstat(descriptor, &status) == 0 else {
-            let code = errno
+        let status: FileStatus
+        do {
+            status = try FileStatus(of: descriptor, named: displayName)
+        } catch {
             close(descriptor)
-            throw systemFailure(code, file: displayName, doing: "cannot stat")
+            throw systemFailure(error.code, file: displayName, doing: "cannot stat")
         }
-        guard status.st_mode & S_IFMT == S_IFREG else {
+        guard status.isRegularFile else {
             close(descriptor)
             throw DatabaseReaderError(.unreadable, file: displayName, reason: "not a regular file")
         }
         self.descriptor = descriptor
         self.displayName = displayName
-        self.status = FileStatus(status)
+        self.status = FileState(status)
     }
 
     deinit { close(descriptor) }
 
     /// The file's size in bytes now.
-    func currentSize() throws -> Int { FileStatus(try currentStatus()).size }
+    func currentSize() throws -> Int { try currentStatus().size }
 
     /// Whether the file is still linked in some directory, that is, not deleted.
-    func hasName() throws -> Bool { try currentStatus().st_nlink > 0 }
+    func hasName() throws -> Bool { try currentStatus().linkCount > 0 }
 
-    private func currentStatus() throws -> stat {
-        var status = stat()
-        guard fstat(descriptor, &status) == 0 else {
-            throw systemFailure(errno, file: displayName, doing: "cannot stat")
+    private func currentStatus() throws -> FileStatus {
+        do {
+            return try FileStatus(of: descriptor, named: displayName)
+        } catch {
+            throw systemFailure(error.code, file: displayName, doing: "cannot stat")
         }
-        return status
     }
 
     /// Reads exactly `count` bytes at `offset`; a file that ends before them is corrupt.
@@ -112,14 +107,14 @@ final class ReadOnlyFile: Sendable {
                     .corruption, file: displayName, offset: offset + done,
                     reason: "the file ends here, \(count - done) bytes early")
             } else if errno != EINTR {
-                throw systemFailure(errno, file: displayName, doing: "cannot read at byte \(offset)")
+                throw systemFailure(.last, file: displayName, doing: "cannot read at byte \(offset)")
             }
         }
     }
 }
 
 /// A store's directory, held open so that all names are resolved in the same directory even if it is renamed.
-final class Folder: Sendable {
+final class OpenDirectory: Sendable {
     private let descriptor: Int32
     /// The directory's last path component, for error messages.
     let displayName: String
@@ -129,13 +124,13 @@ final class Folder: Sendable {
         displayName = parts.last.map(String.init) ?? path
         descriptor = openForReading(path, in: AT_FDCWD, flags: O_DIRECTORY)
         guard descriptor >= 0 else {
-            let code = errno
-            guard code == ENOENT || code == ENOTDIR else {
+            let code = Errno.last
+            guard code == .noSuchFileOrDirectory || code == .notDirectory else {
                 throw systemFailure(code, file: path, doing: "cannot open the directory")
             }
             throw DatabaseReaderError(
                 .notADatabase, file: path,
-                reason: code == ENOENT ? "no such directory" : "not a directory", systemError: code)
+                reason: code == .notDirectory ? "not a directory" : "no such directory", systemError: code)
         }
     }
 
@@ -148,19 +143,19 @@ final class Folder: Sendable {
         let opened = openForReading(name, in: descriptor)
         guard opened >= 0 else {
             if errno == ENOENT { return nil }
-            throw systemFailure(errno, file: displayName(of: name), doing: "cannot open")
+            throw systemFailure(.last, file: displayName(of: name), doing: "cannot open")
         }
         return try ReadOnlyFile(descriptor: opened, displayName: displayName(of: name))
     }
 
     /// The named file's status without opening it; nil if there is none.
-    func status(of name: String) throws -> FileStatus? {
-        var status = stat()
-        guard fstatat(descriptor, name, &status, 0) == 0 else {
-            if errno == ENOENT { return nil }
-            throw systemFailure(errno, file: displayName(of: name), doing: "cannot stat")
+    func status(of name: String) throws -> FileState? {
+        do {
+            return FileState(try FileStatus(of: name, in: descriptor))
+        } catch {
+            if error.code == .noSuchFileOrDirectory { return nil }
+            throw systemFailure(error.code, file: displayName(of: name), doing: "cannot stat")
         }
-        return FileStatus(status)
     }
 
     /// Whether a file that was opened as `name` has since been renamed, as opposed to deleted.
@@ -173,23 +168,11 @@ final class Folder: Sendable {
     func names() throws -> [String] {
         // Use a separate descriptor, because the read position belongs to the open file description.
         let own = openForReading(".", in: descriptor, flags: O_DIRECTORY)
-        guard own >= 0 else { throw systemFailure(errno, file: displayName, doing: "cannot list") }
-        guard let listing = fdopendir(own) else {
-            let code = errno
-            close(own)
-            throw systemFailure(code, file: displayName, doing: "cannot list")
+        guard own >= 0 else { throw systemFailure(.last, file: displayName, doing: "cannot list") }
+        do {
+            return try FileSystem.names(consuming: own, named: displayName)
+        } catch {
+            throw systemFailure(error.code, file: displayName, doing: "cannot list")
         }
-        defer { closedir(listing) }
-        var names: [String] = []
-        errno = 0
-        while let entry = readdir(listing) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                String(cString: UnsafeRawPointer($0).assumingMemoryBound(to: CChar.self))
-            }
-            if name != ".", name != ".." { names.append(name) }
-            errno = 0
-        }
-        guard errno == 0 else { throw systemFailure(errno, file: displayName, doing: "cannot list") }
-        return names
     }
 }

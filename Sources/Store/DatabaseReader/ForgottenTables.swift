@@ -3,34 +3,39 @@
 /// LevelDB or RocksDB would delete the tables.
 enum ForgottenTables {
     /// Returns the name of the first table that the MANIFEST lacks, or nil.
-    static func first(beside store: StoreFiles, _ logs: LogContents, in folder: Folder) throws -> String? {
+    static func first(beside store: StoreFiles, _ logs: LogContents, in directory: OpenDirectory) throws
+        -> String?
+    {
         // The contents of a new table stay in a log until the MANIFEST lists the table. If the logs continue
         // where the listed tables end, nothing is missing.
         let last = store.version.lastSequence
         if let next = logs.firstSequence, next <= last &+ 1 { return nil }
         let known = Set(store.tables.joined().map(\.name))
-        return try folder.names().sorted().first { name in
+        return try directory.names().sorted().first { name in
             // Obsolete tables may still exist, but they contain no newer sequence numbers.
             guard let number = FileNames.tableNumber(name), !known.contains(name) else { return false }
-            return newestSequence(of: name, number, in: folder) > last
+            return newestSequence(of: name, number, in: directory) > last
         }
     }
 
-    static func failure(_ table: String, _ store: StoreFiles, in folder: Folder) -> DatabaseReaderError {
+    static func failure(_ table: String, _ store: StoreFiles, in directory: OpenDirectory)
+        -> DatabaseReaderError
+    {
         DatabaseReaderError(
-            .corruption, file: folder.displayName(of: store.manifest.name),
+            .corruption, file: directory.displayName(of: store.manifest.name),
             reason:
                 "does not know \(table), which has newer changes: this is an old MANIFEST, or its end is gone"
         )
     }
 
     /// Returns the highest sequence number in a table, or 0 if no entry can be read.
-    static func newestSequence(of name: String, _ number: UInt64, in folder: Folder) -> UInt64 {
-        guard let size = try? folder.status(of: name)?.size,
+    static func newestSequence(of name: String, _ number: UInt64, in directory: OpenDirectory) -> UInt64 {
+        guard let size = try? directory.status(of: name)?.size,
             let table = try? SalvagedTable(
                 TableFile(
-                    TableMeta(number: number, size: size), level: 0, name: name, folder: folder, held: nil),
-                in: folder)
+                    TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
+                    held: nil),
+                in: directory)
         else { return 0 }
         var newest: UInt64 = 0
         let cursor = SalvagedTableCursor(table) { _ in }

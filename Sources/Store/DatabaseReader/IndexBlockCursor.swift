@@ -1,6 +1,6 @@
 /// The encoding of a table's index entries. RocksDB's newer encodings save space (table/format.h,
 /// `IndexValue`).
-struct IndexForm: Sendable {
+struct IndexEncoding: Sendable {
     /// Whether the index has two levels: a top block that points to index blocks, which point to the data.
     var isPartitioned = false
     /// Whether keys are internal keys, with a sequence number.
@@ -17,7 +17,7 @@ final class IndexBlockCursor {
     /// Holds the key of the current entry.
     private let keyBuffer = ByteBuffer()
     private var keyCount = 0
-    private var form = IndexForm()
+    private var form = IndexEncoding()
     private var base: UnsafePointer<UInt8>
     private var file = ""
     private var blockOffset = 0
@@ -34,7 +34,7 @@ final class IndexBlockCursor {
 
     /// Switches to another block and leaves the cursor invalid. The block's bytes must not move while in use.
     func attach(
-        _ block: UnsafeBufferPointer<UInt8>, _ form: IndexForm, file: String, blockOffset: Int, limit: Int
+        _ block: UnsafeBufferPointer<UInt8>, _ form: IndexEncoding, file: String, blockOffset: Int, limit: Int
     ) throws {
         handle = nil
         self.form = form
@@ -42,12 +42,13 @@ final class IndexBlockCursor {
         self.blockOffset = blockOffset
         self.limit = limit
         do {
-            let blockForm = try BlockForm(block)
+            let blockLayout = try BlockLayout(block)
             base = block.baseAddress ?? base
-            entriesEnd = blockForm.entriesEnd
-            restartCount = blockForm.restartCount
-        } catch let damage as BlockForm.Damage {
-            throw DatabaseReaderError(damage.kind, file: file, offset: blockOffset, reason: damage.reason)
+            entriesEnd = blockLayout.entriesEnd
+            restartCount = blockLayout.restartCount
+        } catch let malformed as BlockLayout.Malformed {
+            throw DatabaseReaderError(
+                malformed.kind, file: file, offset: blockOffset, reason: malformed.reason)
         }
         nextEntry = entriesEnd
     }
@@ -71,7 +72,7 @@ final class IndexBlockCursor {
             let middle = low + (high - low + 1) / 2
             let header = try self.header(at: try restartOffset(middle))
             guard header.shared == 0, let order = compare(header.rest, header.unshared, target) else {
-                throw damage("restart \(middle) points to a malformed entry")
+                throw corruption("restart \(middle) points to a malformed entry")
             }
             if order < 0 { low = middle } else { high = middle - 1 }
         }
@@ -79,7 +80,7 @@ final class IndexBlockCursor {
         try restart()
         while handle != nil {
             guard let order = compare(UnsafePointer(keyBuffer.base), keyCount, target) else {
-                throw damage("index entry with a malformed key")
+                throw corruption("index entry with a malformed key")
             }
             if order >= 0 { return }
             try next()
@@ -99,7 +100,7 @@ final class IndexBlockCursor {
         guard nextEntry < entriesEnd else { return }
         let header = try self.header(at: nextEntry)
         guard header.shared <= keyCount else {
-            throw damage("malformed entry at \(nextEntry) bytes into the block")
+            throw corruption("malformed entry at \(nextEntry) bytes into the block")
         }
         keyCount = header.shared + header.unshared
         try keyBuffer.reserve(keyCount, keeping: header.shared, for: file)
@@ -111,13 +112,13 @@ final class IndexBlockCursor {
         } else {
             handle = BlockHandle(&reader, limit: limit)
         }
-        guard handle != nil else { throw damage("index entry with a block handle outside of the table") }
+        guard handle != nil else { throw corruption("index entry with a block handle outside of the table") }
         guard form.hasShortHandles else {
             nextEntry = value + header.valueCount - base
             return
         }
         if form.hasFirstKeys, reader.lengthPrefixed() == nil {
-            throw damage("index entry with a malformed first key")
+            throw corruption("index entry with a malformed first key")
         }
         nextEntry = reader.position - base
     }
@@ -137,7 +138,7 @@ final class IndexBlockCursor {
             form.hasShortHandles
             ? EntryHeader(withoutValueCount: base + offset, end: base + entriesEnd)
             : EntryHeader(base + offset, end: base + entriesEnd)
-        guard let header else { throw damage("malformed entry at \(offset) bytes into the block") }
+        guard let header else { throw corruption("malformed entry at \(offset) bytes into the block") }
         return header
     }
 
@@ -150,12 +151,12 @@ final class IndexBlockCursor {
     private func restartOffset(_ index: Int) throws -> Int {
         let offset = Int(loadFixed32(base + (entriesEnd + index * 4)))
         guard offset < entriesEnd || (offset == 0 && entriesEnd == 0) else {
-            throw damage("restart \(index) points outside of the block's entries")
+            throw corruption("restart \(index) points outside of the block's entries")
         }
         return offset
     }
 
-    private func damage(_ reason: String) -> DatabaseReaderError {
+    private func corruption(_ reason: String) -> DatabaseReaderError {
         DatabaseReaderError(.corruption, file: file, offset: blockOffset, reason: reason)
     }
 }

@@ -5,24 +5,24 @@ struct CurrentEntry {
     var value = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
 
     /// Allocates storage for an entry, initially invalid.
-    static func makePlace() -> UnsafeMutablePointer<CurrentEntry> {
-        let place = UnsafeMutablePointer<CurrentEntry>.allocate(capacity: 1)
+    static func makeStorage() -> UnsafeMutablePointer<CurrentEntry> {
+        let storage = UnsafeMutablePointer<CurrentEntry>.allocate(capacity: 1)
         // An empty key still needs a non-nil address, so it borrows the allocation's own.
-        let somewhere = UnsafeRawPointer(place).assumingMemoryBound(to: UInt8.self)
+        let somewhere = UnsafeRawPointer(storage).assumingMemoryBound(to: UInt8.self)
         let key = InternalKeyView(userKey: somewhere, userCount: 0, trailer: 0)
-        place.initialize(to: CurrentEntry(key: key))
-        return place
+        storage.initialize(to: CurrentEntry(key: key))
+        return storage
     }
 }
 
 /// Walks entries in the order of internal keys. The current entry is at a fixed address, not in properties:
-/// the merge reads it several times in each step, and a pointer spares it the counting of references.
+/// the merge reads it several times in each step, and a pointer avoids reference counting.
 class InternalCursor {
     final let entry: UnsafeMutablePointer<CurrentEntry>
 
-    /// Takes ownership of storage from `CurrentEntry.makePlace`.
-    init(place: UnsafeMutablePointer<CurrentEntry>) {
-        entry = place
+    /// Takes ownership of storage from `CurrentEntry.makeStorage`.
+    init(storage: UnsafeMutablePointer<CurrentEntry>) {
+        entry = storage
     }
 
     deinit { entry.deallocate() }

@@ -13,10 +13,10 @@ enum EntryKind {
     static func name(of kind: UInt8) -> String {
         switch kind {
         case merge: "a merge operand, which only the program that wrote it can apply"
-        case 0x11: "a value in a blob file, which is not read here"
-        case 0x14: "a deletion with a timestamp, which is not read here"
-        case 0x16: "an entity of several columns, which is not read here"
-        case 0x18: "a value with a time, which is not read here"
+        case 0x11: "a value in a blob file, which is not supported"
+        case 0x14: "a deletion with a timestamp, which is not supported"
+        case 0x16: "a wide-column entity, which is not supported"
+        case 0x18: "a value with a write time, which is not supported"
         default: "an entry of unknown kind \(kind)"
         }
     }

@@ -25,14 +25,14 @@ struct LogContents {
     /// Reads the logs, newest first. A log is final once a newer one exists, so this order cannot miss a
     /// change that precedes one found in the newest log.
     /// - Parameter logs: the logs in ascending order of number.
-    init(_ logs: [StoreFiles.Log], in folder: Folder) throws {
+    init(_ logs: [StoreFiles.Log], in directory: OpenDirectory) throws {
         var total = 0
         var following: Part?
         for log in logs.reversed() {
             let size = try log.file.currentSize()
             guard size <= Self.largestLogs - total else {
                 throw DatabaseReaderError(
-                    .unsupported, file: folder.displayName,
+                    .unsupported, file: directory.displayName,
                     reason: "logs of more than \(Self.largestLogs) bytes")
             }
             total += size
@@ -51,10 +51,10 @@ struct LogContents {
 
     /// The logs must continue where the tables end. Otherwise a log was deleted or emptied.
     /// - Parameter flushed: the last sequence number that the MANIFEST knows.
-    func requireStart(after flushed: UInt64, in folder: Folder) throws {
+    func requireStart(after flushed: UInt64, in directory: OpenDirectory) throws {
         guard let firstSequence, firstSequence > flushed &+ 1 else { return }
         throw DatabaseReaderError(
-            .corruption, file: folder.displayName,
+            .corruption, file: directory.displayName,
             reason: "\(firstSequence - flushed - 1) changes are missing before the oldest write-ahead log")
     }
 
@@ -77,7 +77,7 @@ struct LogContents {
         throw DatabaseReaderError(
             .corruption, file: part.name, offset: part.cutOff ?? part.size,
             reason:
-                "the log is cut off here, and \(following?.name ?? "the next one") goes on with later changes: "
+                "the log is truncated here, and \(following?.name ?? "the next one") continues with later changes: "
                 + "\(next - last - 1) between them are missing")
     }
 }

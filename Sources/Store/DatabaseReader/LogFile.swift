@@ -93,11 +93,13 @@ final class LogFile {
                 return try endRecycled(at: position, because: "record of type 0")
             }
             if let zerosStart {
-                throw damage(zerosStart, "zeros where a record must be")
+                throw corruption(zerosStart, "zeros where a record is expected")
             }
-            if let reason = piece.problem(room: Self.blockSize - offset, available: count - offset) {
+            if let reason = piece.problem(space: Self.blockSize - offset, available: count - offset) {
                 guard isRecycled || piece.isOf(number, available: count - offset) else {
-                    guard piece.isData, piece.size <= count - offset else { throw damage(position, reason) }
+                    guard piece.isData, piece.size <= count - offset else {
+                        throw corruption(position, reason)
+                    }
                     let zeros = Self.lastLostSector(before: position + piece.size)
                     return try endTorn(at: position, zerosFrom: zeros, otherwise: reason)
                 }
@@ -127,17 +129,18 @@ final class LogFile {
     private func requireLast(
         _ start: UnsafePointer<UInt8>, _ piece: LogPiece, available: Int, at position: Int
     ) throws {
-        guard piece.kind != nil else { throw damage(position, "record of unknown type \(piece.type)") }
+        guard piece.kind != nil else { throw corruption(position, "record of unknown type \(piece.type)") }
         guard available > LogPiece.headerSize else { return }
-        guard try pieces.mended(at: start, available: available, isOfLog: number != nil) == nil else {
-            throw damage(position, "record whose length or type is damaged")
+        guard try pieces.repaired(at: start, available: available, isOfLog: number != nil) == nil else {
+            throw corruption(position, "record whose length or type is corrupt")
         }
         if number != nil, unpacker == nil {
-            let room = Self.blockSize - position % Self.blockSize
-            switch try pieces.overrun(of: piece, available: available, room: room) {
+            let space = Self.blockSize - position % Self.blockSize
+            switch try pieces.overrun(of: piece, available: available, space: space) {
             case .isCutOff: return
             case .isFalse:
-                throw damage(position, "record of \(piece.payload.count) bytes, whose changes end before")
+                throw corruption(
+                    position, "record of \(piece.payload.count) bytes, but its batch ends earlier")
             case .isUnknown: break
             }
         }
@@ -146,9 +149,10 @@ final class LogFile {
             let rest = available - offset
             guard next.isData, next.size <= rest, !next.payload.isEmpty,
                 !next.isNumbered || next.isOf(number, available: rest),
-                next.problem(room: rest, available: rest) == nil
+                next.problem(space: rest, available: rest) == nil
             else { continue }
-            throw damage(position, "record of \(piece.payload.count) bytes, and another one begins within it")
+            throw corruption(
+                position, "record of \(piece.payload.count) bytes, and another one begins within it")
         }
     }
 
@@ -161,11 +165,11 @@ final class LogFile {
     /// Ends a write-ahead log at a piece that was written only in part: the disk has the file's new size, but zeros
     /// from a sector within the piece to the end of the file. Returns false.
     private func endTorn(at start: Int, zerosFrom sector: Int, otherwise reason: String) throws -> Bool {
-        guard number != nil, sector > start else { throw damage(start, reason) }
+        guard number != nil, sector > start else { throw corruption(start, reason) }
         for position in stride(from: sector, to: limit, by: Self.blockSize) {
             let count = min(Self.blockSize, limit - position)
             let bytes = UnsafeBufferPointer(start: try window.bytes(at: position, count: count), count: count)
-            guard bytes.allSatisfy({ $0 == 0 }) else { throw damage(start, reason) }
+            guard bytes.allSatisfy({ $0 == 0 }) else { throw corruption(start, reason) }
         }
         (cutOff, isZeroFilled) = (recordStart ?? start, true)
         return false
@@ -173,7 +177,7 @@ final class LogFile {
 
     private func requireZeros(_ start: UnsafePointer<UInt8>, count: Int, at position: Int) throws {
         for index in 0..<count where start[index] != 0 {
-            throw damage(position, "record of type 0")
+            throw corruption(position, "record of type 0")
         }
         if zerosStart == nil { zerosStart = position }
     }
@@ -186,10 +190,10 @@ final class LogFile {
             let count = min(Self.blockSize, limit - blockStart)
             let piece = LogPiece(try window.bytes(at: blockStart, count: count), isOfLog: true)
             if piece.isOf(number, available: count),
-                piece.problem(room: Self.blockSize, available: count) == nil,
+                piece.problem(space: Self.blockSize, available: count) == nil,
                 piece.size <= count
             {
-                throw damage(position, reason + ", and the log goes on at byte \(blockStart)")
+                throw corruption(position, reason + ", but the log continues at byte \(blockStart)")
             }
             blockStart += count
         }
@@ -203,7 +207,7 @@ final class LogFile {
         case .full, .first:
             // Old writers left an empty FIRST piece at the end of a block and restarted the record after it.
             if let recordStart, pieces.count > 0 {
-                throw damage(recordStart, "record without an end")
+                throw corruption(recordStart, "record without an end")
             }
             recordStart = nil
             pieces.clear()
@@ -212,24 +216,24 @@ final class LogFile {
             try pieces.append(piece.payload)
         case .middle, .last:
             guard let start = recordStart else {
-                throw damage(position, "piece of a record without its beginning")
+                throw corruption(position, "record fragment without a first fragment")
             }
             try pieces.append(piece.payload)
             if piece.kind == .last {
                 recordStart = nil
-                let whole = pieces.bytes
+                let assembled = pieces.bytes
                 pieces.clear()
-                try hand(whole, at: start, to: body)
+                try hand(assembled, at: start, to: body)
             }
         case .compression:
             unpacker = try RecordUnpacker(piece.payload, file: file.displayName, offset: position)
         case .timestamps:
             throw DatabaseReaderError(
                 .unsupported, file: file.displayName, offset: position,
-                reason: "keys with timestamps, which are not read here")
+                reason: "keys with timestamps, which are not supported")
         case .ignorable: break
         case nil:
-            throw damage(position, "record of unknown type \(piece.type)")
+            throw corruption(position, "record of unknown type \(piece.type)")
         }
     }
 
@@ -241,7 +245,7 @@ final class LogFile {
         try body(unpacker.unpack(record, file: file.displayName, offset: position), position)
     }
 
-    private func damage(_ position: Int, _ reason: String) -> DatabaseReaderError {
+    private func corruption(_ position: Int, _ reason: String) -> DatabaseReaderError {
         DatabaseReaderError(.corruption, file: file.displayName, offset: position, reason: reason)
     }
 }

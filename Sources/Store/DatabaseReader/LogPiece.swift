@@ -73,8 +73,8 @@ struct LogPiece {
     }
 
     /// Whether the piece is complete and its checksum matches.
-    func isWhole(available: Int) -> Bool {
-        kind != nil && size <= available && problem(room: available, available: available) == nil
+    func isIntact(available: Int) -> Bool {
+        kind != nil && size <= available && problem(space: available, available: available) == nil
     }
 
     /// All available bytes after the header, regardless of the stored length.
@@ -83,9 +83,9 @@ struct LogPiece {
     }
 
     /// Explains why the piece is invalid; nil if it is valid, or merely truncated after `available` bytes.
-    /// `room` is the space left in its block.
-    func problem(room: Int, available: Int) -> String? {
-        guard size <= room else { return "record of \(length) bytes runs over its block's end" }
+    /// `space` is the space left in its block.
+    func problem(space: Int, available: Int) -> String? {
+        guard size <= space else { return "record of \(length) bytes extends past the end of its block" }
         guard size <= available else { return nil }
         let stored = Checksum.unmask(loadFixed32(start))
         let computed = Checksum.crc32c(type, start + 7, size - 7)

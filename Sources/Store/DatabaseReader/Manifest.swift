@@ -47,8 +47,8 @@ final class ManifestReader {
         try log.forEachRecord { record, offset in
             do {
                 try take(VersionEdit(decoding: record))
-            } catch let damage as VersionEdit.Damage {
-                throw failure(damage.kind, damage.reason, at: offset)
+            } catch let malformed as VersionEdit.Malformed {
+                throw failure(malformed.kind, malformed.reason, at: offset)
             }
         }
         consumed = log.consumed
@@ -58,7 +58,8 @@ final class ManifestReader {
     private func take(_ edit: VersionEdit) throws {
         guard let remaining = edit.remainingInGroup else {
             guard group.isEmpty else {
-                throw VersionEdit.Damage(kind: .corruption, reason: "group of version edits without an end")
+                throw VersionEdit.Malformed(
+                    kind: .corruption, reason: "group of version edits without an end")
             }
             return try apply(edit)
         }
@@ -80,9 +81,9 @@ final class ManifestReader {
             return
         }
         if let name = edit.comparator, name != Self.comparator {
-            throw VersionEdit.Damage(
+            throw VersionEdit.Malformed(
                 kind: .unsupported,
-                reason: "comparator \"\(name)\", this reader knows only \(Self.comparator)")
+                reason: "comparator \"\(name)\", but only \(Self.comparator) is supported")
         }
         logNumber = edit.logNumber ?? logNumber
         // Deletions come first: an edit that moves or rewrites a table names it in both lists.
@@ -94,13 +95,13 @@ final class ManifestReader {
     }
 
     private func version() throws -> StoreVersion {
-        guard let nextFileNumber else { throw failure(.corruption, "no next file number in it") }
-        guard let logNumber else { throw failure(.corruption, "no log number in it") }
-        guard let lastSequence else { throw failure(.corruption, "no last sequence in it") }
+        guard let nextFileNumber else { throw failure(.corruption, "the next file number is missing") }
+        guard let logNumber else { throw failure(.corruption, "the log number is missing") }
+        guard let lastSequence else { throw failure(.corruption, "the last sequence number is missing") }
         guard columnFamilies.isEmpty else {
             let names = columnFamilies.values.sorted().prefix(10).joined(separator: ", ")
             throw failure(
-                .unsupported, "further column families (\(names)), which are not read here")
+                .unsupported, "additional column families (\(names)), which are not supported")
         }
         return StoreVersion(
             levels: try tables.indices.map(sorted), isOfRocksDB: isOfRocksDB,

@@ -18,7 +18,7 @@ final class MemTable: @unchecked Sendable {
     /// The newest sequence number of any batch, 0 if there is none.
     private(set) var lastSequence: UInt64 = 0
 
-    /// Makes room for `count` more bytes of keys and values.
+    /// Reserves capacity for `count` more bytes of keys and values.
     func reserve(_ count: Int, for file: String) throws {
         try arena.reserve(used + count, keeping: used, for: file)
     }
@@ -91,7 +91,7 @@ final class MemTableCursor: InternalCursor {
 
     init(_ table: MemTable) {
         self.table = table
-        super.init(place: CurrentEntry.makePlace())
+        super.init(storage: CurrentEntry.makeStorage())
     }
 
     override var location: (file: String, offset: Int?) { ("logs", nil) }

@@ -29,20 +29,21 @@ struct MetaBlockReader {
         let stored = ByteBuffer()
         try read(block, into: stored)
         let contents = UnsafeBufferPointer(start: UnsafePointer(stored.base), count: block.size)
-        var place: Int?
+        var valueOffset: Int?
         try? forEachEntry(in: contents, at: block.offset) { name, value in
             if name == changed, value.count == 8, let start = value.baseAddress {
-                place = start - UnsafePointer(stored.base)
+                valueOffset = start - UnsafePointer(stored.base)
             }
         }
-        guard let place else { return try forEachEntry(in: block, body) }
-        let value = loadFixed64(UnsafePointer(stored.base + place))
+        guard let valueOffset else { return try forEachEntry(in: block, body) }
+        let value = loadFixed64(UnsafePointer(stored.base + valueOffset))
         do {
             _ = try decoder.decode(UnsafePointer(stored.base), block, scratch: BlockScratch())
         } catch {
-            (stored.base + place).update(repeating: 0, count: 8)
+            (stored.base + valueOffset).update(repeating: 0, count: 8)
             _ = try decoder.decode(UnsafePointer(stored.base), block, scratch: BlockScratch())
-            UnsafeMutableRawPointer(stored.base + place).storeBytes(of: value.littleEndian, as: UInt64.self)
+            UnsafeMutableRawPointer(stored.base + valueOffset).storeBytes(
+                of: value.littleEndian, as: UInt64.self)
         }
         try forEachEntry(in: contents, at: block.offset, body)
     }
@@ -57,12 +58,12 @@ struct MetaBlockReader {
         in contents: UnsafeBufferPointer<UInt8>, at offset: Int,
         _ body: (String, UnsafeBufferPointer<UInt8>) throws -> Void
     ) throws {
-        func damage(_ reason: String) -> DatabaseReaderError {
+        func corruption(_ reason: String) -> DatabaseReaderError {
             DatabaseReaderError(.corruption, file: file.displayName, offset: offset, reason: reason)
         }
-        let form: BlockForm
-        do { form = try BlockForm(contents) } catch let error as BlockForm.Damage {
-            throw damage(error.reason)
+        let form: BlockLayout
+        do { form = try BlockLayout(contents) } catch let error as BlockLayout.Malformed {
+            throw corruption(error.reason)
         }
         guard var entry = contents.baseAddress else { return }
         let end = entry + form.entriesEnd
@@ -71,7 +72,7 @@ struct MetaBlockReader {
             guard let header = EntryHeader(entry, end: end), header.shared <= name.count,
                 header.shared + header.unshared <= Self.longestName
             else {
-                throw damage("malformed entry in a block about the table")
+                throw corruption("malformed entry in a meta block")
             }
             name.removeSubrange(header.shared...)
             name += UnsafeBufferPointer(start: header.rest, count: header.unshared)

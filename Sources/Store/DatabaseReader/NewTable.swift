@@ -48,7 +48,7 @@ extension VersionEdit {
         let smallest = try Self.key(from: &reader)
         let largest = try Self.key(from: &reader)
         guard let bytes = Int(exactly: size) else {
-            throw Damage(kind: .corruption, reason: "table \(number) of \(size) bytes")
+            throw Malformed(kind: .corruption, reason: "table \(number) of \(size) bytes")
         }
         var largestSequence: UInt64?
         if tag != Tag.newFile {
@@ -73,20 +73,21 @@ extension VersionEdit {
             switch tag {
             case Field.oldestLogNumber:
                 guard bytes.count == 8, let start = bytes.baseAddress else {
-                    throw Damage(kind: .corruption, reason: "version edit with a malformed oldest log number")
+                    throw Malformed(
+                        kind: .corruption, reason: "version edit with a malformed oldest log number")
                 }
                 oldestLogNumber = loadFixed64(start)
             case Field.oldestBlobFile:
-                throw Damage(
+                throw Malformed(
                     kind: .unsupported,
-                    reason: "table \(number) with values in blob files, which are not read here")
+                    reason: "table \(number) with values in blob files, which are not supported")
             case Field.path:
                 try Self.requireFirstPath(UInt32(bytes.first ?? 0), number)
             case _ where tag & Field.essential != 0:
-                throw Damage(
+                throw Malformed(
                     kind: .unsupported,
                     reason:
-                        "table \(number) with field \(tag), which a newer RocksDB wrote for readers that know it"
+                        "table \(number) with field \(tag), which is from a newer RocksDB and cannot be ignored"
                 )
             default: break
             }
@@ -95,7 +96,7 @@ extension VersionEdit {
 
     private static func requireFirstPath(_ path: UInt32, _ number: UInt64) throws {
         guard path == 0 else {
-            throw Damage(
+            throw Malformed(
                 kind: .unsupported,
                 reason: "table \(number) is in another directory (db_paths), which is not supported")
         }

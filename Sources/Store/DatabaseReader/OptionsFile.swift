@@ -5,10 +5,10 @@ enum OptionsFile {
 
     /// Throws if the logs are kept in another directory. The newest changes would otherwise be missing
     /// without any sign.
-    static func requireLogs(in folder: Folder, names: [String]) throws {
+    static func requireLogs(in directory: OpenDirectory, names: [String]) throws {
         // Numbers have leading zeros, so the last name is the newest file's.
         guard let name = names.filter({ $0.hasPrefix(prefix) }).max(),
-            let file = try folder.openIfPresent(name)
+            let file = try directory.openIfPresent(name)
         else { return }
         let buffer = ByteBuffer()
         let count = min(file.status.size, largest)
@@ -21,7 +21,7 @@ enum OptionsFile {
         // Older versions record the store's own directory here. The store may have moved since, so only the
         // last path component is compared.
         guard let path = logs?.dropFirst("wal_dir=".count), !path.isEmpty,
-            path.split(separator: "/").last.map(String.init) != folder.displayName
+            path.split(separator: "/").last.map(String.init) != directory.displayName
         else { return }
         throw DatabaseReaderError(
             .unsupported, file: file.displayName,

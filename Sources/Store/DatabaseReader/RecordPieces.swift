@@ -34,12 +34,12 @@ struct RecordPieces {
 
     /// Recovers the piece at `start` if its checksum proves that only its length or only its type is corrupt.
     /// - Parameter available: bytes from the piece's beginning to the end of its block, or of the file.
-    mutating func mended(
+    mutating func repaired(
         at start: UnsafePointer<UInt8>, available: Int, isOfLog: Bool
     ) throws -> LogPiece? {
         for type in 1...(isOfLog ? 8 : 4) as ClosedRange<UInt8> where type != start[6] {
             let piece = LogPiece(start, isOfLog: isOfLog, type: type)
-            if piece.isWhole(available: available) { return piece }
+            if piece.isIntact(available: available) { return piece }
         }
         let piece = LogPiece(start, isOfLog: isOfLog)
         let length: Int
@@ -52,8 +52,8 @@ struct RecordPieces {
             length = extent.covered
         case .compression, .timestamps, .ignorable, nil: return nil
         }
-        let mended = LogPiece(start, isOfLog: isOfLog, length: length)
-        return mended.isWhole(available: available) ? mended : nil
+        let repaired = LogPiece(start, isOfLog: isOfLog, length: length)
+        return repaired.isIntact(available: available) ? repaired : nil
     }
 
     /// The verdict on a piece that runs past the end of the file, based on the structure of its write batch.
@@ -66,16 +66,16 @@ struct RecordPieces {
     }
 
     /// Classifies a piece that runs past the end of the file.
-    /// - Parameter room: bytes from the piece's beginning to the end of a full block.
-    mutating func overrun(of piece: LogPiece, available: Int, room: Int) throws -> Overrun {
+    /// - Parameter space: bytes from the piece's beginning to the end of a full block.
+    mutating func overrun(of piece: LogPiece, available: Int, space: Int) throws -> Overrun {
         let length = piece.payload.count
         switch (try extent(of: piece, available: available).end, piece.kind) {
-        case (.whole, _): return .isFalse
+        case (.complete, _): return .isFalse
         case (.cutOff(let needs, let isLast), .full), (.cutOff(let needs, let isLast), .last):
             return (isLast ? needs == length : needs <= length) ? .isCutOff : .isUnknown
         // FIRST and MIDDLE pieces fill their block, and the record continues in the next one.
         case (.cutOff(let needs, let isLast), .first), (.cutOff(let needs, let isLast), .middle):
-            return piece.size == room && (needs > length || !isLast) ? .isCutOff : .isUnknown
+            return piece.size == space && (needs > length || !isLast) ? .isCutOff : .isUnknown
         default: return .isUnknown
         }
     }

@@ -27,17 +27,17 @@ struct StoreFiles {
 final class StoreOpener {
     /// Opening fails only after both this many attempts and the timeout, because a busy machine may let the
     /// writer run during every attempt.
-    private static let tries = 50
-    private static let patience = Duration.seconds(30)
+    private static let minimumAttempts = 50
+    private static let timeout = Duration.seconds(30)
     private static let longestPause: UInt32 = 20_000
 
-    private let folder: Folder
+    private let directory: OpenDirectory
     private let tableOpener: TableOpener
     private var manifestReader: ManifestReader?
 
-    init(_ folder: Folder, maximumTables: Int?, isLocked: Bool) {
-        self.folder = folder
-        tableOpener = TableOpener(folder: folder, limit: maximumTables, isLocked: isLocked)
+    init(_ directory: OpenDirectory, maximumTables: Int?, isLocked: Bool) {
+        self.directory = directory
+        tableOpener = TableOpener(directory: directory, limit: maximumTables, isLocked: isLocked)
     }
 
     /// Opens the files, and retries as long as a writer interferes. An error is reported only if the store
@@ -45,19 +45,19 @@ final class StoreOpener {
     func open() throws -> StoreFiles {
         let began = ContinuousClock.now
         var attempt: UInt32 = 0
-        while attempt < Self.tries || ContinuousClock.now - began < Self.patience {
+        while attempt < Self.minimumAttempts || ContinuousClock.now - began < Self.timeout {
             attempt += 1
-            let before = try StoreState(of: folder)
+            let before = try StoreState(of: directory)
             let result = Result { try openFiles(before) }
-            if try StoreState(of: folder) == before {
+            if try StoreState(of: directory) == before {
                 if let files = try result.get() { return files }
             }
             if case .failure = result { manifestReader = nil }
             usleep(min(attempt * 1000, Self.longestPause))
         }
         throw DatabaseReaderError(
-            .changing, file: folder.displayName,
-            reason: "a writer changed the store during each of \(attempt) tries to read it")
+            .changing, file: directory.displayName,
+            reason: "a writer changed the store during each of \(attempt) attempts to read it")
     }
 
     /// Makes one attempt to open the files. Returns nil if the logs changed meanwhile.
@@ -67,7 +67,7 @@ final class StoreOpener {
         let names = try logNames(version)
         var logs: [StoreFiles.Log] = []
         for (number, name) in names {
-            guard let file = try folder.openIfPresent(name) else { return nil }
+            guard let file = try directory.openIfPresent(name) else { return nil }
             logs.append(StoreFiles.Log(number: number, name: name, file: file))
         }
         let tables = try tableOpener.open(version)
@@ -85,19 +85,19 @@ final class StoreOpener {
             if let known = manifestReader, known.file.status.isSameFile(as: status) {
                 return (known, status.size)
             }
-            if let file = try folder.openIfPresent(state.manifestName) {
+            if let file = try directory.openIfPresent(state.manifestName) {
                 let reader = ManifestReader(file)
                 manifestReader = reader
                 return (reader, status.size)
             }
         }
         throw DatabaseReaderError(
-            .missingFile, file: folder.displayName(of: state.manifestName),
+            .missingFile, file: directory.displayName(of: state.manifestName),
             reason: "no such file, but \(FileNames.current) names it")
     }
 
     private func logNames(_ version: StoreVersion) throws -> [(number: UInt64, name: String)] {
-        try folder.names().compactMap { name in
+        try directory.names().compactMap { name in
             guard let number = FileNames.logNumber(name), version.needsLog(number) else { return nil }
             return (number, name)
         }.sorted { ($0.number, $0.name) < ($1.number, $1.name) }

@@ -8,15 +8,15 @@ struct StoreState: Equatable {
 
     let manifestName: String
     /// The MANIFEST's status; nil if the file does not exist, or no longer does.
-    let manifest: FileStatus?
+    let manifest: FileState?
 
-    init(of folder: Folder) throws {
-        guard let file = try folder.openIfPresent(FileNames.current) else {
+    init(of directory: OpenDirectory) throws {
+        guard let file = try directory.openIfPresent(FileNames.current) else {
             throw DatabaseReaderError(
-                .notADatabase, file: folder.displayName, reason: "no \(FileNames.current) file in it")
+                .notADatabase, file: directory.displayName, reason: "no \(FileNames.current) file in it")
         }
         manifestName = try Self.readName(file)
-        manifest = try folder.status(of: manifestName)
+        manifest = try directory.status(of: manifestName)
     }
 
     /// CURRENT holds the MANIFEST's name and a newline.
@@ -25,20 +25,20 @@ struct StoreState: Equatable {
         guard size < encryptedHeader || size > encryptedHeader + longestCurrent else {
             throw DatabaseReaderError(
                 .unsupported, file: file.displayName,
-                reason: "\(size) bytes long, as in a store that RocksDB encrypts, which is not read here")
+                reason: "\(size) bytes long, as in a store that RocksDB encrypts, which is not supported")
         }
-        guard size > 0, size <= longestCurrent else { throw damage(file, "\(size) bytes long") }
+        guard size > 0, size <= longestCurrent else { throw corruption(file, "\(size) bytes long") }
         let buffer = ByteBuffer()
         try buffer.reserve(size, keeping: 0, for: file.displayName)
         try file.read(into: buffer.base, count: size, at: 0)
         let bytes = UnsafeBufferPointer(start: buffer.base, count: size)
-        guard bytes.last == UInt8(ascii: "\n") else { throw damage(file, "does not end with a newline") }
+        guard bytes.last == UInt8(ascii: "\n") else { throw corruption(file, "does not end with a newline") }
         let name = String(decoding: bytes.dropLast(), as: UTF8.self)
-        guard FileNames.isManifest(name) else { throw damage(file, "does not name a MANIFEST") }
+        guard FileNames.isManifest(name) else { throw corruption(file, "does not name a MANIFEST") }
         return name
     }
 
-    private static func damage(_ file: ReadOnlyFile, _ reason: String) -> DatabaseReaderError {
+    private static func corruption(_ file: ReadOnlyFile, _ reason: String) -> DatabaseReaderError {
         DatabaseReaderError(.corruption, file: file.displayName, reason: reason)
     }
 }

@@ -1,24 +1,24 @@
-/// One live table of a snapshot, held open or, when descriptors do not suffice, known by name.
+/// One live table of a snapshot, held open or, if there are too few descriptors, opened on demand.
 final class TableFile: Sendable {
     let meta: TableMeta
     let level: Int
     let name: String
-    private let folder: Folder
+    private let directory: OpenDirectory
     private let held: ReadOnlyFile?
 
-    init(_ meta: TableMeta, level: Int, name: String, folder: Folder, held: ReadOnlyFile?) {
+    init(_ meta: TableMeta, level: Int, name: String, directory: OpenDirectory, held: ReadOnlyFile?) {
         self.meta = meta
         self.level = level
         self.name = name
-        self.folder = folder
+        self.directory = directory
         self.held = held
     }
 
     func open() throws -> ReadOnlyFile {
         if let held { return held }
-        guard let file = try folder.openIfPresent(name) else {
+        guard let file = try directory.openIfPresent(name) else {
             throw DatabaseReaderError(
-                .missingFile, file: folder.displayName(of: name),
+                .missingFile, file: directory.displayName(of: name),
                 reason: "the table is gone; a writer must have opened the store meanwhile")
         }
         return file

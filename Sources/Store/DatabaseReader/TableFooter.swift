@@ -30,32 +30,32 @@ struct TableFooter {
         try file.read(into: buffer.base, count: count, at: size - count)
         let end = UnsafePointer(buffer.base) + count
         let magic = loadFixed64(end - 8)
-        var place: UnsafePointer<UInt8>
+        var fields: UnsafePointer<UInt8>
         if magic == Self.magicOfLevelDB {
             start = size - Self.sizeOfLevelDB
             format = 0
             checksum = .ofLevelDB
-            place = end - Self.sizeOfLevelDB
+            fields = end - Self.sizeOfLevelDB
         } else if magic == Self.magicOfRocksDB, count == Self.sizeOfRocksDB {
             start = size - count
             format = loadFixed32(end - 12)
             guard format <= Self.newestFormat else {
                 throw failure(
                     .unsupported, start,
-                    "table of format \(format), the newest known here is \(Self.newestFormat)")
+                    "table of format \(format), but the newest supported format is \(Self.newestFormat)")
             }
             guard let kind = BlockChecksum.Kind(rawValue: buffer.base[0]) else {
                 throw failure(.unsupported, start, "table with checksums of unknown kind \(buffer.base[0])")
             }
-            place = UnsafePointer(buffer.base) + 1
+            fields = UnsafePointer(buffer.base) + 1
             if format >= 6 {
-                guard loadFixed32(place) == Self.extendedMagic else {
+                guard loadFixed32(fields) == Self.extendedMagic else {
                     throw failure(
                         .corruption, start, "footer of format \(format) without its second magic number")
                 }
-                checksum = BlockChecksum(kind: kind, context: loadFixed32(place + 8))
-                let metaindexSize = Int(loadFixed32(place + 12))
-                let stored = loadFixed32(place + 4)
+                checksum = BlockChecksum(kind: kind, context: loadFixed32(fields + 8))
+                let metaindexSize = Int(loadFixed32(fields + 12))
+                let stored = loadFixed32(fields + 4)
                 // The checksum field counts as zeros when the footer's checksum is computed.
                 for index in 5..<9 { buffer.base[index] = 0 }
                 guard
@@ -74,9 +74,9 @@ struct TableFooter {
             }
             checksum = BlockChecksum(kind: kind, context: 0)
         } else {
-            throw failure(.corruption, size - Self.sizeOfLevelDB, "no table: its magic number is wrong")
+            throw failure(.corruption, size - Self.sizeOfLevelDB, "not a table: bad magic number")
         }
-        var reader = ByteReader(place, count: 40)
+        var reader = ByteReader(fields, count: 40)
         guard let metaindex = BlockHandle(&reader, limit: start),
             let index = BlockHandle(&reader, limit: start)
         else { throw failure(.corruption, start, "footer with block handles outside of the table") }

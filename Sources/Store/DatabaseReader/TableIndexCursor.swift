@@ -15,10 +15,11 @@ final class TableIndexCursor {
     func attach(_ reader: TableReader) throws {
         self.reader = reader
         let layout = reader.layout
-        isPartitioned = layout.indexForm.isPartitioned
+        isPartitioned = layout.indexEncoding.isPartitioned
         part.detach()
         try top.attach(
-            reader.index, layout.indexForm, file: reader.file.displayName, blockOffset: layout.index.offset,
+            reader.index, layout.indexEncoding, file: reader.file.displayName,
+            blockOffset: layout.index.offset,
             limit: layout.limit)
     }
 
@@ -58,7 +59,7 @@ final class TableIndexCursor {
         try reader.file.read(into: stored.base, count: count, at: handle.offset)
         let block = try reader.decoder.decode(UnsafePointer(stored.base), handle, scratch: scratch)
         try part.attach(
-            block, reader.layout.indexForm, file: reader.file.displayName, blockOffset: handle.offset,
+            block, reader.layout.indexEncoding, file: reader.file.displayName, blockOffset: handle.offset,
             limit: reader.layout.limit)
         try move(part)
     }

@@ -11,7 +11,7 @@ struct TableLayout {
     let limit: Int
     let metaindex: BlockHandle
     let index: BlockHandle
-    var indexForm = IndexForm()
+    var indexEncoding = IndexEncoding()
     /// The global sequence number of all entries in an ingested table; 0 for other tables.
     var commonSequence: UInt64 = 0
     /// The block with ranges of deleted keys.
@@ -70,7 +70,7 @@ struct TableLayout {
     ) throws {
         var isForeign = false
         var sequence: UInt64 = 0
-        var form = IndexForm()
+        var form = IndexEncoding()
         var indexType: UInt32 = 0
         try parts.forEachProperty(in: block, changing: Property.foreignSequence) { name, value in
             guard let start = value.baseAddress else { return }
@@ -92,7 +92,7 @@ struct TableLayout {
         }
         form.isPartitioned = indexType == 2
         form.hasFirstKeys = indexType == 3
-        indexForm = form
+        indexEncoding = form
         guard isForeign else { return }
         commonSequence = sequence != 0 ? sequence : largestSequence ?? 0
         guard commonSequence <= maximumSequence else {

@@ -1,4 +1,4 @@
-extension Folder {
+extension OpenDirectory {
     /// Returns the name of a missing table, inferring its suffix from the other files in the directory.
     func displayName(ofMissingTable number: UInt64) -> String {
         let others = (try? names()) ?? []
@@ -9,16 +9,16 @@ extension Folder {
 
 /// Opens the live tables of a store.
 final class TableOpener {
-    private let folder: Folder
-    /// How many tables to hold open at most; nil for what the process is allowed.
+    private let directory: OpenDirectory
+    /// How many tables to hold open at most; nil to derive it from the descriptor limit.
     private let limit: Int?
     /// Whether this process holds the directory's lock and is not writing to the store.
     private let isLocked: Bool
     /// The tables that the last call opened. A writer never reuses a table's number.
     private var held: [UInt64: (name: String, file: ReadOnlyFile)] = [:]
 
-    init(folder: Folder, limit: Int?, isLocked: Bool) {
-        self.folder = folder
+    init(directory: OpenDirectory, limit: Int?, isLocked: Bool) {
+        self.directory = directory
         self.limit = limit
         self.isLocked = isLocked
     }
@@ -34,11 +34,11 @@ final class TableOpener {
                 // The rest of the process has more files open than the reserve allows for.
             }
         }
-        guard try isLocked || !StoreLock.isHeld(in: folder) else {
+        guard try isLocked || !StoreLock.isHeld(in: directory) else {
             throw DatabaseReaderError(
-                .unreadable, file: folder.displayName,
-                reason: "the store is in use, and reading it then takes \(count) open files at once, "
-                    + "more than this process may have: raise the limit (ulimit -n)")
+                .unreadable, file: directory.displayName,
+                reason: "the store is in use, so reading it needs \(count) open files at once, "
+                    + "which exceeds this process's limit: raise the limit (ulimit -n)")
         }
         return try openAll(version, holding: false)
     }
@@ -56,30 +56,30 @@ final class TableOpener {
     private func openTable(_ meta: TableMeta, level: Int, holding: Bool) throws -> TableFile {
         if let (name, file) = held[meta.number] {
             try check(file.status, meta, name)
-            return TableFile(meta, level: level, name: name, folder: folder, held: file)
+            return TableFile(meta, level: level, name: name, directory: directory, held: file)
         }
         let names = FileNames.table(meta.number)
         for name in names {
-            if holding, let file = try folder.openIfPresent(name) {
+            if holding, let file = try directory.openIfPresent(name) {
                 try check(file.status, meta, name)
                 held[meta.number] = (name, file)
-                return TableFile(meta, level: level, name: name, folder: folder, held: file)
+                return TableFile(meta, level: level, name: name, directory: directory, held: file)
             }
-            if !holding, let status = try folder.status(of: name) {
+            if !holding, let status = try directory.status(of: name) {
                 try check(status, meta, name)
-                return TableFile(meta, level: level, name: name, folder: folder, held: nil)
+                return TableFile(meta, level: level, name: name, directory: directory, held: nil)
             }
         }
         throw DatabaseReaderError(
-            .missingFile, file: folder.displayName(ofMissingTable: meta.number),
+            .missingFile, file: directory.displayName(ofMissingTable: meta.number),
             reason: "no such file, but the store's MANIFEST names it in level \(level)")
     }
 
     /// Checks a table's size. As in LevelDB, bytes beyond the size in the MANIFEST are ignored.
-    private func check(_ status: FileStatus, _ meta: TableMeta, _ name: String) throws {
+    private func check(_ status: FileState, _ meta: TableMeta, _ name: String) throws {
         guard status.size >= meta.size else {
             throw DatabaseReaderError(
-                .corruption, file: folder.displayName(of: name),
+                .corruption, file: directory.displayName(of: name),
                 reason: "table of \(status.size) bytes, \(meta.size) in the MANIFEST")
         }
     }

@@ -17,9 +17,9 @@ final class TableRunCursor: InternalCursor {
         self.tables = tables
         self.cache = cache
         window = ReadWindow(maximumReadahead: maximumReadahead)
-        let place = CurrentEntry.makePlace()
-        data = BlockCursor(place: place)
-        super.init(place: place)
+        let storage = CurrentEntry.makeStorage()
+        data = BlockCursor(storage: storage)
+        super.init(storage: storage)
     }
 
     override var location: (file: String, offset: Int?) {

@@ -32,7 +32,7 @@ struct VersionEdit {
     }
 
     /// The reason why a record cannot be decoded as a version edit.
-    struct Damage: Error {
+    struct Malformed: Error {
         let kind: DatabaseReaderError.Kind
         let reason: String
     }
@@ -56,7 +56,7 @@ struct VersionEdit {
     /// Whether the edit has a field that LevelDB does not write.
     private(set) var isOfRocksDB = false
 
-    /// Throws `Damage` unless the record is a complete, valid version edit.
+    /// Throws `Malformed` unless the record is a complete, valid version edit.
     init(decoding record: UnsafeBufferPointer<UInt8>) throws {
         guard let start = record.baseAddress, record.count > 0 else { return }
         var reader = ByteReader(start, count: record.count)
@@ -84,11 +84,11 @@ struct VersionEdit {
         case Tag.lastSequence:
             let sequence = try Self.require(reader.varint64(), "last sequence")
             guard sequence <= maximumSequence else {
-                throw Damage(kind: .corruption, reason: "last sequence \(sequence) is over 56 bits")
+                throw Malformed(kind: .corruption, reason: "last sequence \(sequence) is over 56 bits")
             }
             lastSequence = sequence
         case Tag.compactPointer:
-            // Says where the next compaction of a level begins: of no use to a reader.
+            // A compaction pointer, which a reader does not need.
             _ = try Self.level(from: &reader)
             _ = try Self.key(from: &reader)
         case Tag.deletedFile:
@@ -97,7 +97,7 @@ struct VersionEdit {
         case Tag.newFile:
             try decodeNewFile(tag, from: &reader)
         default:
-            throw Damage(kind: .corruption, reason: "version edit with unknown tag \(tag)")
+            throw Malformed(kind: .corruption, reason: "version edit with unknown tag \(tag)")
         }
     }
 
@@ -116,11 +116,11 @@ struct VersionEdit {
         case Tag.largestColumnFamily:
             _ = try Self.require(reader.varint32(), "largest column family")
         case Tag.inAtomicGroup:
-            remainingInGroup = try Self.require(reader.varint32(), "place in a group")
+            remainingInGroup = try Self.require(reader.varint32(), "position in an atomic group")
         case Tag.blobFile, Tag.blobFileGarbage, Tag.firstBlobFile, Tag.firstBlobFileGarbage:
-            throw Damage(
+            throw Malformed(
                 kind: .unsupported,
-                reason: "values in blob files (enable_blob_files), which are not read here")
+                reason: "values in blob files (enable_blob_files), which are not supported")
         case Tag.firstLogAddition:
             _ = try Self.require(reader.varint64(), "log's number")
             // Pairs of a tag and a size, and tag 1 as the end.
@@ -132,14 +132,14 @@ struct VersionEdit {
         case _ where tag & Tag.ignorable != 0:
             _ = try Self.require(reader.lengthPrefixed(), "field \(tag)")
         default:
-            throw Damage(kind: .corruption, reason: "version edit with unknown tag \(tag)")
+            throw Malformed(kind: .corruption, reason: "version edit with unknown tag \(tag)")
         }
     }
 
     static func level(from reader: inout ByteReader) throws -> Int {
         let level = try require(reader.varint32(), "level")
         guard level < UInt32(mostLevels) else {
-            throw Damage(kind: .corruption, reason: "level \(level), the highest is \(mostLevels - 1)")
+            throw Malformed(kind: .corruption, reason: "level \(level), the highest is \(mostLevels - 1)")
         }
         return Int(level)
     }
@@ -151,7 +151,7 @@ struct VersionEdit {
 
     static func require<Value>(_ value: Value?, _ what: String) throws -> Value {
         guard let value else {
-            throw Damage(kind: .corruption, reason: "version edit with a malformed \(what)")
+            throw Malformed(kind: .corruption, reason: "version edit with a malformed \(what)")
         }
         return value
     }

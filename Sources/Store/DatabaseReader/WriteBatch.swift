@@ -21,12 +21,12 @@ struct WriteBatchReplay {
 
     mutating func apply(_ record: UnsafeBufferPointer<UInt8>, at offset: Int) throws {
         guard let start = record.baseAddress, record.count >= Self.headerSize else {
-            throw damage(offset, "batch of \(record.count) bytes, shorter than its header")
+            throw corruption(offset, "batch of \(record.count) bytes, shorter than its header")
         }
         let first = loadFixed64(start)
         let count = UInt64(loadFixed32(start + 8))
         guard first <= maximumSequence, first + count <= maximumSequence else {
-            throw damage(offset, "batch with sequence number \(first), which is over 56 bits")
+            throw corruption(offset, "batch with sequence number \(first), which is over 56 bits")
         }
         var reader = ByteReader(
             start + Self.headerSize, count: record.count - Self.headerSize)
@@ -34,13 +34,13 @@ struct WriteBatchReplay {
         while let type = reader.byte() {
             let kind = try kind(type, at: offset)
             guard kind.entry == nil || found < count else {
-                throw damage(offset, "batch with more operations than its header says (\(count))")
+                throw corruption(offset, "batch with more operations than its header says (\(count))")
             }
             try applyOperation(kind, &reader, sequence: first + found, at: offset)
             if kind.entry != nil { found += 1 }
         }
         guard found == count else {
-            throw damage(offset, "batch with \(found) operations, its header says \(count)")
+            throw corruption(offset, "batch with \(found) operations, its header says \(count)")
         }
         guard count > 0 else { return }
         table.noteSequence(first + count - 1)
@@ -51,11 +51,11 @@ struct WriteBatchReplay {
     private func kind(_ type: UInt8, at offset: Int) throws -> BatchOperation {
         if let kind = BatchOperation(type: type) { return kind }
         guard BatchOperation.inTwoSteps.contains(type) else {
-            throw damage(offset, "batch with an operation of unknown kind")
+            throw corruption(offset, "batch with an operation of unknown kind")
         }
         throw DatabaseReaderError(
             .unsupported, file: file, offset: offset,
-            reason: "transaction in two steps (RocksDB's TransactionDB), which is not read here")
+            reason: "two-phase transaction (RocksDB's TransactionDB), which is not supported")
     }
 
     private func applyOperation(
@@ -64,21 +64,21 @@ struct WriteBatchReplay {
         var columnFamily: UInt32 = 0
         if kind.hasColumnFamily {
             guard let number = reader.varint32() else {
-                throw damage(offset, "batch with a malformed column family")
+                throw corruption(offset, "batch with a malformed column family")
             }
             columnFamily = number
         }
         var key = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
         if kind.hasKey {
             guard let bytes = reader.lengthPrefixed() else {
-                throw damage(offset, "batch with a malformed key")
+                throw corruption(offset, "batch with a malformed key")
             }
             key = bytes
         }
         var value = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
         if kind.hasValue {
             guard let bytes = reader.lengthPrefixed() else {
-                throw damage(offset, "batch with a malformed value")
+                throw corruption(offset, "batch with a malformed value")
             }
             value = bytes
         }
@@ -96,7 +96,7 @@ struct WriteBatchReplay {
         }
     }
 
-    private func damage(_ offset: Int, _ reason: String) -> DatabaseReaderError {
+    private func corruption(_ offset: Int, _ reason: String) -> DatabaseReaderError {
         DatabaseReaderError(.corruption, file: file, offset: offset, reason: reason)
     }
 }

@@ -26,31 +26,31 @@ public enum DatabaseRewrite {
     ///   fails.
     public static func run(path: String, blockSize: Int, compresses: Bool) throws -> Outcome {
         try run(
-            DurableFolder(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare)
+            DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare)
     }
 
     package static func run(
-        _ folder: DurableFolder, blockSize: Int, compresses: Bool, sparing: UInt64 = 0,
+        _ directory: DurableDirectory, blockSize: Int, compresses: Bool, sparing: UInt64 = 0,
         tableSize: Int = DatabaseWriter.usualTableSize
     ) throws -> Outcome {
-        guard let lock = try FolderLock.take(folder.path) else { return .locked }
+        guard let lock = try DatabaseLock.take(directory.path) else { return .locked }
         defer { extendLifetime(lock) }
-        let snapshot = try DatabaseSnapshot(lockedPath: folder.path)
-        removeLeftovers(of: snapshot, in: folder)
+        let snapshot = try DatabaseSnapshot(lockedPath: directory.path)
+        removeLeftovers(of: snapshot, in: directory)
         // The new store is no larger than the old one, apart from slightly different block packing. Without
         // compression it can be larger; the writes then fail with ENOSPC, which is handled below.
         let live = snapshot.tableFiles.reduce(0) { $0 + $1.size } + snapshot.logs.reduce(0) { $0 + $1.size }
-        guard try folder.freeSpace() >= live + live / 8 + sparing else { return .noSpace }
+        guard try directory.freeSpace() >= live + live / 8 + sparing else { return .noSpace }
         do {
             var writer = DatabaseWriter(
-                folder, firstNumber: try firstFreeNumber(snapshot, folder), blockSize: blockSize,
+                directory, firstNumber: try firstFreeNumber(snapshot, directory), blockSize: blockSize,
                 compresses: compresses, tableSize: tableSize)
             try fill(&writer, from: snapshot)
             try writer.finish(lastSequence: snapshot.lastSequence)
         } catch let error as LevelDBWriterError where error.isOutOfSpace {
             return .noSpace
         }
-        removeOldFiles(of: snapshot, in: folder)
+        removeOldFiles(of: snapshot, in: directory)
         return .done
     }
 
@@ -71,7 +71,7 @@ public enum DatabaseRewrite {
     }
 
     /// Returns a file number above those of all existing files, and not below LevelDB's next number.
-    private static func firstFreeNumber(_ snapshot: DatabaseSnapshot, _ folder: DurableFolder) throws
+    private static func firstFreeNumber(_ snapshot: DatabaseSnapshot, _ directory: DurableDirectory) throws
         -> UInt64
     {
         let numbers = snapshot.files.compactMap { FileNames.number(inNameOfOwn: $0.name) }
@@ -79,42 +79,42 @@ public enum DatabaseRewrite {
         // LevelDB counts from 1 and uses a few numbers per second at most, so no real store gets this far.
         guard highest < 1 << 62 else {
             throw LevelDBWriterError(
-                reason: "\(folder.path): a file number of \(highest) leaves none for new files")
+                reason: "\(directory.path): file number \(highest) is too large to allocate new files")
         }
         return highest + 1
     }
 
     /// Removes files that no MANIFEST refers to yet, left by an interrupted rewrite or a failed LevelDB. They
     /// would take up space that this rewrite needs.
-    private static func removeLeftovers(of snapshot: DatabaseSnapshot, in folder: DurableFolder) {
+    private static func removeLeftovers(of snapshot: DatabaseSnapshot, in directory: DurableDirectory) {
         let inUse = snapshot.namesInUse
         for file in snapshot.files where !inUse.contains(file.name) {
             guard let number = FileNames.number(inNameOfOwn: file.name) else { continue }
-            if number >= snapshot.nextFileNumber { folder.remove(file.name) }
+            if number >= snapshot.nextFileNumber { directory.remove(file.name) }
         }
     }
 
     /// Removes the old database's files. If this is interrupted, the next rewrite removes the rest, as does
     /// LevelDB when it opens the store.
-    private static func removeOldFiles(of snapshot: DatabaseSnapshot, in folder: DurableFolder) {
+    private static func removeOldFiles(of snapshot: DatabaseSnapshot, in directory: DurableDirectory) {
         for file in snapshot.files where FileNames.number(inNameOfOwn: file.name) != nil {
-            folder.remove(file.name)
+            directory.remove(file.name)
         }
     }
 
     /// Removes unreferenced files from a closed database. LevelDB does the same when it opens a database, but
     /// cannot open one on a full disk.
     public static func tidy(path: String) throws {
-        guard let lock = try FolderLock.take(path) else { return }
+        guard let lock = try DatabaseLock.take(path) else { return }
         defer { extendLifetime(lock) }
-        let folder = DurableFolder(path: path)
+        let directory = DurableDirectory(path: path)
         let snapshot = try DatabaseSnapshot(lockedPath: path)
         let inUse = snapshot.namesInUse
         for file in snapshot.files {
             guard let number = FileNames.number(inNameOfOwn: file.name) else { continue }
             // LevelDB creates a new log early in opening, and leaves it empty if opening then fails.
             let isEmptyLog = file.size == 0 && number >= snapshot.nextFileNumber
-            if isEmptyLog || !inUse.contains(file.name) { folder.remove(file.name) }
+            if isEmptyLog || !inUse.contains(file.name) { directory.remove(file.name) }
         }
     }
 }

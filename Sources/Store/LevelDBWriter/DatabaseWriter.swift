@@ -12,7 +12,7 @@ package struct DatabaseWriter {
     /// The size limit for a key and its value together. LevelDB stores lengths and block offsets in 32 bits.
     private static let largestEntry = 2 << 30
 
-    private let folder: DurableFolder
+    private let directory: DurableDirectory
     private let blockSize: Int
     private let tableSize: Int
     private let pipeline: TablePipeline
@@ -24,21 +24,21 @@ package struct DatabaseWriter {
 
     /// - Parameter firstNumber: a file number above those of all files in the directory.
     init(
-        _ folder: DurableFolder, firstNumber: UInt64, blockSize: Int, compresses: Bool,
+        _ directory: DurableDirectory, firstNumber: UInt64, blockSize: Int, compresses: Bool,
         tableSize: Int = DatabaseWriter.usualTableSize
     ) {
-        self.folder = folder
+        self.directory = directory
         self.blockSize = blockSize
         self.tableSize = tableSize
         self.firstNumber = firstNumber
         nextNumber = firstNumber
-        pipeline = TablePipeline(folder: folder, compresses: compresses)
+        pipeline = TablePipeline(directory: directory, compresses: compresses)
         table = Self.emptyTable(blockSize: blockSize, size: tableSize)
     }
 
     /// Creates a writer for a directory that contains no database files.
-    package init(new folder: DurableFolder, blockSize: Int, compresses: Bool) {
-        self.init(folder, firstNumber: 1, blockSize: blockSize, compresses: compresses)
+    package init(new directory: DurableDirectory, blockSize: Int, compresses: Bool) {
+        self.init(directory, firstNumber: 1, blockSize: blockSize, compresses: compresses)
     }
 
     private static func emptyTable(blockSize: Int, size: Int) -> TableContents {
@@ -54,11 +54,11 @@ package struct DatabaseWriter {
     ) throws {
         // LevelDB would silently fail to find keys that are out of order.
         guard isFirst || previousKey.withUnsafeBytes({ Self.precedes($0, key) }) else {
-            throw LevelDBWriterError(reason: "\(folder.path): the keys to write are not in order")
+            throw LevelDBWriterError(reason: "\(directory.path): the keys to write are not in order")
         }
         guard key.count <= Self.largestEntry, value.count <= Self.largestEntry - key.count else {
             throw LevelDBWriterError(
-                reason: "\(folder.path): a value of \(value.count) bytes is more than LevelDB can keep")
+                reason: "\(directory.path): a value of \(value.count) bytes exceeds LevelDB's size limit")
         }
         isFirst = false
         previousKey.replaceSubrange(0..., with: key)
@@ -108,16 +108,16 @@ package struct DatabaseWriter {
         }
         do {
             let current = Self.temporaryName(nextNumber - 1)
-            try folder.write(Self.current(naming: manifest), to: current)
-            try folder.rename(current, to: FileNames.current)
+            try directory.write(Self.current(naming: manifest), to: current)
+            try directory.rename(current, to: FileNames.current)
         } catch {
             // A failing device may have carried out the operation in spite of its error.
-            let now = contentsIfReadable(of: "\(folder.path)/\(FileNames.current)")
+            let now = contentsIfReadable(of: "\(directory.path)/\(FileNames.current)")
             if now != Self.current(naming: manifest) { abandon() }
             throw error
         }
         // If this fails, the new database is in effect, but a power failure may bring back the old one.
-        try folder.syncNames()
+        try directory.syncNames()
     }
 
     /// - Returns: the file's name.
@@ -128,9 +128,9 @@ package struct DatabaseWriter {
         let logNumber = takeNumber()
         let manifest = Manifest(
             logNumber: logNumber, nextFileNumber: nextNumber, lastSequence: lastSequence, tables: tables)
-        try folder.write(manifest.encode(), to: name)
+        try directory.write(manifest.encode(), to: name)
         // The tables and the MANIFEST must be durable before CURRENT points to them.
-        try folder.syncNames()
+        try directory.syncNames()
         return name
     }
 
@@ -138,9 +138,9 @@ package struct DatabaseWriter {
     package func abandon() {
         pipeline.abandon()
         for number in firstNumber..<nextNumber {
-            folder.remove(TablePipeline.name(of: number))
-            folder.remove(Self.manifestName(number))
-            folder.remove(Self.temporaryName(number))
+            directory.remove(TablePipeline.name(of: number))
+            directory.remove(Self.manifestName(number))
+            directory.remove(Self.temporaryName(number))
         }
     }
 

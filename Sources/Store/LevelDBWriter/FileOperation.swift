@@ -1,4 +1,4 @@
-/// A file operation that a `DurableFolder` is about to perform. These are the steps that can fail while a new
+/// A file operation that a `DurableDirectory` is about to perform. These are the steps that can fail while a new
 /// database is written.
 package enum FileOperation: Sendable {
     /// Makes an empty file.

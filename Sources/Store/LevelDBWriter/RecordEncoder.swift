@@ -19,8 +19,8 @@ enum RecordEncoder {
         var done = 0
         repeat {
             // Every fragment but the last fills its block, so there is always space for a header.
-            let room = blockSize - output.count % blockSize - headerSize
-            let count = min(room, record.count - done)
+            let space = blockSize - output.count % blockSize - headerSize
+            let count = min(space, record.count - done)
             let isLast = done + count == record.count
             let kind =
                 done == 0

@@ -12,15 +12,15 @@ final class TablePipeline: Sendable {
     /// than CPU cores are useful, because some of them wait for the disk.
     private static let depth = 4
 
-    private let folder: DurableFolder
+    private let directory: DurableDirectory
     private let compresses: Bool
     private let state = Mutex(State())
     private let queue = DispatchQueue(label: "tables", attributes: .concurrent)
     private let slots = DispatchSemaphore(value: TablePipeline.depth)
     private let running = DispatchGroup()
 
-    init(folder: DurableFolder, compresses: Bool) {
-        self.folder = folder
+    init(directory: DurableDirectory, compresses: Bool) {
+        self.directory = directory
         self.compresses = compresses
     }
 
@@ -47,12 +47,12 @@ final class TablePipeline: Sendable {
 
     private func encodeAndWrite(_ contents: TableContents, number: UInt64) throws -> NewTable {
         let bytes = TableEncoder.encode(contents, compresses: compresses)
-        try folder.write(bytes, to: Self.name(of: number))
+        try directory.write(bytes, to: Self.name(of: number))
         return NewTable(
             number: number, size: bytes.count, smallest: contents.smallest, largest: contents.largest)
     }
 
-    /// Waits for all tables under way.
+    /// Waits for all queued tables.
     /// - Returns: all tables, in order of their numbers.
     func finish() throws -> [NewTable] {
         running.wait()
@@ -62,7 +62,7 @@ final class TablePipeline: Sendable {
         }
     }
 
-    /// Waits for all tables under way, and ignores their results.
+    /// Waits for all queued tables, and ignores their results.
     func abandon() { running.wait() }
 }
 

@@ -1,8 +1,5 @@
 import CephEncoding
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The total and free space of a file system, in bytes.
 package struct DiskSpace: Sendable {
@@ -11,12 +8,10 @@ package struct DiskSpace: Sendable {
 
     package init(total: UInt64, free: UInt64) { (self.total, self.free) = (total, free) }
 
-    /// Reads the space of the file system that holds `folder`. Fails if `statvfs` does, or reports no blocks.
-    package init?(of folder: String) {
-        var disk = statvfs()
-        guard statvfs(folder, &disk) == 0, disk.f_blocks > 0 else { return nil }
-        let unit = UInt64(disk.f_frsize)
-        self.init(total: UInt64(disk.f_blocks) &* unit, free: UInt64(disk.f_bavail) &* unit)
+    /// Reads the space of the file system that holds `directory`. Fails if `statvfs` does, or reports no blocks.
+    package init?(of directory: String) {
+        guard let space = try? FileSystemSpace(of: directory), space.total > 0 else { return nil }
+        self.init(total: space.total, free: space.available)
     }
 }
 
@@ -25,37 +20,35 @@ package struct DiskSpace: Sendable {
 /// them.
 package struct DiskReserve: Sendable {
     package let path: String
-    private let folder: String
+    private let directory: String
 
-    /// - Parameter folder: the monitor's data directory.
-    package init(folder: String) {
-        self.folder = folder
-        path = "\(folder)/reserve"
+    /// - Parameter directory: the monitor's data directory.
+    package init(directory: String) {
+        self.directory = directory
+        path = "\(directory)/reserve"
     }
 
-    package var exists: Bool { access(path, F_OK) == 0 }
+    package var exists: Bool { FileSystem.exists(path) }
 
     /// Reserves `size` bytes.
     /// - Returns: whether the file system allocated them.
     package func make(_ size: UInt64) -> Bool {
-        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard file >= 0 else { return false }
-        let isMade = posix_fallocate(file, 0, off_t(clamping: size)) == 0
-        close(file)
-        if !isMade { unlink(path) }
-        return isMade
+        guard let file = try? OpenFile(creating: path, mode: 0o600) else { return false }
+        if (try? file.allocate(size)) != nil { return true }
+        release()
+        return false
     }
 
     /// Releases the reserved space.
     /// - Returns: whether there was a reserve.
     @discardableResult
-    package func giveUp() -> Bool { unlink(path) == 0 }
+    package func release() -> Bool { (try? FileSystem.remove(path)) != nil }
 
     /// Releases the reserved space if fewer than `needed` bytes are free. `needed` is evaluated only if there
     /// is a reserve.
     @discardableResult
-    package func giveUp(ifLeft needed: @autoclosure () -> UInt64) -> Bool {
-        guard exists, let space = DiskSpace(of: folder), space.free < needed() else { return false }
-        return giveUp()
+    package func release(ifLeft needed: @autoclosure () -> UInt64) -> Bool {
+        guard exists, let space = DiskSpace(of: directory), space.free < needed() else { return false }
+        return release()
     }
 }

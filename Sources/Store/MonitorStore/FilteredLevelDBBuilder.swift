@@ -3,19 +3,19 @@ final class FilteredLevelDBBuilder: DatabaseBuilder {
     /// The number of bytes per write batch.
     private static let batchSize = 1 << 20
 
-    private let folder: UnfinishedFolder
+    private let directory: UnfinishedDirectory
     private var writer: LevelDBStore.BatchWriter?
     private var size = 0
 
     init(path: String, options: LevelDBOptions) throws {
-        folder = try UnfinishedFolder(for: path)
+        directory = try UnfinishedDirectory(for: path)
         var options = options
         options.createIfMissing = true
-        writer = try LevelDBStore(path: folder.path, options: options).makeBatchWriter()
+        writer = try LevelDBStore(path: directory.path, options: options).makeBatchWriter()
     }
 
     func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) throws {
-        try folder.refuseAfterEnd()
+        try directory.refuseAfterEnd()
         writer?.put(key, value)
         size += key.count + value.count
         guard size >= Self.batchSize else { return }
@@ -24,10 +24,10 @@ final class FilteredLevelDBBuilder: DatabaseBuilder {
     }
 
     func finish() throws {
-        try folder.refuseAfterEnd()
+        try directory.refuseAfterEnd()
         // An unfinished database is useless, so only the last batch is synced.
         try writer?.commit(sync: true)
         writer = nil
-        try folder.finish()
+        try directory.finish()
     }
 }

@@ -3,10 +3,6 @@ import CLevelDBFiles
 import CephEncoding
 import NIOCore
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// A store that is open for writing through the LevelDB library, which holds the directory's lock meanwhile.
 ///
 /// Any thread may read and write: nothing here changes after `init`, and LevelDB does its own locking.
@@ -27,11 +23,13 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     public init(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
         self.path = path
         try StoreHolder.refuse(path)
-        try FolderContents.refuseOther(than: .leveldb, path)
+        try DatabaseDirectory.refuseOther(than: .leveldb, path)
         if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }
         let resources = LevelDBResources(options, path: path)
         let opened = try LevelDBStore.call { leveldb_open(resources.options, path, $0) }
-        guard let opened else { throw StoreError(.inputOutput, "\(path): LevelDB gave no database") }
+        guard let opened else {
+            throw StoreError(.inputOutput, "\(path): LevelDB failed to open the database")
+        }
         database = opened
         self.resources = resources
         readOptions = leveldb_readoptions_create()

@@ -1,8 +1,5 @@
 import DatabaseReader
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Verifies a database's MANIFEST and write-ahead logs before its engine replays them.
 ///
@@ -27,10 +24,7 @@ package struct LogReplayCheck {
     /// would report that record as corrupt.
     func trimTornTails() throws {
         for (name, offset) in snapshot.snapshot.zeroFilledTails {
-            let file = "\(path)/\(name)"
-            guard truncate(file, off_t(offset)) == 0 else {
-                throw StoreError(.inputOutput, "cannot truncate \(file): \(String(cString: strerror(errno)))")
-            }
+            try translated { try FileSystem.truncate("\(path)/\(name)", to: Int(offset)) }
         }
     }
 }

@@ -1,10 +1,6 @@
 import CephEncoding
 import DatabaseReader
-import LevelDBWriter
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// A monitor's data directory: `store.db` and the small files next to it.
 public struct MonitorDirectory: Sendable {
@@ -16,21 +12,22 @@ public struct MonitorDirectory: Sendable {
     /// - Parameter path: the data directory, or its `store.db`.
     public init(path: String) throws {
         let path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
-        guard Self.isFolder(path) else {
-            throw StoreError(
-                .notAStore,
-                access(path, F_OK) == 0
-                    ? "\(path) is a file: give a monitor's data directory, or its store.db"
-                    : "\(path): \(String(cString: strerror(errno)))")
+        do {
+            guard try FileStatus(of: path).isDirectory else {
+                throw StoreError(
+                    .notAStore, "\(path) is a file: give a monitor's data directory, or its store.db")
+            }
+        } catch let error as SystemError {
+            throw StoreError(.notAStore, "\(path): \(error.code)")
         }
-        if Self.isFolder("\(path)/store.db") {
+        if FileSystem.isDirectory("\(path)/store.db") {
             self.init(path: path, database: "\(path)/store.db")
-        } else if access("\(path)/CURRENT", F_OK) == 0 {
+        } else if FileSystem.exists("\(path)/CURRENT") {
             let parent =
                 path.split(separator: "/").last == "store.db" ? String(path.dropLast("/store.db".count)) : nil
             self.init(path: parent.map { $0.isEmpty ? "." : $0 }, database: path)
         } else {
-            throw Self.complaint(about: path)
+            throw Self.diagnose(notAStore: path)
         }
         try refuseOtherBackends()
     }
@@ -45,16 +42,20 @@ public struct MonitorDirectory: Sendable {
 
     /// Explains why a directory is not a store. Usually it is the parent directory, or belongs to another
     /// user.
-    private static func complaint(about path: String) -> StoreError {
-        guard access(path, R_OK | X_OK) == 0 else {
+    private static func diagnose(notAStore path: String) -> StoreError {
+        do {
+            try FileSystem.requireAccess(toDirectory: path)
+        } catch {
             return StoreError(
                 .inputOutput,
-                "\(path): \(String(cString: strerror(errno))): it belongs to another user, mostly 'ceph'; try as root"
-            )
+                "\(path): \(error.code): it belongs to another user, usually 'ceph'; try as root")
         }
-        let stores = ((try? namesOfFiles(in: path)) ?? []).filter { isFolder("\(path)/\($0)/store.db") }
+        let stores = ((try? namesOfFiles(in: path)) ?? []).filter {
+            FileSystem.isDirectory("\(path)/\($0)/store.db")
+        }
         let hint =
-            stores.isEmpty ? "" : "; there are stores in it: \(stores.sorted().joined(separator: ", "))"
+            stores.isEmpty
+            ? "" : "; these subdirectories contain stores: \(stores.sorted().joined(separator: ", "))"
         return StoreError(
             .notAStore,
             "\(path) is not a monitor's data directory: it has neither store.db nor a database's CURRENT file\(hint)"
@@ -71,17 +72,19 @@ public struct MonitorDirectory: Sendable {
     ///   - path: an empty directory, or one that does not exist yet.
     ///   - engine: the engine of the new database.
     public static func create(path: String, engine: StoreEngine = .leveldb) throws -> MonitorDirectory {
-        let existed = access(path, F_OK) == 0
+        let existed = FileSystem.exists(path)
         if existed { try refuseUsed(path) }
         let directory = MonitorDirectory(path: path, database: "\(path)/store.db")
-        guard existed || mkdir(path, 0o755) == 0 else { throw systemError(path) }
-        // If another process does the same at this moment, only the one that succeeds here may write.
-        guard mkdir(directory.database, 0o755) == 0 else { throw systemError(directory.database) }
+        try translated {
+            if !existed { try FileSystem.makeDirectory(path, mode: 0o755) }
+            // If another process does the same at this moment, only the one that succeeds here may write.
+            try FileSystem.makeDirectory(directory.database, mode: 0o755)
+        }
         do {
-            try directory.write("\(engine.rawValue)\n", to: "kv_backend")
+            try FileSystem.write("\(engine.rawValue)\n".utf8, to: "\(path)/kv_backend", mode: 0o666)
         } catch {
             directory.discard(keepingFolder: existed)
-            throw error
+            throw StoreError(error)
         }
         return directory
     }
@@ -90,15 +93,15 @@ public struct MonitorDirectory: Sendable {
     /// - Parameter keepingFolder: whether to keep the directory itself, because it existed before.
     public func discard(keepingFolder: Bool) {
         guard let path else { return }
-        for name in Self.smallFiles { unlink("\(path)/\(name)") }
-        rmdir(database)
-        if !keepingFolder { rmdir(path) }
+        for name in Self.smallFiles { try? FileSystem.remove("\(path)/\(name)") }
+        try? FileSystem.removeDirectory(database)
+        if !keepingFolder { try? FileSystem.removeDirectory(path) }
     }
 
     private static func refuseUsed(_ path: String) throws {
-        guard access("\(path)/store.db/CURRENT", F_OK) != 0 else {
+        guard !FileSystem.exists("\(path)/store.db/CURRENT") else {
             throw StoreError(
-                .inputOutput, "\(path) holds a store already: give a path that does not exist yet")
+                .inputOutput, "\(path) already contains a store: give a path that does not exist yet")
         }
         do {
             // The root of a file system has `lost+found` even when it is otherwise empty.
@@ -111,21 +114,15 @@ public struct MonitorDirectory: Sendable {
         }
     }
 
-    private static func systemError(_ path: String) -> StoreError {
-        StoreError(.inputOutput, "\(path): \(String(cString: strerror(errno)))")
-    }
-
     /// Syncs a new directory, its parent and its small files. The database syncs its own files.
     /// - Parameter path: the data directory, or a database alone.
     public static func sync(path: String) throws {
-        do {
-            for name in smallFiles where access("\(path)/\(name)", F_OK) == 0 {
-                try DurableFolder.sync("\(path)/\(name)")
+        try translated {
+            for name in smallFiles where FileSystem.exists("\(path)/\(name)") {
+                try FileSystem.sync("\(path)/\(name)")
             }
-            try DurableFolder.sync(path)
-            try DurableFolder.sync("\(path)/..")
-        } catch let error as LevelDBWriterError {
-            throw StoreError(.inputOutput, error.description)
+            try FileSystem.sync(path)
+            try FileSystem.sync("\(path)/..")
         }
     }
 
@@ -158,19 +155,19 @@ public struct MonitorDirectory: Sendable {
     /// files.
     public var engine: StoreEngine {
         if let engine = backend.flatMap(StoreEngine.init) { return engine }
-        return FolderContents.engine(of: database) ?? .leveldb
+        return DatabaseDirectory.engine(of: database) ?? .leveldb
     }
 
     /// A name that Ceph never had, next to a database of a known engine, means that `kv_backend` is corrupt.
     private func refuseOtherBackends() throws {
         guard let backend, StoreEngine(rawValue: backend) == nil else { return }
-        guard ["memdb", "kinetic"].contains(backend) || FolderContents.engine(of: database) == nil else {
+        guard ["memdb", "kinetic"].contains(backend) || DatabaseDirectory.engine(of: database) == nil else {
             return
         }
         throw StoreError(
             .unsupported,
-            "\(path ?? database) was made with \(backend) (its kv_backend says so), which no monitor keeps its "
-                + "store in: LevelDB and RocksDB are known")
+            "\(path ?? database) uses the unsupported backend \(backend) (named in kv_backend): only LevelDB "
+                + "and RocksDB are supported")
     }
 
     /// Opens the database for writing.
@@ -183,15 +180,4 @@ public struct MonitorDirectory: Sendable {
         return String(cephBytes: bytes).split(separator: "\n").first.map(String.init)
     }
 
-    private func write(_ text: String, to name: String) throws {
-        guard let path else { return }
-        guard let file = fopen("\(path)/\(name)", "w") else { throw Self.systemError("\(path)/\(name)") }
-        let written = fputs(text, file) >= 0
-        guard fclose(file) == 0, written else { throw Self.systemError("\(path)/\(name)") }
-    }
-
-    private static func isFolder(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
-    }
 }

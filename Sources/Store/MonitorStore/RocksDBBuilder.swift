@@ -1,8 +1,5 @@
 import CRocksDB
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Builds a RocksDB database from keys in ascending order. No write-ahead log is used, and no key is written
 /// twice: RocksDB moves tables that do not overlap to lower levels without rewriting them.
@@ -15,7 +12,7 @@ public final class RocksDBBuilder: DatabaseBuilder {
     /// The number of bytes per write batch.
     private static let batchSize = 1 << 20
 
-    private let folder: UnfinishedFolder
+    private let directory: UnfinishedDirectory
     private var store: RocksDBStore?
     private let batch: OpaquePointer = rocksdb_writebatch_create()
     private let unlogged: OpaquePointer = rocksdb_writeoptions_create()
@@ -28,10 +25,10 @@ public final class RocksDBBuilder: DatabaseBuilder {
     /// - Throws: ``StoreError`` if the directory is not empty.
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         rocksdb_writeoptions_disable_WAL(unlogged, 1)
-        folder = try UnfinishedFolder(for: path)
+        directory = try UnfinishedDirectory(for: path)
         var options = options
         options.createIfMissing = true
-        store = try RocksDBStore(path: folder.path, options: options)
+        store = try RocksDBStore(path: directory.path, options: options)
     }
 
     deinit {
@@ -42,7 +39,7 @@ public final class RocksDBBuilder: DatabaseBuilder {
     }
 
     public func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) throws {
-        try folder.refuseAfterEnd()
+        try directory.refuseAfterEnd()
         rocksdb_writebatch_put(batch, key.charPointer, key.count, value.charPointer, value.count)
         size += key.count + value.count
         if size >= Self.batchSize { try commit() }
@@ -57,12 +54,12 @@ public final class RocksDBBuilder: DatabaseBuilder {
 
     /// Completes the database on the disk.
     public func finish() throws {
-        try folder.refuseAfterEnd()
+        try directory.refuseAfterEnd()
         try commit()
         try store?.flush()
         try store?.compactAll()
         store = nil
-        unlink("\(folder.path)/LOG")
-        try folder.finish()
+        try? FileSystem.remove("\(directory.path)/LOG")
+        try directory.finish()
     }
 }

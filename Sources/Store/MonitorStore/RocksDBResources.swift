@@ -12,7 +12,7 @@ final class RocksDBResources {
         do {
             try RocksDB.call { rocksdb_get_options_from_string(base, settings.text, options, $0) }
         } catch {
-            throw StoreError(.unsupported, "RocksDB does not take these options: \(error)")
+            throw StoreError(.unsupported, "RocksDB rejects these options: \(error)")
         }
         rocksdb_options_set_create_if_missing(options, settings.createIfMissing ? 1 : 0)
         if settings.compactsOnDeletion {
@@ -44,7 +44,9 @@ extension StoreError {
         } else if message.contains("does not exist (create_if_missing is false)") {
             self.init(.notAStore, message)
         } else if message.contains("Column families not opened") {
-            self.init(.unsupported, "\(message): no monitor's store has any, an OSD's has")
+            self.init(
+                .unsupported,
+                "\(message): a monitor's store has no column families; this may be an OSD's database")
         } else if message.contains("lock hold by current process") {
             self.init(.locked, message)
         } else {

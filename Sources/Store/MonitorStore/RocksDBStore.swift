@@ -22,14 +22,16 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         self.path = path
         try StoreHolder.refuse(path)
-        try FolderContents.refuseOther(than: .rocksdb, path)
+        try DatabaseDirectory.refuseOther(than: .rocksdb, path)
         let resources = try RocksDBResources(options)
         // An operator who chooses a recovery mode has decided what happens to a corrupt log.
         if !options.settings.contains("wal_recovery_mode") {
             try LogReplayCheck.run(on: path)?.trimTornTails()
         }
         let opened = try RocksDB.call { rocksdb_open(resources.options, path, $0) }
-        guard let opened else { throw StoreError(.inputOutput, "\(path): RocksDB gave no database") }
+        guard let opened else {
+            throw StoreError(.inputOutput, "\(path): RocksDB failed to open the database")
+        }
         database = opened
         self.resources = resources
         readOptions = rocksdb_readoptions_create()

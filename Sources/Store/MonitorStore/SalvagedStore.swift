@@ -59,7 +59,8 @@ public final class SalvagedStore {
         func seekToFirst() throws { try move { try cursor.seekToFirst() } }
         func next() throws { try move { try cursor.next() } }
         func seek(_ key: [UInt8]) throws {
-            throw StoreError(.unsupported, "a damaged store is only read from its first key on")
+            throw StoreError(
+                .unsupported, "cannot seek in a corrupt store: it can only be read from its first key")
         }
 
         private func move(_ body: () throws -> Void) throws {

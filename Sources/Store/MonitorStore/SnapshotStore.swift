@@ -45,25 +45,3 @@ public final class SnapshotStore: KeyValueReader {
         func next() throws { try translated { try cursor.next() } }
     }
 }
-
-/// Runs `body`, and converts the reader's errors to ``StoreError``.
-func translated<R>(_ body: () throws -> R) throws -> R {
-    do {
-        return try body()
-    } catch let error as DatabaseReaderError {
-        throw StoreError(error)
-    }
-}
-
-extension StoreError {
-    init(_ error: DatabaseReaderError) {
-        let kind: Kind =
-            switch error.kind {
-            case .notADatabase: .notAStore
-            case .missingFile, .corruption: .corruption
-            case .unreadable, .changing: .inputOutput
-            case .unsupported: .unsupported
-            }
-        self.init(kind, error.description)
-    }
-}

@@ -1,9 +1,6 @@
 import DatabaseReader
 import LevelDBWriter
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Builds a LevelDB database from keys in ascending order. Nothing has to be logged or sorted, so this is
 /// several times as fast as filling an open database. The database exists only once `finish` returns: without
@@ -15,9 +12,9 @@ public final class StoreBuilder: DatabaseBuilder {
         case discarded
     }
 
-    private let folder: DurableFolder
-    private let madeFolder: Bool
-    private let lock: FolderLock
+    private let directory: DurableDirectory
+    private let madeDirectory: Bool
+    private let lock: DatabaseLock
     private var writer: DatabaseWriter
     private var sequence: UInt64 = 0
     private var state = State.filling
@@ -28,32 +25,40 @@ public final class StoreBuilder: DatabaseBuilder {
     ///   - options: only the block size and compression are used.
     /// - Throws: ``StoreError`` if there is a database already, or another process has locked the directory.
     public convenience init(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
-        try self.init(DurableFolder(path: path), options: options)
+        try self.init(DurableDirectory(path: path), options: options)
     }
 
-    package init(_ folder: DurableFolder, options: LevelDBOptions = LevelDBOptions()) throws {
-        self.folder = folder
-        madeFolder = mkdir(folder.path, 0o755) == 0
-        guard madeFolder || errno == EEXIST else {
-            throw StoreError(.inputOutput, "\(folder.path): \(String(cString: strerror(errno)))")
-        }
+    package init(_ directory: DurableDirectory, options: LevelDBOptions = LevelDBOptions()) throws {
+        self.directory = directory
+        madeDirectory = try Self.makeDirectoryIfMissing(directory.path)
         do {
-            lock = try Self.lockUnused(folder.path)
+            lock = try Self.lockUnused(directory.path)
         } catch {
-            if madeFolder { rmdir(folder.path) }
+            if madeDirectory { try? FileSystem.removeDirectory(directory.path) }
             throw error
         }
         writer = DatabaseWriter(
-            new: folder, blockSize: options.tableBlockSize, compresses: options.compression)
+            new: directory, blockSize: options.tableBlockSize, compresses: options.compression)
     }
 
     deinit { discard() }
 
-    private static func lockUnused(_ path: String) throws -> FolderLock {
+    /// - Returns: whether the directory was created.
+    private static func makeDirectoryIfMissing(_ path: String) throws -> Bool {
+        do {
+            try FileSystem.makeDirectory(path, mode: 0o755)
+            return true
+        } catch {
+            guard error.code == .fileExists else { throw StoreError(error) }
+            return false
+        }
+    }
+
+    private static func lockUnused(_ path: String) throws -> DatabaseLock {
         // Check before creating a LOCK file in a directory that may belong to another store, and again once
         // no other process can write.
         try refuseDatabase(at: path)
-        guard let lock = try written({ try FolderLock.take(path) }) else {
+        guard let lock = try translated({ try DatabaseLock.take(path) }) else {
             throw StoreError(.locked, "\(path) is open in another process; give another path")
         }
         try refuseDatabase(at: path)
@@ -63,15 +68,15 @@ public final class StoreBuilder: DatabaseBuilder {
     /// Refuses a directory with any database files. The files of a database that lost its CURRENT may be the
     /// only copy of its data, and an old log would be replayed into the new database.
     private static func refuseDatabase(at path: String) throws {
-        let names = try written { try namesOfFiles(in: path) }
+        let names = try translated { try namesOfFiles(in: path) }
         if names.contains(FileNames.current) {
             throw StoreError(
-                .inputOutput, "\(path) holds a store already: give a path that does not exist yet")
+                .inputOutput, "\(path) already contains a store: give a path that does not exist yet")
         }
         if let name = names.filter({ FileNames.number(inNameOfOwn: $0) != nil }).min() {
             throw StoreError(
                 .inputOutput,
-                "\(path) holds a part of a store (\(name)), perhaps of a copy that was cut short: remove it, or "
+                "\(path) contains part of a store (\(name)), perhaps from an interrupted copy: remove it, or "
                     + "give a path that does not exist yet")
         }
     }
@@ -95,12 +100,13 @@ public final class StoreBuilder: DatabaseBuilder {
 
     private func refuseAfterEnd() throws {
         guard state != .filling else { return }
-        throw StoreError(.inputOutput, "\(folder.path): the new store is complete, or was given up")
+        throw StoreError(
+            .inputOutput, "\(directory.path): the new store is already finished, or was discarded")
     }
 
     private func discardingOnError(_ body: () throws -> Void) throws {
         do {
-            try written(body)
+            try translated(body)
         } catch {
             discard()
             throw error
@@ -111,10 +117,10 @@ public final class StoreBuilder: DatabaseBuilder {
     private func discard() {
         guard state == .filling else { return }
         state = .discarded
-        folder.remove(FileNames.current)
+        directory.remove(FileNames.current)
         writer.abandon()
-        folder.remove("LOCK")
-        if madeFolder { rmdir(folder.path) }
+        directory.remove("LOCK")
+        if madeDirectory { try? FileSystem.removeDirectory(directory.path) }
     }
 }
 
@@ -127,8 +133,8 @@ extension LevelDBStore {
     {
         guard options.bloomSize == 0 else { return false }
         try StoreHolder.refuse(path)
-        try FolderContents.refuseOther(than: .leveldb, path)
-        let outcome = try written {
+        try DatabaseDirectory.refuseOther(than: .leveldb, path)
+        let outcome = try translated {
             try DatabaseRewrite.run(
                 path: path, blockSize: options.tableBlockSize, compresses: options.compression)
         }
@@ -155,15 +161,4 @@ extension LevelDBStore {
 extension LevelDBOptions {
     /// The block size to write. A `blockSize` of zero means LevelDB's default.
     fileprivate var tableBlockSize: Int { blockSize > 0 ? blockSize : 4096 }
-}
-
-/// Runs `body`, and converts the reader's and writer's errors to ``StoreError``.
-private func written<R>(_ body: () throws -> R) throws -> R {
-    do {
-        return try body()
-    } catch let error as DatabaseReaderError {
-        throw StoreError(error)
-    } catch let error as LevelDBWriterError {
-        throw StoreError(.inputOutput, error.description)
-    }
 }

@@ -1,6 +1,6 @@
 /// The reason why a store could not be opened, read or written, with a hint for the operator.
 public struct StoreError: Error, CustomStringConvertible, Sendable {
-    /// The classes of failure that a caller may want to tell apart.
+    /// The classes of failure that a caller may want to distinguish.
     public enum Kind: Sendable {
         /// The path does not exist or does not hold a store.
         case notAStore

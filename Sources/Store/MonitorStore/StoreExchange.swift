@@ -1,6 +1,7 @@
 import CLinux
 import DatabaseReader
 import LevelDBWriter
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
@@ -25,7 +26,7 @@ public final class StoreExchange {
     public let oldDatabase: String
     let directory: MonitorDirectory
     private let engine: StoreEngine
-    private let lock: FolderLock
+    private let lock: DatabaseLock
     /// Called before every step. Tests copy the directory here to see what a crash at this moment would
     /// leave.
     package var willStep: () throws -> Void = {}
@@ -46,27 +47,29 @@ public final class StoreExchange {
         newDatabase = Self.newDatabase(of: database)
         oldDatabase = Self.freeName("\(database).before-\(reason)")
         try StoreHolder.refuse(database)
-        if directory.engine == engine { try FolderContents.refuseOther(than: engine, database) }
+        if directory.engine == engine { try DatabaseDirectory.refuseOther(than: engine, database) }
+        lock = try Self.lock(database)
+        // An interrupted exchange may have left a partial new database at these paths, but never the old
+        // database.
+        DatabaseDirectory.remove(newDatabase)
+        DatabaseDirectory.remove(Self.unfinishedCopy(of: database))
+        try refuseWithoutExchange()
+    }
+
+    static func lock(_ database: String) throws -> DatabaseLock {
         do {
-            guard let lock = try FolderLock.take(database) else {
-                throw StoreError(.locked, "\(database) is open in another process; stop it first")
-            }
-            self.lock = lock
+            if let lock = try DatabaseLock.take(database) { return lock }
         } catch let error as LevelDBWriterError {
             throw StoreError(.inputOutput, error.description)
         }
-        // An interrupted exchange may have left a partial new database at these paths, but never the old
-        // database.
-        FolderContents.remove(newDatabase)
-        FolderContents.remove(Self.unfinishedCopy(of: database))
-        try refuseWithoutExchange()
+        throw StoreError(.locked, "\(database) is open in another process; stop it first")
     }
 
     private static func newDatabase(of database: String) -> String { "\(database).converting" }
 
     /// The directory in which the new database is built until it is complete.
     public static func unfinishedCopy(of database: String) -> String {
-        UnfinishedFolder.path(for: newDatabase(of: database))
+        UnfinishedDirectory.path(for: newDatabase(of: database))
     }
 
     /// Returns `START-N`, with a number above all that are in use.
@@ -77,7 +80,7 @@ public final class StoreExchange {
     /// The numbers of the names `START-N` that are taken, in order. Some may have been removed.
     static func numbers(after start: String) -> [UInt32] {
         let name = (start.split(separator: "/").last ?? "") + "-"
-        return FolderContents.names(parent(of: start)).compactMap { found in
+        return DatabaseDirectory.names(FileSystem.parent(of: start)).compactMap { found in
             found.hasPrefix(name) ? UInt32(found.dropFirst(name.count)) : nil
         }.filter { $0 < .max }.sorted()
     }
@@ -85,117 +88,94 @@ public final class StoreExchange {
     /// Verifies that the file system can exchange names before the copy is made, which can take long.
     private func refuseWithoutExchange() throws {
         let names = ["\(newDatabase).unfinished", newDatabase]
-        defer { for name in names { rmdir(name) } }
-        for name in names where mkdir(name, 0o755) != 0 { throw Self.failure(name) }
-        guard Self.exchange(names[0], names[1]) else {
-            let reason = String(cString: strerror(errno))
+        defer { for name in names { try? FileSystem.removeDirectory(name) } }
+        for name in names { try translated { try FileSystem.makeDirectory(name, mode: 0o755) } }
+        do {
+            try Self.exchange(names[0], names[1])
+        } catch {
             throw StoreError(
                 .unsupported,
-                "the file system of \(directory.database) cannot exchange two directories (\(reason)): convert into a "
+                "the file system of \(directory.database) cannot exchange two directories (\(error.code)): convert into a "
                     + "new directory instead (--into)")
         }
     }
 
     /// Exchanges the databases. The new one must be complete and closed.
     public func run() throws {
-        try adoptOwner()
-        try step { try Self.rename(newDatabase, oldDatabase) }
-        if let folder = directory.path, directory.backend != engine.rawValue {
-            try exchangeWithBackend(folder)
+        try translated(adoptOwner)
+        try step { try FileSystem.rename(newDatabase, to: oldDatabase) }
+        if let dataDirectory = directory.path, directory.backend != engine.rawValue {
+            try exchangeWithBackend(dataDirectory)
         } else {
-            try step { try exchangeDatabases() }
-            try sync(Self.parent(of: directory.database))
+            try step { try Self.exchange(directory.database, oldDatabase) }
+            try sync(FileSystem.parent(of: directory.database))
         }
     }
 
-    private func exchangeWithBackend(_ folder: String) throws {
-        let backend = "\(folder)/kv_backend"
+    private func exchangeWithBackend(_ dataDirectory: String) throws {
+        let backend = "\(dataDirectory)/kv_backend"
         let marks = ["\(directory.database)/kv_backend", "\(oldDatabase)/kv_backend"]
         do {
             try step { try write(directory.engine, to: marks[0]) }
             try step { try write(engine, to: marks[1]) }
-            try step { try replace(backend) { symlink("store.db/kv_backend", $0) == 0 } }
-            try step { try exchangeDatabases() }
+            try step { try replace(backend) { try FileSystem.makeSymlink($0, to: "store.db/kv_backend") } }
+            try step { try Self.exchange(directory.database, oldDatabase) }
         } catch {
             // Roll back to the old state.
             try? write(directory.engine, to: backend)
-            for mark in marks { unlink(mark) }
-            FolderContents.remove(oldDatabase)
+            for mark in marks { try? FileSystem.remove(mark) }
+            DatabaseDirectory.remove(oldDatabase)
             throw error
         }
         // From here on the new database is the live one, even if a later step fails.
-        try sync(folder)
+        try sync(dataDirectory)
         try step { try write(engine, to: backend) }
-        try step { for mark in marks { unlink(mark) } }
+        try step { for mark in marks { try? FileSystem.remove(mark) } }
     }
 
     private func step(_ body: () throws -> Void) throws {
         try willStep()
-        try body()
+        try translated(body)
     }
 
-    private func exchangeDatabases() throws {
-        guard Self.exchange(directory.database, oldDatabase) else { throw Self.failure(directory.database) }
-    }
-
-    static func exchange(_ one: String, _ other: String) -> Bool {
+    /// Atomically swaps two names.
+    static func exchange(_ one: String, _ other: String) throws(SystemError) {
         let exchangeNames: UInt32 = 2
-        return renameat2(AT_FDCWD, one, AT_FDCWD, other, exchangeNames) == 0
-    }
-
-    static func rename(_ old: String, _ new: String) throws {
-        guard Glibc.rename(old, new) == 0 else { throw failure(new) }
+        guard renameat2(AT_FDCWD, one, AT_FDCWD, other, exchangeNames) != 0 else { return }
+        let code = Errno.last
+        throw SystemError("exchange \(one) with", other, code)
     }
 
     private func write(_ engine: StoreEngine, to path: String) throws {
         try replace(path) { path in
-            guard let file = fopen(path, "w") else { return false }
-            let written = fputs("\(engine.rawValue)\n", file) >= 0 && fflush(file) == 0
-            let synced = written && fsync(fileno(file)) == 0
-            let own = owner
-            _ = own.map { fchown(fileno(file), $0.user, $0.group) }
-            fchmod(fileno(file), 0o600)
-            return fclose(file) == 0 && synced
+            let file = try OpenFile(overwriting: path, mode: 0o666)
+            try file.write("\(engine.rawValue)\n".utf8)
+            try file.sync()
+            if let owner { try? file.setOwner(owner) }
+            try? file.setMode(0o600)
+            try file.close()
         }
     }
 
     /// Makes a file or link under a temporary name, then renames it.
-    private func replace(_ path: String, make: (String) -> Bool) throws {
+    private func replace(_ path: String, make: (String) throws -> Void) throws {
         let temporary = "\(path).new"
-        unlink(temporary)
-        guard make(temporary) else { throw Self.failure(temporary) }
-        try Self.rename(temporary, path)
-        try sync(Self.parent(of: path))
+        try? FileSystem.remove(temporary)
+        try make(temporary)
+        try FileSystem.rename(temporary, to: path)
+        try sync(FileSystem.parent(of: path))
     }
 
-    private func sync(_ path: String) throws {
-        do {
-            try DurableFolder.sync(path)
-        } catch let error as LevelDBWriterError {
-            throw StoreError(.inputOutput, error.description)
-        }
-    }
+    private func sync(_ path: String) throws { try translated { try FileSystem.sync(path) } }
 
     /// Gives the new database the old one's owner, because the monitor may run as a different user than this
     /// program.
     private func adoptOwner() throws {
-        guard let owner, owner.user != geteuid() || owner.group != getegid() else { return }
-        for path in [newDatabase] + FolderContents.names(newDatabase).map({ "\(newDatabase)/\($0)" }) {
-            guard chown(path, owner.user, owner.group) == 0 else { throw Self.failure(path) }
+        guard let owner, owner != .ofProcess else { return }
+        for path in [newDatabase] + DatabaseDirectory.names(newDatabase).map({ "\(newDatabase)/\($0)" }) {
+            try FileSystem.setOwner(of: path, to: owner)
         }
     }
 
-    private var owner: (user: uid_t, group: gid_t)? {
-        var status = stat()
-        return stat(directory.database, &status) == 0 ? (status.st_uid, status.st_gid) : nil
-    }
-
-    static func parent(of path: String) -> String {
-        guard let slash = path.lastIndex(of: "/") else { return "." }
-        return slash == path.startIndex ? "/" : String(path[..<slash])
-    }
-
-    static func failure(_ path: String) -> StoreError {
-        StoreError(.inputOutput, "\(path): \(String(cString: strerror(errno)))")
-    }
+    private var owner: FileOwner? { try? FileStatus(of: directory.database).owner }
 }

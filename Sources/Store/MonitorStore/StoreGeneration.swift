@@ -1,5 +1,5 @@
-import Glibc
 import NIOCore
+import SystemSupport
 
 /// Identifies the time from one opening of a database for writing to the next.
 ///
@@ -9,11 +9,9 @@ package struct StoreGeneration {
     private var bytes = ByteBuffer()
 
     package init?(ofDatabase path: String) {
-        var status = stat()
-        guard stat("\(path)/CURRENT", &status) == 0 else { return nil }
+        guard let status = try? FileStatus(of: "\(path)/CURRENT") else { return nil }
         bytes.writeMultipleIntegers(
-            UInt64(status.st_ino), Int64(status.st_mtim.tv_sec), Int64(status.st_mtim.tv_nsec),
-            endianness: .little)
+            status.identity.inode, status.modified.seconds, status.modified.nanoseconds, endianness: .little)
     }
 
     /// Encodes numbers into a note that is valid only for this generation.

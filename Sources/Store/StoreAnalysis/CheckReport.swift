@@ -16,7 +16,7 @@ public struct CheckReport: Sendable {
     /// Creates the report for a database that cannot be opened.
     public init(unreadable error: StoreError) {
         let sentence = "\(error.description); \(StoreChecker.unreadable)"
-        findings = [Finding(.error, "database", sentence, mend: .salvage)]
+        findings = [Finding(.error, "database", sentence, fix: .salvage)]
         (dropped, keys, values, services) = (0, 0, 0, 0)
     }
 
@@ -29,16 +29,16 @@ public struct CheckReport: Sendable {
     public var ofBackup: CheckReport {
         CheckReport(
             findings: findings.filter { finding in
-                !["monitor/", "monitor_store/"].contains { finding.place.hasPrefix($0) }
+                !["monitor/", "monitor_store/"].contains { finding.location.hasPrefix($0) }
             }, dropped: dropped, keys: keys, values: values, services: services)
     }
 
     /// Whether database files are corrupt, so that only their intact parts can be read.
-    public var needsSalvage: Bool { findings.contains { $0.mend == .salvage } }
+    public var needsSalvage: Bool { findings.contains { $0.fix == .salvage } }
 
     /// Whether a monitor can start on the store, as far as the check tested that.
     public var isStartable: Bool {
-        !findings.contains { ["start", "database", "monitor/magic"].contains($0.place) }
+        !findings.contains { ["start", "database", "monitor/magic"].contains($0.location) }
     }
 
     public func count(_ severity: Finding.Severity) -> Int {
@@ -67,9 +67,9 @@ public struct CheckReport: Sendable {
             for finding in findings {
                 list.object("finding") {
                     $0.string("severity", finding.severity.rawValue)
-                    $0.string("key", finding.place)
+                    $0.string("key", finding.location)
                     $0.string("message", finding.sentence)
-                    if let mend = finding.mendText(path: path, isBackup: isBackup) { $0.string("mend", mend) }
+                    if let fix = finding.fixText(path: path, isBackup: isBackup) { $0.string("mend", fix) }
                     $0.bool("repairable", finding.isRepairable)
                 }
             }

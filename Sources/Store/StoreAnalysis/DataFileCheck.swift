@@ -83,7 +83,7 @@ extension StoreChecker {
                 return Finding(
                     .error, "kv_backend",
                     "\(state), but store.db is a \(engine.name) database, so ceph-mon may fail to open it",
-                    mend: .repairFile(FileRepair(name: "kv_backend", line: engine.rawValue)))
+                    fix: .repairFile(FileRepair(name: "kv_backend", line: engine.rawValue)))
             }
             guard backend == nil else { return nil }
             return Finding(.info, "kv_backend", "is missing or empty; ceph-mon up to 18.2 assumes LevelDB")
@@ -96,7 +96,7 @@ extension StoreChecker {
                 return Finding(
                     .warning, "min_mon_release",
                     "names an unknown release: \(minMonRelease.debugDescription)",
-                    mend: .advice("start the monitor, which rewrites the file"))
+                    fix: .advice("start the monitor, which rewrites the file"))
             }
             guard release != .unknown, current <= .newest, Int(release.rawValue) + 2 < Int(current.rawValue)
             else { return nil }
@@ -104,7 +104,7 @@ extension StoreChecker {
                 .error, "min_mon_release",
                 "names \(release), but the monmap requires \(current), whose ceph-mon refuses to upgrade "
                     + "across more than two releases",
-                mend: .repairFile(FileRepair(name: "min_mon_release", line: current.name)))
+                fix: .repairFile(FileRepair(name: "min_mon_release", line: current.name)))
         }
 
         /// Without the file, ceph-mon assumes that its cluster log file is up to date, so removing it is safe.
@@ -113,7 +113,7 @@ extension StoreChecker {
             let state = externalLogTo.isEmpty ? "is empty" : "does not contain a version number"
             return Finding(
                 .error, "external_log_to", "\(state), so ceph-mon 17 and later abort at startup",
-                mend: .repairFile(FileRepair(name: "external_log_to", line: nil)))
+                fix: .repairFile(FileRepair(name: "external_log_to", line: nil)))
         }
 
         /// Whether `std::stoull`, with which ceph-mon parses the file, accepts the bytes.
@@ -128,7 +128,7 @@ extension StoreChecker {
             let advice =
                 "start the monitor while the others have a quorum, and it copies their store; "
                 + "to accept the loss instead, remove \(SyncedWrites.fileName)"
-            return loss.map { Finding(.error, SyncedWrites.fileName, $0, mend: .advice(advice)) }
+            return loss.map { Finding(.error, SyncedWrites.fileName, $0, fix: .advice(advice)) }
         }
 
         private func checkKeyring() -> Finding? {
@@ -138,18 +138,18 @@ extension StoreChecker {
                 // A cluster without cephx has no keyring, and the store does not record whether cephx is enabled.
                 return Finding(
                     .info, "keyring", "is missing or unreadable; with cephx, ceph-mon needs its mon. key",
-                    mend: .advice(advice))
+                    fix: .advice(advice))
             }
             // The parser's error is not shown, because it may quote a key.
             guard let parsed = try? KeyRing(bytes: ByteBuffer(bytes: keyring)) else {
                 return Finding(
                     .error, "keyring", "cannot be parsed; with cephx, ceph-mon needs its mon. key to start",
-                    mend: .advice(advice))
+                    fix: .advice(advice))
             }
             guard parsed.keys[AuthEntityName(.mon)] == nil else { return nil }
             return Finding(
                 .warning, "keyring", "has no mon. key, with which monitors authenticate to each other",
-                mend: .advice(advice))
+                fix: .advice(advice))
         }
     }
 }

@@ -13,7 +13,7 @@ public struct Finding: Hashable, Sendable {
     }
 
     /// How a finding can be fixed.
-    public enum Mend: Hashable, Sendable {
+    public enum Fix: Hashable, Sendable {
         case nothing
         /// The `repair` command changes keys in the database.
         case repair(Remedy)
@@ -27,35 +27,35 @@ public struct Finding: Hashable, Sendable {
 
     public let severity: Severity
     /// The affected key or file, such as `osdmap/full_57`.
-    public let place: String
+    public let location: String
     public internal(set) var sentence: String
-    public internal(set) var mend: Mend
+    public internal(set) var fix: Fix
     /// All remedies that checks suggested for this key, in case the first one fails.
     public internal(set) var remedies: [Remedy] = []
 
-    public init(_ severity: Severity, _ place: String, _ sentence: String, mend: Mend = .nothing) {
+    public init(_ severity: Severity, _ location: String, _ sentence: String, fix: Fix = .nothing) {
         self.severity = severity
-        self.place = place
+        self.location = location
         self.sentence = sentence
-        self.mend = mend
+        self.fix = fix
     }
 
     public var remedy: Remedy? {
-        if case .repair(let remedy) = mend { remedy } else { nil }
+        if case .repair(let remedy) = fix { remedy } else { nil }
     }
 
     /// The change to a metadata file that corrects the finding, if there is one.
     public var fileRepair: FileRepair? {
-        if case .repairFile(let repair) = mend { repair } else { nil }
+        if case .repairFile(let repair) = fix { repair } else { nil }
     }
 
     /// Whether the `repair` command acts on this finding.
-    public var isRepairable: Bool { remedy != nil || fileRepair != nil || mend == .salvage }
+    public var isRepairable: Bool { remedy != nil || fileRepair != nil || fix == .salvage }
 
     /// Returns the suggested fix for a store at `path`, or nil if no action is needed.
     /// - Parameter isBackup: whether the store is a backup in one file.
-    public func mendText(path: String, isBackup: Bool = false) -> String? {
-        switch mend {
+    public func fixText(path: String, isBackup: Bool = false) -> String? {
+        switch fix {
         case .nothing: nil
         case .repair where isBackup, .salvage where isBackup:
             "monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
@@ -126,10 +126,10 @@ struct FindingList {
     private(set) var dropped = 0
 
     mutating func add(
-        _ severity: Finding.Severity, _ place: some CustomStringConvertible, _ sentence: String,
-        mend: Finding.Mend = .nothing
+        _ severity: Finding.Severity, _ location: some CustomStringConvertible, _ sentence: String,
+        fix: Finding.Fix = .nothing
     ) {
-        add(Finding(severity, place.description, sentence, mend: mend))
+        add(Finding(severity, location.description, sentence, fix: fix))
     }
 
     mutating func add(_ finding: Finding) {
@@ -147,8 +147,8 @@ struct FindingList {
         var remedies: [String: [Remedy]] = [:]
         var positions: [String: Int] = [:]
         for finding in findings {
-            if let remedy = finding.remedy { remedies[finding.place, default: []].append(remedy) }
-            let name = "\(finding.severity) \(finding.place)"
+            if let remedy = finding.remedy { remedies[finding.location, default: []].append(remedy) }
+            let name = "\(finding.severity) \(finding.location)"
             if let position = positions[name] {
                 merged[finding.severity]?[position].sentence += "; " + finding.sentence
             } else {
@@ -157,11 +157,11 @@ struct FindingList {
             }
         }
         return Finding.Severity.allCases.flatMap { merged[$0] ?? [] }.map { finding in
-            guard finding.severity != .info, let all = remedies[finding.place] else { return finding }
-            var mended = finding
-            mended.remedies = all
-            mended.mend = .repair(all.min { $0.stage < $1.stage } ?? all[0])
-            return mended
+            guard finding.severity != .info, let all = remedies[finding.location] else { return finding }
+            var repairable = finding
+            repairable.remedies = all
+            repairable.fix = .repair(all.min { $0.stage < $1.stage } ?? all[0])
+            return repairable
         }
     }
 }

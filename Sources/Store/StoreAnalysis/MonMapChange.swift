@@ -111,12 +111,12 @@ public struct StoredMonMap: Sendable {
     /// The committed version, or nil if the map comes from mkfs or from an unfinished sync.
     public let version: UInt64?
     /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
-    public let isHalfCopied: Bool
+    public let hasUnfinishedSync: Bool
 
     /// - Throws: ``MonMapChange/Failure`` if the store has no monmap.
     public init(in store: some KeyValueReader) throws {
-        isHalfCopied = try store.value(of: StoreKey("mon_sync", "in_sync")) != nil
-        if isHalfCopied, let value = try store.value(of: StoreKey("mon_sync", "latest_monmap")) {
+        hasUnfinishedSync = try store.value(of: StoreKey("mon_sync", "in_sync")) != nil
+        if hasUnfinishedSync, let value = try store.value(of: StoreKey("mon_sync", "latest_monmap")) {
             (map, version) = (try MonMap.decode(from: value), nil)
             return
         }

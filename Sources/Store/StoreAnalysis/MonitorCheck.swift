@@ -15,7 +15,7 @@ extension StoreChecker {
     private mutating func checkIdentity() throws {
         // Even a new store has keys, because mkfs writes the magic first.
         guard scan.keys > 0 else {
-            list.add(.error, "database", "contains no keys", mend: .advice(Self.elsewhere))
+            list.add(.error, "database", "contains no keys", fix: .advice(Self.elsewhere))
             return
         }
         let key = StoreKey("monitor", "magic")
@@ -25,7 +25,7 @@ extension StoreChecker {
                 .error, key,
                 magic.map { "is \($0.text.debugDescription), so a monitor refuses to start" }
                     ?? "is missing, so a monitor refuses to start",
-                mend: .repair(.putMagic))
+                fix: .repair(.putMagic))
         }
     }
 
@@ -39,7 +39,7 @@ extension StoreChecker {
         if let own, let newest, own != newest.description {
             list.add(
                 .error, "monitor/cluster_uuid", "is \(own), but the monmap has fsid \(newest)",
-                mend: .advice("find out which cluster this store belongs to before you use it"))
+                fix: .advice("find out which cluster this store belongs to before you use it"))
         }
         guard let expected = newest ?? own.flatMap({ CephUUID($0) }) else { return }
         for (fsid, found) in scan.fsids.sorted(by: { $0.value.first < $1.value.first })
@@ -48,7 +48,7 @@ extension StoreChecker {
                 .error, found.first,
                 "is from another cluster (fsid \(fsid))\(andOthers(found.count)); this cluster's "
                     + "fsid is \(expected)",
-                mend: .advice("find out which cluster this store belongs to before you use it"))
+                fix: .advice("find out which cluster this store belongs to before you use it"))
         }
     }
 
@@ -60,7 +60,7 @@ extension StoreChecker {
                 mark == "in_sync"
                     ? "a sync from another monitor was interrupted, so the store may be inconsistent"
                     : "a full sync from another monitor was requested",
-                mend: .advice(
+                fix: .advice(
                     "start the monitor, which clears its store and syncs from the other "
                         + "monitors; if it is the only monitor, restore a backup instead"))
         }

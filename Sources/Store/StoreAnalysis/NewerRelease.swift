@@ -20,12 +20,12 @@ enum NewerRelease {
         return warning("monitor/feature_set", "requires feature \(features.joined(separator: ", "))")
     }
 
-    private static func warning(_ place: String, _ requirement: String) -> Finding {
+    private static func warning(_ location: String, _ requirement: String) -> Finding {
         Finding(
-            .warning, place,
+            .warning, location,
             "\(requirement); the store is too new for this tool, which supports releases up to "
                 + "\(CephRelease.newest.rawValue).2, so only the database checksums were verified",
-            mend: .advice("use the ceph-mon and tools of the store's release, or a newer monstore-tool"))
+            fix: .advice("use the ceph-mon and tools of the store's release, or a newer monstore-tool"))
     }
 
     private static func newestMonMap(in store: any KeyValueReader) throws -> (UInt64, MonMap)? {

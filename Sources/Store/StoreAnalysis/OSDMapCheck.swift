@@ -3,13 +3,13 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-// Every OSD map equals the one before it with an increment applied, byte for byte: all programs of a cluster
-// make it that way, and compare checksums (OSDMonitor::update_from_paxos).
+// Every OSD map equals the one before it with an incremental applied, byte for byte: all daemons build it that
+// way, and compare checksums (OSDMonitor::update_from_paxos).
 
-/// Makes full OSD maps.
+/// Rebuilds full OSD maps.
 enum OSDMapRebuild {
     /// The map that results from applying `change` to `map`, and its bytes; nil if they do not match the
-    /// increment's checksum.
+    /// incremental's checksum.
     static func apply(_ change: OSDMap.Incremental, to map: OSDMap) -> (map: OSDMap, bytes: ByteBuffer)? {
         var next = map
         do { try next.apply(change) } catch { return nil }
@@ -18,7 +18,7 @@ enum OSDMapRebuild {
         return (next, bytes)
     }
 
-    /// The correct contents of `osdmap/full_EPOCH`, from the map before it and the increment.
+    /// The correct contents of `osdmap/full_EPOCH`, from the map before it and the incremental.
     static func bytes(of epoch: UInt64, in reader: any KeyValueReader) throws -> ByteBuffer? {
         guard epoch > 0, let map = try before(epoch, in: reader),
             let value = try reader.value(of: StoreKey("osdmap", "\(epoch)")),
@@ -46,23 +46,23 @@ extension StoreChecker {
         let latest = min(try counter("osdmap", "full_latest") ?? last, last)
         if latest < last, changes.contains(last) {
             list.add(
-                .info, "osdmap/full_latest", "is \(latest): the monitor goes on to \(last) when it starts")
+                .info, "osdmap/full_latest", "is \(latest): the monitor advances it to \(last) at startup")
         }
         let pruned = try prunedRange(fulls, first: first)
         var walk = OSDMapWalk()
-        // Epochs of which the store has anything.
+        // The epochs for which the store has an incremental or a full map.
         let known = VersionRuns(Set(changes.versions).union(fulls.versions))
         for hole in known.holes(in: first...last)
         where pruned?.contains(hole.lowerBound) != true {
             list.add(
-                .error, "osdmap/full_\(hole.lowerBound)", "full map \(hole.text) can't be read",
-                mend: .advice(Self.elsewhere))
+                .error, "osdmap/full_\(hole.lowerBound)", "full map \(hole.text) is missing or corrupt",
+                fix: .advice(Self.elsewhere))
         }
         for part in known.parts(of: first...last) {
             for epoch in part {
                 try step(epoch, isStored: fulls.contains(epoch), &walk)
                 guard !fulls.contains(epoch), pruned?.contains(epoch) != true else { continue }
-                // Before increments had checksums, every monitor made its full maps itself. 16.2 aborts if a
+                // Before incrementals had checksums, every monitor built its full maps itself. 16.2 aborts if a
                 // map is missing.
                 guard epoch <= latest || walk.hasChecksum else { continue }
                 reportMissingFull(epoch, canBeMade: walk.wasMade)
@@ -76,7 +76,7 @@ extension StoreChecker {
         var map: OSDMap?
         /// Whether the epoch's map was made from the one before, with the right checksum.
         var wasMade = false
-        /// Whether the epoch's increment contains the checksum of the full map.
+        /// Whether the epoch's incremental contains the checksum of the full map.
         var hasChecksum = false
     }
 
@@ -92,8 +92,8 @@ extension StoreChecker {
         guard let (made, bytes) = OSDMapRebuild.apply(change, to: map) else {
             list.add(
                 .error, "osdmap/\(epoch)",
-                "does not make of the map before it one with the checksum that it names",
-                mend: .advice(Self.elsewhere))
+                "does not produce a full map with the expected checksum when applied to the previous map",
+                fix: .advice(Self.elsewhere))
             walk.map = try value("osdmap", "full_\(epoch)", as: OSDMap.self)
             return
         }
@@ -101,17 +101,18 @@ extension StoreChecker {
         walk.map = made
         if isStored, try reader.value(of: StoreKey("osdmap", "full_\(epoch)")) != bytes {
             list.add(
-                .error, "osdmap/full_\(epoch)", "is not the map before it with osdmap/\(epoch) applied",
-                mend: .repair(.rebuildFullMap(epoch)))
+                .error, "osdmap/full_\(epoch)",
+                "does not match the previous map with osdmap/\(epoch) applied",
+                fix: .repair(.rebuildFullMap(epoch)))
         }
     }
 
     private mutating func reportMissingFull(_ epoch: UInt64, canBeMade: Bool) {
         list.add(
-            .error, "osdmap/full_\(epoch)", "can't be read",
-            mend: canBeMade
+            .error, "osdmap/full_\(epoch)", "is missing or corrupt",
+            fix: canBeMade
                 ? .repair(.rebuildFullMap(epoch))
-                : .advice("it can't be made of the maps before it; " + Self.elsewhere))
+                : .advice("it cannot be rebuilt from earlier maps; " + Self.elsewhere))
     }
 
     /// Epochs between which `osdmap_manifest` allows full maps to be missing (OSDMonitor::do_prune).
@@ -127,16 +128,16 @@ extension StoreChecker {
                     start > first ? ", and the full maps \(first) to \(start - 1) cannot be rebuilt" : ""
                 list.add(
                     .error, key, "pins full maps that were trimmed\(lost)",
-                    mend: .repair(.restartOSDMaps(start)))
+                    fix: .repair(.restartOSDMaps(start)))
             }
             for epoch in manifest.pinned where !fulls.contains(epoch) && (start == nil || epoch >= first) {
                 list.add(
-                    .error, "osdmap/full_\(epoch)", "is pinned by the manifest, but can't be read",
-                    mend: .advice(Self.elsewhere))
+                    .error, "osdmap/full_\(epoch)", "is pinned by the manifest, but is missing or corrupt",
+                    fix: .advice(Self.elsewhere))
             }
             return manifest.firstPinned...manifest.lastPinned
         } catch let error as CephDecodingError {
-            damaged(key, error.description)
+            reportCorrupt(key, error.description)
             return nil
         }
     }

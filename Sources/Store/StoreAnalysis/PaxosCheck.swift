@@ -52,7 +52,7 @@ extension StoreChecker {
             guard let newest = state.versions.last else { return }
             list.add(
                 .error, key, "is missing or corrupt, but versions exist up to \(newest)",
-                mend: try realLast(state, above: 0).map { .repair(.put(key, number: $0.version)) }
+                fix: try realLast(state, above: 0).map { .repair(.put(key, number: $0.version)) }
                     ?? .advice(Self.elsewhere))
             return
         }
@@ -62,7 +62,7 @@ extension StoreChecker {
         if let real = try realLast(state, above: last) {
             list.add(
                 .error, key, "is \(last), but version \(real.version) was committed: \(real.proof)",
-                mend: .repair(.put(key, number: real.version)))
+                fix: .repair(.put(key, number: real.version)))
         } else if !state.versions.contains(last), last > 0 {
             try reportMissingLast(last, state)
         }
@@ -127,23 +127,23 @@ extension StoreChecker {
         guard let newest = state.versions.newest(upTo: last) else {
             list.add(
                 .error, key, "is \(last), but neither that version nor any earlier one is readable",
-                mend: .advice(Self.elsewhere))
+                fix: .advice(Self.elsewhere))
             return
         }
-        let mend: Finding.Mend =
+        let fix: Finding.Fix =
             if try monitorCount() == 1 {
-                .repair(try lastMend(last, newest, state))
+                .repair(try lastFix(last, newest, state))
             } else {
                 .advice(Self.notSafeToTurnBack)
             }
         list.add(
-            .error, key, "is \(last), but version \(last) is unreadable; the newest is \(newest)", mend: mend)
+            .error, key, "is \(last), but version \(last) is unreadable; the newest is \(newest)", fix: fix)
     }
 
     /// Chooses the repair for a single monitor whose log ends before `last_committed`. The counter is wrong
     /// if the services are at the state of the newest readable version, or if the counter exceeds
     /// `pending_v`. Otherwise the versions are lost, but they were already applied and are no longer needed.
-    private func lastMend(_ last: UInt64, _ newest: UInt64, _ state: PaxosState) throws -> Remedy {
+    private func lastFix(_ last: UInt64, _ newest: UInt64, _ state: PaxosState) throws -> Remedy {
         let isThere = try reader.value(of: StoreKey("paxos", "\(last)")) != nil
         // A `pending_v` that may be outdated proves nothing.
         let isBeyond = state.pending.map { last > $0 } ?? false && !mayBeOld(StoreKey("paxos", "pending_v"))
@@ -159,13 +159,13 @@ extension StoreChecker {
             if let run {
                 list.add(
                     .error, key, "is missing or corrupt",
-                    mend: .repair(.put(key, number: run.lowerBound)))
+                    fix: .repair(.put(key, number: run.lowerBound)))
             }
             return
         }
         guard first <= last else {
             if let run {
-                list.add(.error, key, "is out of range", mend: .repair(.put(key, number: run.lowerBound)))
+                list.add(.error, key, "is out of range", fix: .repair(.put(key, number: run.lowerBound)))
             }
             return
         }
@@ -174,7 +174,7 @@ extension StoreChecker {
         if run.lowerBound < first {
             list.add(
                 .warning, key, "is \(first), but versions exist from \(run.lowerBound)",
-                mend: .repair(.put(key, number: run.lowerBound)))
+                fix: .repair(.put(key, number: run.lowerBound)))
         }
         guard run.lowerBound > 0 else { return }
         for part in VersionRuns(scan.versions["paxos"] ?? []).parts(of: 0...run.lowerBound - 1) {
@@ -188,17 +188,17 @@ extension StoreChecker {
         _ range: ClosedRange<UInt64>, _ run: ClosedRange<UInt64>?, _ versions: VersionRuns
     ) {
         let firstKey = StoreKey("paxos", "first_committed")
-        let mend: Finding.Mend =
+        let fix: Finding.Fix =
             run.map { .repair(.put(firstKey, number: $0.lowerBound)) } ?? .advice(Self.elsewhere)
         for hole in versions.holes(in: range) {
             list.add(
-                .error, "paxos/\(hole.lowerBound)", "version \(hole.text) is missing or corrupt", mend: mend)
+                .error, "paxos/\(hole.lowerBound)", "version \(hole.text) is missing or corrupt", fix: fix)
         }
         if let oldest = versions.parts(of: range).first?.lowerBound, oldest > range.lowerBound,
             range.lowerBound > 0
         {
             list.add(
-                .error, firstKey, "is \(range.lowerBound), but the oldest version is \(oldest)", mend: mend)
+                .error, firstKey, "is \(range.lowerBound), but the oldest version is \(oldest)", fix: fix)
         }
     }
 
@@ -213,15 +213,15 @@ extension StoreChecker {
                     .error, "paxos/\(next)",
                     "version \((next...pending - 1).text) is unreadable, but must have been "
                         + "committed because \(pending) was proposed",
-                    mend: .advice(Self.notSafeToTurnBack))
+                    fix: .advice(Self.notSafeToTurnBack))
             }
             list.add(
                 .error, key, "is \(pending), but no version above \(next) can be pending",
-                mend: .repair(.put(key, number: last)))
+                fix: .repair(.put(key, number: last)))
         } else if state.pending == next, !state.versions.contains(next), next > last {
             list.add(
                 .warning, key, "marks version \(next) as pending, but that version is unreadable",
-                mend: .repair(.put(key, number: last)))
+                fix: .repair(.put(key, number: last)))
         }
         guard next > last, !explains else { return }
         for run in VersionRuns(scan.versions["paxos"] ?? []).parts(of: next...UInt64.max) {
@@ -237,7 +237,7 @@ extension StoreChecker {
         } else if run.upperBound > next {
             list.add(
                 .error, "paxos/\(run.upperBound)", "versions \(run.text) are above last_committed",
-                mend: .advice(
+                fix: .advice(
                     "compare with another monitor; this store does not show whether these versions "
                         + "or last_committed are wrong"))
         } else if state.pending == next {
@@ -248,7 +248,7 @@ extension StoreChecker {
             // Paxos::collect treats this version as uncommitted, regardless of pending_v.
             list.add(
                 .warning, "paxos/\(next)", "is above last_committed, but pending_v does not refer to it",
-                mend: .advice("start the monitor, which treats it as an uncommitted value and proposes it"))
+                fix: .advice("start the monitor, which treats it as an uncommitted value and proposes it"))
         }
     }
 
@@ -260,7 +260,7 @@ extension StoreChecker {
         let many = run.isOne ? "is" : "and all versions up to \(infix)\(run.upperBound) are"
         list.add(
             severity, "\(prefix)/\(infix)\(run.lowerBound)", "\(many) \(why)",
-            mend: .repair(
+            fix: .repair(
                 .eraseVersions(prefix: prefix, infix: infix, from: run.lowerBound, through: run.upperBound)))
     }
 }

@@ -13,9 +13,9 @@ extension StoreRepairer {
                 try store.value(of: key) == nil
                     ? "\(key)" : "\(key): the value in the store may be outdated"
             }
-        let told = Set(report.findings.map(\.place))
-        let findings = losses.values.filter { !told.contains($0.place) && $0.place != "start" }
-            .map { "\($0.place): \($0.sentence)" }
+        let reported = Set(report.findings.map(\.location))
+        let findings = losses.values.filter { !reported.contains($0.location) && $0.location != "start" }
+            .map { "\($0.location): \($0.sentence)" }
         return keys + findings.sorted()
     }
 

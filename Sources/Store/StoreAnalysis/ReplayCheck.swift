@@ -33,12 +33,12 @@ extension StoreChecker {
         // A version of a service is written once, and erased only below first_committed.
         if let number = versionNumber(of: key) {
             guard try versionRange(key.prefix)?.contains(number) == true else { return }
-            list.add(.error, key, sentence, mend: .repair(.replay(key, paxosVersion: version)))
+            list.add(.error, key, sentence, fix: .repair(.replay(key, paxosVersion: version)))
         } else {
             list.add(
                 .warning, key,
                 "\(sentence); a later version, which is lost, may have changed or erased it",
-                mend: .advice("compare with another monitor or a backup"))
+                fix: .advice("compare with another monitor or a backup"))
         }
     }
 
@@ -61,7 +61,7 @@ extension StoreChecker {
             let length = outcome.value?.length ?? 0
             return list.add(
                 .error, key, "is missing, but paxos/\(version) wrote it (\(length) bytes)",
-                mend: .repair(remedy))
+                fix: .repair(remedy))
         }
         if isAhead(key, stored, outcome) {
             let number = PaxosReplay.Fingerprint(stored).number ?? 0
@@ -75,15 +75,15 @@ extension StoreChecker {
                 "differs from what paxos/\(version) wrote (\(stored.readableBytes) bytes, "
                     + "expected \($0.length))"
             } ?? "exists, but paxos/\(version) erased it"
-        if try replayedIsDamaged(key, version) {
+        if try replayedIsCorrupt(key, version) {
             list.add(
                 .error, "paxos/\(version)", "contains a corrupt value for \(key); the key itself is intact",
-                mend: .advice("none needed; this version is already applied and will be trimmed"))
+                fix: .advice("none needed; this version is already applied and will be trimmed"))
         } else if isOutdated(key, stored, outcome, replay) {
-            list.add(.error, key, sentence, mend: .repair(remedy))
+            list.add(.error, key, sentence, fix: .repair(remedy))
         } else {
             list.add(
-                .error, key, "\(sentence); cannot determine which is correct", mend: .advice(Self.undecided))
+                .error, key, "\(sentence); cannot determine which is correct", fix: .advice(Self.undecided))
         }
     }
 
@@ -143,7 +143,7 @@ extension StoreChecker {
     }
 
     /// Whether the value in a Paxos version is corrupt while the stored value is intact.
-    private func replayedIsDamaged(_ key: StoreKey, _ version: UInt64) throws -> Bool {
+    private func replayedIsCorrupt(_ key: StoreKey, _ version: UInt64) throws -> Bool {
         guard let type = Self.type(of: key), !scan.damaged.contains(key), try reader.value(of: key) != nil,
             case .put(let value) = try PaxosReplay.value(of: key, after: version, in: reader)
         else { return false }
@@ -163,7 +163,7 @@ extension StoreChecker {
             if replay.outcomes[key] == nil {
                 list.add(
                     .error, key, "exists, but paxos/\(range.paxosVersion) erased it",
-                    mend: mayBeOld(key)
+                    fix: mayBeOld(key)
                         ? .repair(.replay(key, paxosVersion: range.paxosVersion)) : .advice(Self.undecided))
             }
             try cursor.next()

@@ -36,7 +36,7 @@ extension StoreChecker {
         if let first = state.first, let last = state.last, first > last, !service.keepsVersions {
             list.add(
                 .error, "\(prefix)/first_committed", "is \(first), above last_committed \(last)",
-                mend: .repair(.put(StoreKey(prefix, "first_committed"), number: last)))
+                fix: .repair(.put(StoreKey(prefix, "first_committed"), number: last)))
         }
         guard service.keepsVersions else { return }
         checkLast(state, replay)
@@ -51,21 +51,21 @@ extension StoreChecker {
             guard let newest = state.versions.last else { return }
             list.add(
                 .error, key, "is missing or corrupt, but versions exist up to \(newest)",
-                mend: .repair(.put(key, number: newest)))
+                fix: .repair(.put(key, number: newest)))
             return
         }
         guard last > 0, !state.versions.contains(last) else { return }
         guard let newest = state.versions.newest(upTo: last) else {
             list.add(
                 .error, key, "is \(last), but neither that version nor any earlier one is readable",
-                mend: .advice(Self.elsewhere))
+                fix: .advice(Self.elsewhere))
             return
         }
         let isAgreed = replay?.confirms(state.prefix, "last_committed", last) == true
-        let isDamaged = scan.versions[state.prefix]?.contains(last) == true
+        let isCorrupt = scan.versions[state.prefix]?.contains(last) == true
         list.add(
             .error, key, "is \(last), but the newest readable version is \(newest)",
-            mend: isAgreed || isDamaged
+            fix: isAgreed || isCorrupt
                 ? .advice("version \(last) was committed and is lost; " + Self.elsewhere)
                 : .repair(.put(key, number: newest)))
     }
@@ -78,24 +78,24 @@ extension StoreChecker {
         guard let first = state.first, first > 0 else {
             list.add(
                 .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
-                mend: .repair(.put(key, number: run.lowerBound)))
+                fix: .repair(.put(key, number: run.lowerBound)))
             return
         }
         if first > last {
             list.add(
                 .error, key, "is \(first), above last_committed \(last), which prevents trimming",
-                mend: .repair(.put(key, number: run.lowerBound)))
+                fix: .repair(.put(key, number: run.lowerBound)))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {
             list.add(
                 .error, key, "is \(first), but the oldest readable version is \(oldest)",
-                mend: firstMend(key, oldest, state))
+                fix: firstFix(key, oldest, state))
         }
     }
 
     /// OSDs request full maps from the first one on, so that one must exist (OSDMonitor::encode_trim_extra).
-    private func firstMend(_ key: StoreKey, _ oldest: UInt64, _ state: ServiceState) -> Finding.Mend {
+    private func firstFix(_ key: StoreKey, _ oldest: UInt64, _ state: ServiceState) -> Finding.Fix {
         guard state.prefix == "osdmap", !state.fulls.contains(oldest) else {
             return .repair(.put(key, number: oldest))
         }
@@ -108,7 +108,7 @@ extension StoreChecker {
             list.add(
                 .error, "\(state.prefix)/\(hole.lowerBound)",
                 "version \(hole.text) is missing or corrupt, which leaves a gap",
-                mend: .advice(Self.elsewhere))
+                fix: .advice(Self.elsewhere))
         }
         let all = VersionRuns(scan.versions[state.prefix] ?? [])
         checkBelow(state, range.lowerBound, all)
@@ -119,7 +119,7 @@ extension StoreChecker {
                 list.add(
                     .error, "\(state.prefix)/\(run.lowerBound)",
                     "version \(run.text) follows last_committed \(range.upperBound)",
-                    mend: .advice(
+                    fix: .advice(
                         "compare with another monitor; the Paxos log does not show whether this "
                             + "version or last_committed is wrong. The next commits overwrite it"))
             } else {
@@ -135,7 +135,7 @@ extension StoreChecker {
         let key = StoreKey(state.prefix, "first_committed")
         if run.lowerBound < first {
             let sentence = "is \(first), but versions exist from \(run.lowerBound)"
-            list.add(.warning, key, sentence, mend: firstMend(key, run.lowerBound, state))
+            list.add(.warning, key, sentence, fix: firstFix(key, run.lowerBound, state))
         }
         for part in all.parts(of: 0...run.lowerBound &- 1) where run.lowerBound > 0 {
             leftover("", part, state, first)
@@ -171,7 +171,7 @@ extension StoreChecker {
         }
         list.add(
             .error, "\(state.prefix)/\(infix)\(run.lowerBound)", "is above last_committed \(last)",
-            mend: .advice(
+            fix: .advice(
                 "compare with another monitor; the Paxos log does not show whether this version or "
                     + "last_committed is wrong"))
     }
@@ -203,25 +203,25 @@ extension StoreChecker {
             if let newest {
                 list.add(
                     .error, key, "is missing or corrupt, but full maps exist up to \(newest)",
-                    mend: .repair(.put(key, number: newest)))
+                    fix: .repair(.put(key, number: newest)))
             }
             return
         }
         if latest == 0, newest ?? 0 == 0 { return }
-        let mend: Finding.Mend =
+        let fix: Finding.Fix =
             newest.map { .repair(.put(key, number: $0)) } ?? .advice(Self.elsewhere)
         if latest > range.upperBound {
-            list.add(.error, key, "is \(latest), above last_committed \(range.upperBound)", mend: mend)
+            list.add(.error, key, "is \(latest), above last_committed \(range.upperBound)", fix: fix)
         } else if !state.fulls.contains(latest), state.prefix != "osdmap" || latest < range.lowerBound {
-            list.add(.error, key, "is \(latest), but full_\(latest) is unreadable", mend: mend)
+            list.add(.error, key, "is \(latest), but full_\(latest) is unreadable", fix: fix)
         } else if state.prefix != "osdmap", let newest, newest > latest {
-            list.add(.warning, key, "is \(latest), but full maps exist up to \(newest)", mend: mend)
+            list.add(.warning, key, "is \(latest), but full maps exist up to \(newest)", fix: fix)
         }
         // At startup, a monitor reads the latest full map and every version after it.
         if latest < range.lowerBound - 1, state.fulls.contains(latest), state.prefix != "osdmap" {
             list.add(
                 .error, key, "is \(latest), but the incrementals only start at \(range.lowerBound)",
-                mend: (newest ?? 0) > latest ? mend : .advice(Self.elsewhere))
+                fix: (newest ?? 0) > latest ? fix : .advice(Self.elsewhere))
         }
     }
 }

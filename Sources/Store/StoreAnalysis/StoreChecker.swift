@@ -66,7 +66,7 @@ public struct StoreChecker {
             try checkAuth()
             tryStart()
         } catch let error as StoreError where error.kind == .corruption {
-            list.add(.error, "database", "\(error.description); \(Self.unreadable)", mend: .salvage)
+            list.add(.error, "database", "\(error.description); \(Self.unreadable)", fix: .salvage)
         }
     }
 
@@ -86,7 +86,7 @@ public struct StoreChecker {
         do {
             try start(reader)
         } catch {
-            list.add(.error, "start", "a monitor fails to start: \(error)", mend: .advice(Self.elsewhere))
+            list.add(.error, "start", "a monitor fails to start: \(error)", fix: .advice(Self.elsewhere))
         }
     }
 

@@ -33,7 +33,7 @@ public struct StoreRebuild: Sendable {
         let osdMap = try OSDMap.decode(from: value)
         if let keyring { try apply(auth(keyring, in: store)) }
         try apply(bootstrap())
-        try apply(creatingGroups(osdMap))
+        try apply(creatingPGs(osdMap))
         try apply(Self.managerMap())
         try apply(emptyPaxos())
         try apply(proposal(from: store))
@@ -61,7 +61,7 @@ public struct StoreRebuild: Sendable {
     }
 
     /// Marks every existing pool as created.
-    private func creatingGroups(_ map: OSDMap) -> StoreTransaction {
+    private func creatingPGs(_ map: OSDMap) -> StoreTransaction {
         var creating = CreatingPGs()
         creating.lastScanEpoch = map.epoch
         for (pool, _) in map.pools { creating.createdPools.insert(pool) }

@@ -18,7 +18,7 @@ public struct StoreRepairer {
     public private(set) var count = 0
 
     public typealias Apply = (StoreTransaction) throws -> Void
-    public typealias Tell = (String) throws -> Void
+    public typealias Log = (String) throws -> Void
 
     /// - Parameters:
     ///   - start: loads the store as a monitor does at startup.
@@ -36,10 +36,9 @@ public struct StoreRepairer {
     /// - Parameters:
     ///   - first: the report of a check that was just made, if any.
     ///   - apply: changes the store.
-    ///   - tell: receives a description of each repair before it is applied, and of each that fails.
+    ///   - log: receives a description of each repair before it is applied, and of each that fails.
     /// - Returns: the report of a final check.
-    public mutating func run(after first: CheckReport? = nil, apply: Apply, tell: Tell) throws -> CheckReport
-    {
+    public mutating func run(after first: CheckReport? = nil, apply: Apply, log: Log) throws -> CheckReport {
         var known = first
         while true {
             let isOld = { [mayBeOld, replayed] key in mayBeOld(key) && !replayed.contains(key) }
@@ -48,25 +47,25 @@ public struct StoreRepairer {
             known = nil
             for finding in report.findings where finding.severity != .info {
                 // One repair can make another possible.
-                losses[finding.place] = finding.isRepairable ? nil : losses[finding.place] ?? finding
+                losses[finding.location] = finding.isRepairable ? nil : losses[finding.location] ?? finding
             }
             let remedies = report.findings.flatMap(\.remedies).filter { !tried.contains($0) }
             guard let stage = remedies.map(\.stage).min() else { return report }
             for remedy in remedies where remedy.stage == stage && tried.insert(remedy).inserted {
-                try mend(remedy, apply, tell)
+                try perform(remedy, apply, log)
             }
         }
     }
 
-    private mutating func mend(_ remedy: Remedy, _ apply: Apply, _ tell: Tell) throws {
+    private mutating func perform(_ remedy: Remedy, _ apply: Apply, _ log: Log) throws {
         if case .eraseVersions(let prefix, let infix, let from, let through) = remedy {
-            try tell(remedy.description)
+            try log(remedy.description)
             try erase(prefix, infix, from...max(from, through), apply)
         } else if let transaction = try transaction(for: remedy) {
-            try tell(remedy.description)
+            try log(remedy.description)
             try apply(transaction)
         } else {
-            try tell("cannot \(remedy): the source data is unreadable")
+            try log("cannot \(remedy): the source data is unreadable")
             return
         }
         count += 1

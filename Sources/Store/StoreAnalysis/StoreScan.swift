@@ -65,7 +65,7 @@ extension StoreChecker {
                 list.add(
                     .error, String(cephBytes: cursor.rawKey),
                     "has no zero byte between prefix and key, so it was not written by a monitor",
-                    mend: .advice("find out what wrote the key, then remove it with ceph-kvstore-tool"))
+                    fix: .advice("find out what wrote the key, then remove it with ceph-kvstore-tool"))
             }
             try cursor.next()
         }
@@ -95,7 +95,7 @@ extension StoreChecker {
         do {
             record = try type.decode(from: value)
         } catch let error as CephDecodingError {
-            return damaged(key, error.description)
+            return reportCorrupt(key, error.description)
         }
         guard checkContents(key, record) else { return }
         if encode(record) != value {
@@ -104,9 +104,9 @@ extension StoreChecker {
         }
     }
 
-    mutating func damaged(_ key: StoreKey, _ reason: String) {
+    mutating func reportCorrupt(_ key: StoreKey, _ reason: String) {
         scan.damaged.insert(key)
-        list.add(.error, key, "the value is corrupt: \(reason)", mend: .advice(Self.elsewhere))
+        list.add(.error, key, "the value is corrupt: \(reason)", fix: .advice(Self.elsewhere))
     }
 
     static let elsewhere =
@@ -132,7 +132,7 @@ extension StoreChecker {
     private mutating func checkContents(_ key: StoreKey, _ record: any CephRecord) -> Bool {
         let facts = RecordFacts(record)
         if facts.checksumIsWrong {
-            damaged(key, "checksum mismatch")
+            reportCorrupt(key, "checksum mismatch")
             return false
         }
         if let fsid = facts.fsid {
@@ -141,7 +141,7 @@ extension StoreChecker {
         }
         let number = versionNumber(of: key)
         if let number, let epoch = facts.epoch, number != epoch {
-            damaged(key, "it contains epoch \(epoch), not \(number)")
+            reportCorrupt(key, "it contains epoch \(epoch), not \(number)")
             return false
         }
         return true

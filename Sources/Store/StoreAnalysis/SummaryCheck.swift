@@ -23,7 +23,7 @@ extension StoreChecker {
                 list.add(
                     .warning, "logm/full_\(version)",
                     "does not match the previous summary with logm/\(version) applied",
-                    mend: .advice("none needed; `ceph log last` may omit some entries"))
+                    fix: .advice("none needed; `ceph log last` may omit some entries"))
             }
         }
     }
@@ -46,7 +46,7 @@ extension StoreChecker {
             } catch {
                 list.add(
                     .error, "auth/\(version)", "cannot be applied to the previous auth database: \(error)",
-                    mend: .advice(Self.elsewhere))
+                    fix: .advice(Self.elsewhere))
                 table = stored.map { (version, $0) }
                 continue
             }
@@ -54,7 +54,7 @@ extension StoreChecker {
                 list.add(
                     .warning, "auth/full_\(version)",
                     "does not match the previous auth database with the incrementals applied",
-                    mend: .advice("compare the output of `ceph auth ls` with that of another monitor"))
+                    fix: .advice("compare the output of `ceph auth ls` with that of another monitor"))
             }
             table = (version, stored ?? made)
         }

@@ -126,7 +126,7 @@ struct BadPeersTests {
         let deadline = Date().addingTimeInterval(60)
         while answered.withLockedValue({ $0 }) < 2000, Date() < deadline { usleep(100_000) }
         #expect(answered.withLockedValue { $0 } == 2000)
-        #expect(!cluster.log().contains("does not take its messages"))
+        #expect(!cluster.log().contains("the peer is not reading"))
         await deaf.shutdown()
         try await slow.shutdownGracefully()
     }

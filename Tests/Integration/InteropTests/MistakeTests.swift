@@ -53,7 +53,7 @@ struct MistakeTests {
             Mistake(
                 daemon, "-c", second, "-i", "a", "-f",
                 says: ["127.0.0.1:", "Address already in use", "ss -ltnp"]),
-            Mistake(daemon, "-c", conf, "-f", says: ["which monitor?", "-i ID"]),
+            Mistake(daemon, "-c", conf, "-f", says: ["no monitor id given", "-i ID"]),
             Mistake(
                 daemon, "-c", conf, "-i", "a", "--public-adr", "::1", says: ["did you mean --public-addr?"]),
             Mistake(
@@ -106,8 +106,8 @@ struct MistakeTests {
             Mistake("monctl", "-c", conf, "-n", "admin", "status", says: ["client.admin"]),
             Mistake(
                 "monctl", "-c", conf, "-n", "client.bob", "status",
-                says: ["no key of client.bob", "--keyring"]),
-            Mistake("monctl", "-c", conf, "-k", damaged, "status", says: ["damaged"]),
+                says: ["no key for client.bob", "--keyring"]),
+            Mistake("monctl", "-c", conf, "-k", damaged, "status", says: ["corrupt key"]),
             Mistake("monctl", "-c", "\(folder)/none.conf", "status", says: ["none.conf", "No such file"]),
             Mistake(
                 "monctl", "-c", conf, "-m", nobody, "--timeout", "1", "status",
@@ -133,7 +133,7 @@ struct MistakeTests {
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"
         try check([
-            Mistake(tool, folder.path, "summary", says: ["stores in it: ceph-a"], status: 66),
+            Mistake(tool, folder.path, "summary", says: ["contain stores: ceph-a"], status: 66),
             Mistake(tool, store, "sumary", says: ["did you mean 'summary'?"], status: 64),
             Mistake(tool, store, "ask", "osd", "df", says: ["manager"], status: 22),
             Mistake(tool, store, "ask", "osd", "pool", "rm", "rbd", says: ["only questions"]),

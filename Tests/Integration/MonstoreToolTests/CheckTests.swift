@@ -30,7 +30,8 @@ import Testing
             result.text.hasPrefix("ERROR osdmap/full_7: is missing, but paxos/14 wrote it"),
             "\(result.text)")
         #expect(
-            result.text.contains("; can't be read — fix: monstore-tool \(store) repair\nchecked 226 keys"))
+            result.text.contains(
+                "; is missing or corrupt — fix: monstore-tool \(store) repair\nchecked 226 keys"))
         #expect(result.text.hasSuffix(": 1 error\n"))
         let json = try JSONSerialization.jsonObject(with: Tool.run(store, "check", "-f", "json").output)
         let findings = (json as? [String: Any])?["findings"] as? [[String: Any]]

@@ -87,9 +87,9 @@ import Testing
     @Test func `A store with another engine's kv_backend is read, but not written`() throws {
         try "rocksdb\n".write(toFile: "\(store)/kv_backend", atomically: false, encoding: .utf8)
         #expect(try Tool.run(store, "list-crc").status == 0)
-        try expectRefusal(69, mentioning: "kv_backend beside it must say leveldb", ["compact"])
+        try expectRefusal(69, mentioning: "kv_backend file next to it must contain leveldb", ["compact"])
         try "memdb\n".write(toFile: "\(store)/kv_backend", atomically: false, encoding: .utf8)
-        try expectRefusal(69, mentioning: "made with memdb")
+        try expectRefusal(69, mentioning: "unsupported backend memdb")
     }
 
     @Test func `Repair saves what is readable and keeps the old files`() throws {

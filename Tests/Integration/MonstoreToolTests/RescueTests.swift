@@ -52,7 +52,7 @@ import Testing
         for loss in [
             "the disk keys of encrypted OSDs", "the configuration", "the keys of osd.0",
             "the capabilities of mds.m",
-            "the cluster's log", "client.admin, so it has a new key",
+            "the cluster log", "client.admin, so it has a new key",
         ] { #expect(result.text.contains(loss), "\(loss) in \(result.text)") }
         #expect(try Tool.run(new, "ask", "auth", "get", "mds.m").text.contains("profile mds"))
         let keys = try FileManager.default.attributesOfItem(atPath: "\(new)/ceph.client.admin.keyring")

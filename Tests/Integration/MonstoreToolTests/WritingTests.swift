@@ -50,7 +50,7 @@ import Testing
         let before = try FileState.all(below: target)
         let result = try Tool.run(store, "store-copy", target)
         #expect(result.status == 74)
-        #expect(result.errorText.contains("holds a store already"))
+        #expect(result.errorText.contains("already contains a store"))
         #expect(try FileState.all(below: target) == before)
     }
 

@@ -50,7 +50,7 @@ package final class DamagedStore {
 
     package func repair(after report: CheckReport? = nil) throws -> CheckReport {
         var repairer = StoreRepairer(store, files: files)
-        return try repairer.run(after: report, apply: { try store.apply($0) }, tell: { repairs.append($0) })
+        return try repairer.run(after: report, apply: { try store.apply($0) }, log: { repairs.append($0) })
     }
 
     // MARK: Damage

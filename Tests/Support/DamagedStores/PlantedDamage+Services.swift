@@ -74,11 +74,11 @@ extension PlantedDamage {
 
     static func osdMaps(_ store: SmallStore) -> [PlantedDamage] {
         [
-            PlantedDamage("Full map gone", "osdmap/full_7", "can't be read") {
+            PlantedDamage("Full map gone", "osdmap/full_7", "is missing or corrupt") {
                 $0.forgetLog()
                 $0.erase("osdmap", "full_7")
             },
-            PlantedDamage("Many full maps gone", "osdmap/full_\(store.lastOSDMap)", "can't be read") {
+            PlantedDamage("Many full maps gone", "osdmap/full_\(store.lastOSDMap)", "is missing or corrupt") {
                 $0.forgetLog()
 
                 for epoch in 1...store.lastOSDMap { $0.erase("osdmap", "full_\(epoch)") }
@@ -94,7 +94,7 @@ extension PlantedDamage {
                 $0["osdmap", "full_7"] = $0["osdmap", "full_8"]
             },
             PlantedDamage(
-                "Full map that nobody made", "osdmap/full_7", "is not the map before it with osdmap/7"
+                "Full map that nobody made", "osdmap/full_7", "does not match the previous map with osdmap/7"
             ) {
                 $0.forgetLog()
 
@@ -104,7 +104,7 @@ extension PlantedDamage {
             },
             PlantedDamage(
                 "Newest full map gone that was not seen yet", "osdmap/full_\(store.lastOSDMap)",
-                "can't be read"
+                "is missing or corrupt"
             ) {
                 $0.forgetLog()
                 $0.erase("osdmap", "full_\(store.lastOSDMap)")
@@ -129,7 +129,7 @@ extension PlantedDamage {
                 $0["osdmap", "full_40"] = $0["osdmap", "full_\(store.lastOSDMap)"]
                 $0.erase("osdmap", "full_\(store.lastOSDMap)")
             },
-            PlantedDamage("Incremental gone, full map too", "osdmap/full_7", "can't be read", .left) {
+            PlantedDamage("Incremental gone, full map too", "osdmap/full_7", "is missing or corrupt", .left) {
                 $0.forgetLog()
                 $0.erase("osdmap", "7", "full_7")
             },

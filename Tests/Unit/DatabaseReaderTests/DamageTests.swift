@@ -148,7 +148,7 @@ struct DamageTests {
             #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
         }
         folder.write([], to: name)
-        #expect(try failure(folder).reason.contains("no next file number"))
+        #expect(try failure(folder).reason.contains("next file number is missing"))
     }
 
     @Test("Whatever is damaged, reading ends with an error or a clean scan", arguments: [true, false])

@@ -20,7 +20,7 @@ struct LogFileTests {
     static func read(_ bytes: [UInt8], number: UInt64? = nil) throws -> [Record] {
         let folder = TemporaryFolder()
         folder.write(bytes, to: "log")
-        let file = try #require(try Folder(path: folder.path).openIfPresent("log"))
+        let file = try #require(try OpenDirectory(path: folder.path).openIfPresent("log"))
         var records: [Record] = []
         try LogFile(file, number: number, limit: bytes.count).forEachRecord {
             records.append(Record(bytes: Array($0), offset: $1))
@@ -95,14 +95,14 @@ struct LogFileTests {
         flipped[8] ^= 0x20
         #expect(failure(flipped)?.reason.contains("checksum mismatch") == true)
         #expect(failure(flipped)?.offset == 0)
-        #expect(failure(Self.piece(3, [1]))?.reason.contains("without its beginning") == true)
+        #expect(failure(Self.piece(3, [1]))?.reason.contains("without a first fragment") == true)
         #expect(failure(Self.piece(4, [1]))?.kind == .corruption)
         #expect(failure(Self.piece(5, [1]))?.reason.contains("unknown type 5") == true)
         #expect(failure(Self.piece(2, [1]) + Self.hello)?.reason.contains("without an end") == true)
         var long = Self.hello
         long[4] = 0xff
         long[5] = 0xff
-        #expect(failure(long)?.reason.contains("runs over") == true)
+        #expect(failure(long)?.reason.contains("extends past") == true)
     }
 
     @Test("A piece that runs over the file's end is damage where no writer made it, or where others follow")

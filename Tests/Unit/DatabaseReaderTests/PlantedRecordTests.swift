@@ -17,9 +17,9 @@ import Testing
     private static func record(_ batch: [UInt8], at start: Int) -> [UInt8] {
         var (log, rest) = ([UInt8](), batch[...])
         while true {
-            let room = LogFile.blockSize - (start + log.count) % LogFile.blockSize - LogPiece.headerSize
-            let payload = Array(rest.prefix(room))
-            rest = rest.dropFirst(room)
+            let space = LogFile.blockSize - (start + log.count) % LogFile.blockSize - LogPiece.headerSize
+            let payload = Array(rest.prefix(space))
+            rest = rest.dropFirst(space)
             let kind: UInt8 = log.isEmpty ? (rest.isEmpty ? 1 : 2) : (rest.isEmpty ? 4 : 3)
             log += LogFileTests.piece(kind, payload)
             if rest.isEmpty { return log }

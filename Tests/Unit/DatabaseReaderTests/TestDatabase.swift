@@ -19,7 +19,7 @@ final class TemporaryFolder: Sendable {
     }
 
     func names() -> [String] {
-        (try? Folder(path: path).names().sorted()) ?? []
+        (try? OpenDirectory(path: path).names().sorted()) ?? []
     }
 
     func names(ending suffix: String) -> [String] {

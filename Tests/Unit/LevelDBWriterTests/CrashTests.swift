@@ -22,7 +22,7 @@ import Testing
     }
 
     @discardableResult
-    private func rewrite(_ folder: DurableFolder) throws -> DatabaseRewrite.Outcome {
+    private func rewrite(_ folder: DurableDirectory) throws -> DatabaseRewrite.Outcome {
         // Small tables: many operations.
         try DatabaseRewrite.run(folder, blockSize: 4096, compresses: true, tableSize: 24 << 10)
     }
@@ -60,7 +60,7 @@ import Testing
             #expect(try DatabaseSnapshot(path: path).entries() == expected)
             if number % 4 == 0 { #expect(try OriginalDatabase(path).entries() == expected) }
             // Whatever is lying about, the next one goes through and leaves nothing but the store.
-            try rewrite(DurableFolder(path: path))
+            try rewrite(DurableDirectory(path: path))
             #expect(try storeFiles(path) == filesInUse(path))
             #expect(try OriginalDatabase(path).entries() == expected)
             number += 1

@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import SystemSupport
 
 @testable import LevelDBWriter
 
@@ -29,7 +30,7 @@ final class Fault: Sendable {
         self.path = path
     }
 
-    var folder: DurableFolder { DurableFolder(path: path) { try self.meet($0) } }
+    var folder: DurableDirectory { DurableDirectory(path: path) { try self.meet($0) } }
     /// Operations so far.
     var operations: Int { count.withLock { $0 } }
     var wasMet: Bool { operations >= number }
@@ -40,8 +41,8 @@ final class Fault: Sendable {
             return count
         }
         switch kind {
-        case .fullDisk where now == number: throw LevelDBWriterError("test", ENOSPC)
-        case .error where now == number: throw LevelDBWriterError("test", EIO)
+        case .fullDisk where now == number: throw LevelDBWriterError(SystemError("write", "test", .noSpace))
+        case .error where now == number: throw LevelDBWriterError(SystemError("write", "test", .ioError))
         case .crash where now >= number:
             if now == number, case .write(let name, let bytes) = operation {
                 try Data(bytes.prefix(bytes.count / 2)).write(to: URL(fileURLWithPath: "\(path)/\(name)"))
@@ -122,8 +123,8 @@ struct Disk {
 final class Journal: Sendable {
     private let noted = Mutex<[FileOperation]>([])
 
-    func folder(_ path: String) -> DurableFolder {
-        DurableFolder(path: path) { operation in self.noted.withLock { $0.append(operation) } }
+    func folder(_ path: String) -> DurableDirectory {
+        DurableDirectory(path: path) { operation in self.noted.withLock { $0.append(operation) } }
     }
 
     var operations: [FileOperation] { noted.withLock { $0 } }

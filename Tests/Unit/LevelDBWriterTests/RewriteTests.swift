@@ -18,7 +18,7 @@ import Testing
 
     private func rewrite(blockSize: Int = 4096, compresses: Bool = true, tableSize: Int = 256 << 10) throws {
         let outcome = try DatabaseRewrite.run(
-            DurableFolder(path: path), blockSize: blockSize, compresses: compresses, tableSize: tableSize)
+            DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, tableSize: tableSize)
         guard case .done = outcome else { throw OriginalDatabase.Failure(message: "\(outcome)") }
     }
 
@@ -181,7 +181,7 @@ import Testing
     @Test func `A store of more tables than may be open is read by who holds its lock`() throws {
         var random = SeededRandom(seed: 27)
         let model = try random.makeStore(at: path, changes: 1000)
-        let lock = try #require(try FolderLock.take(path))
+        let lock = try #require(try DatabaseLock.take(path))
         defer { extendLifetime(lock) }
         #expect(throws: DatabaseReaderError.self) {
             try DatabaseSnapshot(path: path, verifyChecksums: true, maximumTables: 1)

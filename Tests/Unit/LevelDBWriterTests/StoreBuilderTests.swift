@@ -21,7 +21,7 @@ import Testing
         try key.withUnsafeBytes { key in try value.withUnsafeBytes { try builder.put(key, $0) } }
     }
 
-    private func build(_ entries: [Entry], _ folder: DurableFolder) throws {
+    private func build(_ entries: [Entry], _ folder: DurableDirectory) throws {
         let builder = try StoreBuilder(folder)
         for entry in entries { try put(entry.key, entry.value, to: builder) }
         try builder.finish()
@@ -37,7 +37,7 @@ import Testing
     @Test(arguments: [(40, 0), (41, 1), (42, 3000), (43, 10_000)])
     func `LevelDB finds what was put, and goes on from it`(seed: UInt64, count: Int) throws {
         var model = model(seed: seed, count: count)
-        try build(model.sorted, DurableFolder(path: path))
+        try build(model.sorted, DurableDirectory(path: path))
         #expect(try storeFiles(path) == filesInUse(path))
         #expect(try DatabaseSnapshot(path: path).entries() == model.sorted)
         #expect(try DatabaseSnapshot(path: path).lastSequence == UInt64(model.count))
@@ -63,7 +63,7 @@ import Testing
         try build(
             [Data(), Data([0]), Data([0, 0]), Data([0x7f]), Data([0x80]), Data([0xff]), Data([0xff, 0])].map {
                 Entry(key: $0, value: $0)
-            }, DurableFolder(path: path))
+            }, DurableDirectory(path: path))
         #expect(try OriginalDatabase(path).entries().count == 7)
     }
 
@@ -123,9 +123,9 @@ import Testing
         do { _ = try OriginalDatabase(path, creating: true) }
         let tool = Program.built("monstore-tool")
         do {
-            let lock = try FolderLock.take(path)
+            let lock = try DatabaseLock.take(path)
             #expect(lock != nil)
-            #expect(try FolderLock.take(path) == nil)
+            #expect(try DatabaseLock.take(path) == nil)
             #expect(throws: StoreError.self) { try LevelDBStore(path: path) }
             #expect(throws: StoreError.self) { try LevelDBStore.compactClosed(path: path) }
             #expect(try Program.run(tool, [path, "compact"]).status == 75)

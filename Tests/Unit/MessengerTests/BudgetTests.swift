@@ -26,10 +26,10 @@ import Testing
         #expect(connection.isClosed)
     }
 
-    @Test func `a stranger may announce little, send little, and not stay`() async throws {
+    @Test func `an unauthenticated peer is limited in message size, bytes and time`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder(believes: false)
-        let monitor = try await network.monitor(0, served) { $0.sockets.strangerBytes = 50_000 }
+        let monitor = try await network.monitor(0, served) { $0.sockets.unauthenticatedBytes = 50_000 }
         let legacy = TestAddress.only(true, of: monitor.ownAddresses)
         let client = network.client(Recorder())
         // Nothing of 100 MB has come, and nobody waits for it.
@@ -56,38 +56,38 @@ import Testing
         await impatient.shutdown()
     }
 
-    @Test func `the stranger that came first makes room for the next one, and who has proven itself stays`()
+    @Test func `the oldest unauthenticated peer is evicted, and authenticated peers stay`()
         async throws
     {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
-        let monitor = try await network.monitor(0, served) { $0.sockets.strangers = 2 }
+        let monitor = try await network.monitor(0, served) { $0.sockets.unauthenticated = 2 }
         let client = network.client(Recorder())
         let proven = client.connect(to: monitor.ownAddresses, type: .mon)
         try await served.wait { $0.ready == 1 }
         let address = try #require(monitor.ownAddresses.msgr2).socketAddress()
-        var strangers: [any Channel] = []
+        var unauthenticated: [any Channel] = []
         for _ in 0..<4 {
-            strangers.append(
+            unauthenticated.append(
                 try await ClientBootstrap(group: TestNetwork.group).connect(to: address).get())
         }
-        try await strangers[0].closeFuture.get()
-        try await strangers[1].closeFuture.get()
-        #expect(strangers[2].isActive && strangers[3].isActive)
+        try await unauthenticated[0].closeFuture.get()
+        try await unauthenticated[1].closeFuture.get()
+        #expect(unauthenticated[2].isActive && unauthenticated[3].isActive)
         // An honest one gets in among them.
         let other = client.connect(to: monitor.ownAddresses, type: .mon)
         try await served.wait { $0.ready == 2 }
         #expect(!proven.isClosed && !other.isClosed)
-        for stranger in strangers[2...] { stranger.close(promise: nil) }
+        for peer in unauthenticated[2...] { peer.close(promise: nil) }
         await client.shutdown()
         await monitor.shutdown()
     }
 
-    @Test func `newcomers keep their places whoever comes, until they send much`() async throws {
+    @Test func `protected peers are not evicted until they send too much`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder(believes: false)
         let monitor = try await network.monitor(0, served) {
-            ($0.sockets.newcomers, $0.sockets.strangers) = (2, 1)
+            ($0.sockets.protectedUnauthenticated, $0.sockets.unauthenticated) = (2, 1)
         }
         let legacy = TestAddress.only(true, of: monitor.ownAddresses)
         let client = network.client(Recorder())
@@ -101,7 +101,7 @@ import Testing
         #expect(peers.map(\.isClosed) == [false, false, true, false])
 
         // The first gives up its place, and takes that of the fourth.
-        peers[0].send(ping(1, size: SocketLimits.newcomerBytes))
+        peers[0].send(ping(1, size: SocketLimits.protectedBytes))
         try await ended(peers[3])
         // The fifth gets the free place, and the sixth that of the first.
         for _ in 0..<2 { try await letOneCome() }
@@ -111,11 +111,11 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `a newcomer's place is free again after its proof`() async throws {
+    @Test func `a protected slot is freed when its peer authenticates`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let monitor = try await network.monitor(0, served) {
-            ($0.sockets.newcomers, $0.sockets.strangers) = (1, 0)
+            ($0.sockets.protectedUnauthenticated, $0.sockets.unauthenticated) = (1, 0)
         }
         let client = network.client(Recorder())
         var peers: [Connection] = []
@@ -221,7 +221,7 @@ import Testing
         let served = Recorder()
         let monitor = try await network.monitor(0, served) {
             $0.maximumQueuedBytesOfAll = 20 << 20
-            $0.patience = .milliseconds(100)
+            $0.slowPeerTimeout = .milliseconds(100)
         }
         let slow = (0..<4).map { _ in
             network.client(Recorder(keepsReservations: true)) {

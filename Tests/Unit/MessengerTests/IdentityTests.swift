@@ -100,9 +100,9 @@ struct IdentityTests {
         let honest = try await client(TestKeys.admin)
         try await served.wait { $0.ready == 1 }
         let known = try #require(served.state.withLockedValue { $0.connections.first })
-        #expect(known.isWith(.client, known.auth))
-        #expect(!known.isWith(.client, AuthResult(entityName: AuthEntityName(.mon))))
-        #expect(!known.isWith(.osd, known.auth))
+        #expect(known.hasPeer(.client, known.auth))
+        #expect(!known.hasPeer(.client, AuthResult(entityName: AuthEntityName(.mon))))
+        #expect(!known.hasPeer(.osd, known.auth))
         let thief = try await client(AuthEntityName(.mon))
         try await Task.sleep(nanoseconds: 100_000_000)
         #expect(known.auth?.entityName == TestKeys.admin)

@@ -33,7 +33,7 @@ final class Recorder: Dispatcher {
     }
 
     func messengerReady(_ connection: Connection) {
-        if believes { connection.proved() }
+        if believes { connection.markAuthenticated() }
         state.withLockedValue {
             $0.ready += 1
             if !$0.connections.contains(connection) { $0.connections.append(connection) }

@@ -21,7 +21,7 @@ struct RequiredFeatureTests {
         }
         let connection = client.connect(to: TestAddress.only(isV1, of: monitor.ownAddresses), type: .mon)
         connection.send(ping(1))
-        let refusal = "the peer needs features that this side lacks: 4000000000"
+        let refusal = "the peer requires features that this side lacks: 4000000000"
         while !lines.withLockedValue({ $0.contains { $0.contains(refusal) } }) {
             try await Task.sleep(nanoseconds: 5_000_000)
         }

@@ -110,7 +110,7 @@ final class ScriptedMonitor: Dispatcher {
                 using: &random)
             let kept = session
             state.withLockedValue { $0.exchanges[connection] = kept }
-            if case .authenticated = answer { connection.proved() }
+            if case .authenticated = answer { connection.markAuthenticated() }
             switch answer {
             case .reply(let payload), .authenticated(_, let payload):
                 return MAuthReply(

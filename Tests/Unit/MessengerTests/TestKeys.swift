@@ -10,7 +10,7 @@ import SeededRandom
 /// A cluster's keys, and who shows or checks them.
 final class TestKeys: Sendable {
     static let admin = AuthEntityName(.client, "admin")
-    static var now: UTime { MonClient.now() }
+    static var now: UTime { Messenger.now() }
 
     let policy: AuthPolicy
     let keys: KeyServer

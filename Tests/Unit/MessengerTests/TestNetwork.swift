@@ -11,14 +11,14 @@ import NIOPosix
 struct TestNetwork {
     static let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
     /// Where monitors hear peers that have not proven who they are.
-    static let strangersGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    static let unauthenticatedGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let keys: TestKeys
 
     init(modes: [ConnectionMode] = [.secure, .crc]) { keys = TestKeys(modes: modes) }
 
     func monitor(
         _ rank: Int64, _ dispatcher: Recorder, at addresses: EntityAddressVector = TestAddress.anyPorts,
-        strangersGroup: any EventLoopGroup = Self.strangersGroup,
+        unauthenticatedGroup: any EventLoopGroup = Self.unauthenticatedGroup,
         _ change: (inout MessengerConfiguration) -> Void = { _ in }
     ) async throws -> Messenger {
         var configuration = MessengerConfiguration.monitor(
@@ -27,7 +27,7 @@ struct TestNetwork {
         configuration.maximumBackoff = .milliseconds(100)
         change(&configuration)
         let messenger = Messenger(
-            group: Self.group, strangersGroup: strangersGroup, configuration: configuration,
+            group: Self.group, unauthenticatedGroup: unauthenticatedGroup, configuration: configuration,
             dispatcher: dispatcher)
         try await messenger.bind(addresses)
         return messenger

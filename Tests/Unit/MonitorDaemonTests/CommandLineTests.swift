@@ -51,7 +51,7 @@ import Testing
         ]
         let configuration = try DaemonConfiguration(
             MonitorCommandLine(["-i", "a"] + words), environment: ["CEPH_CONF": "/dev/null"])
-        #expect(configuration.complaints.count == 4)
+        #expect(configuration.warnings.count == 4)
         #expect(try configuration.address("public_bind_addr") == nil)
         #expect(configuration.options.string("mon_lease") == "6.000000")
         #expect(throws: UsageError.self) {
@@ -66,7 +66,7 @@ import Testing
             try DaemonConfiguration(
                 MonitorCommandLine(["-i", "a", "--mon-data=/data/$id"] + words),
                 environment: ["CEPH_CONF": "/dev/null"]
-            ).answer
+            ).requestedOutput
         }
         #expect(try answer("--show-config-value", "mon_data") == "/data/a")
         #expect(try answer("--show-config")?.contains("\nmon_data = /data/a\n") == true)
@@ -84,7 +84,7 @@ import Testing
 
     @Test func `a mistyped option gets a suggestion`() {
         let error = #expect(throws: UsageError.self) { try MonitorCommandLine(["--public-adr", "::1"]) }
-        #expect(error?.description == "there is no option --public-adr; did you mean --public-addr?")
+        #expect(error?.description == "unknown option --public-adr; did you mean --public-addr?")
     }
 
     @Test func `a log that was renamed goes on under its name`() throws {

@@ -10,43 +10,43 @@ import Testing
 
     init() throws {
         folder = try TemporaryFolder()
-        reserve = DiskReserve(folder: folder.path)
+        reserve = DiskReserve(directory: folder.path)
     }
 
     /// What is done when so many MiB of a disk with 1000 are free.
-    private func look(_ mebibytes: UInt64, size: UInt64 = 10 << 20) -> DiskWatch.Outcome {
-        let watch = DiskWatch(folder: folder.path) { .init(total: 1000 << 20, free: mebibytes << 20) }
-        return watch.look(size: size, warning: 30)
+    private func check(_ mebibytes: UInt64, size: UInt64 = 10 << 20) -> DiskWatch.Outcome {
+        let watch = DiskWatch(directory: folder.path) { .init(total: 1000 << 20, free: mebibytes << 20) }
+        return watch.check(size: size, warning: 30)
     }
 
     @Test func `room is kept aside on a disk that fills up, and given back`() {
-        #expect(look(310) == .enough && !reserve.exists)
-        #expect(look(290).news?.contains(reserve.path) == true && reserve.exists)
-        #expect(look(200) == .enough && reserve.exists)
-        #expect(look(310).news != nil && !reserve.exists)
+        #expect(check(310) == .enough && !reserve.exists)
+        #expect(check(290).notice?.contains(reserve.path) == true && reserve.exists)
+        #expect(check(200) == .enough && reserve.exists)
+        #expect(check(310).notice != nil && !reserve.exists)
     }
 
     @Test func `nothing is kept aside where much is free, where little is, or where nobody wants it`() {
         // 29 % of a large disk.
-        #expect(look(290, size: 1 << 20) == .enough && !reserve.exists)
-        #expect(look(35) == .enough && !reserve.exists)
-        #expect(look(100, size: 0) == .enough && !reserve.exists)
+        #expect(check(290, size: 1 << 20) == .enough && !reserve.exists)
+        #expect(check(35) == .enough && !reserve.exists)
+        #expect(check(100, size: 0) == .enough && !reserve.exists)
     }
 
     @Test func `the room goes to whoever needs it`() {
         #expect(reserve.make(4096))
-        #expect(!reserve.giveUp(ifLeft: 1) && reserve.exists)
-        #expect(reserve.giveUp(ifLeft: .max) && !reserve.exists)
+        #expect(!reserve.release(ifLeft: 1) && reserve.exists)
+        #expect(reserve.release(ifLeft: .max) && !reserve.exists)
     }
 
     @Test func `a monitor ends before a write fails, and says what helps`() {
-        #expect(look(31).farewell?.contains("store-copy") == true)
+        #expect(check(31).farewell?.contains("store-copy") == true)
         #expect(reserve.make(4096))
-        #expect(look(31).farewell?.contains("compact") == true)
+        #expect(check(31).farewell?.contains("compact") == true)
     }
 }
 
 extension DiskWatch.Outcome {
-    fileprivate var news: String? { if case .news(let line) = self { line } else { nil } }
+    fileprivate var notice: String? { if case .notice(let line) = self { line } else { nil } }
     fileprivate var farewell: String? { if case .full(let reason) = self { reason } else { nil } }
 }

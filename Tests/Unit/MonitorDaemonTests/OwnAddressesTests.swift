@@ -78,14 +78,14 @@ import Testing
         #expect(throws: UsageError.self) { try pick("--public-network", "10.1.0.0") }
     }
 
-    @Test func `strangers' lines are bounded, and counted`() {
+    @Test func `log lines above the rate limit are dropped and counted`() {
         let limiter = LogLimiter(linesPerSecond: 2)
         let start = NIODeadline.uptimeNanoseconds(5_000_000_000)
         #expect(limiter.admit("a", at: start) == ["a"])
         #expect(limiter.admit("b", at: start) == ["b"])
         #expect(limiter.admit("c", at: start).isEmpty && limiter.admit("d", at: start).isEmpty)
         #expect(
-            limiter.admit("e", at: start + .seconds(1)) == ["2 lines like the last ones were left out", "e"])
+            limiter.admit("e", at: start + .seconds(1)) == ["2 similar lines were suppressed", "e"])
     }
 
     @Test func `messages are taken in turn, those of monitors first`() {

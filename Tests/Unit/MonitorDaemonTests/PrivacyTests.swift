@@ -18,7 +18,7 @@ import WebPort
         let admin =
             "[client.admin]\n\tkey = AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA==\n\tcaps mon = \"allow *\"\n"
         let keyring = ByteBuffer(string: MonitorKeyring.generate() + admin)
-        try MonitorFolder.mkfs(MonitorMkfs(monmap: MonMap(), keyring: keyring), in: path)
+        try MonitorDataDirectory.mkfs(MonitorMkfs(monmap: MonMap(), keyring: keyring), in: path)
         let own = try KeyRing(
             bytes: ByteBuffer(bytes: Data(contentsOf: URL(fileURLWithPath: "\(path)/keyring"))))
         #expect(own.keys.map { "\($0.key)" } == ["mon."])
@@ -73,7 +73,7 @@ import WebPort
         }
     }
 
-    @Test func `strangers write so many lines a second, and short ones`() {
+    @Test func `unauthenticated peers cause few log lines per second, and only short ones`() {
         let limiter = LogLimiter(linesPerSecond: 2)
         let line = String(repeating: "z", count: 5000)
         let lines = (0..<10).flatMap { _ in limiter.admit(line, at: .uptimeNanoseconds(5_000_000_000)) }
@@ -83,8 +83,10 @@ import WebPort
     @Test func `sockets leave descriptors for the store`() {
         for total in [1024, 4096, 1 << 20] {
             let sockets = DescriptorLimit(total: total).sockets
-            #expect(sockets.strangers >= 8 && sockets.peers >= 16)
-            #expect(sockets.newcomers + sockets.strangers + sockets.peers + 64 + total / 5 <= total)
+            #expect(sockets.unauthenticated >= 8 && sockets.peers >= 16)
+            #expect(
+                sockets.protectedUnauthenticated + sockets.unauthenticated + sockets.peers + 64 + total / 5
+                    <= total)
         }
     }
 }

@@ -17,7 +17,7 @@ import Testing
             options.createIfMissing = true
             let environment = DaemonEnvironment(
                 loop: loop, store: try StoreEngine.leveldb.open("\(path)/store.db", options: options),
-                dataFolder: path, log: QuietLog())
+                dataDirectory: path, log: QuietLog())
             for version in 1...5 { environment.writeFile("external_log_to", "\(version)\n") }
             environment.close()
             return try String(contentsOfFile: "\(path)/external_log_to", encoding: .utf8)

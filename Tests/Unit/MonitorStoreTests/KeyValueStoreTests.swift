@@ -212,7 +212,7 @@ import Testing
         try "memdb\n".write(toFile: "\(folder.path)/mon.a/kv_backend", atomically: false, encoding: .utf8)
         let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: "\(folder.path)/mon.a") }
         #expect(error?.kind == .unsupported)
-        #expect(error?.description.contains("made with memdb") == true)
+        #expect(error?.description.contains("unsupported backend memdb") == true)
     }
 
     @Test func `A new folder says its backend, and is never made over an old one`() throws {

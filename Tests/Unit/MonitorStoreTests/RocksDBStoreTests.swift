@@ -144,6 +144,6 @@ import Testing
         #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
         do { _ = try open() }
         let error = #expect(throws: StoreError.self) { try RocksDBBuilder(path: path) }
-        #expect(error?.description.contains("holds a store already") == true)
+        #expect(error?.description.contains("already contains a store") == true)
     }
 }

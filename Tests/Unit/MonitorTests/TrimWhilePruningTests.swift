@@ -33,7 +33,7 @@ import Testing
     }
 
     private func errors() throws -> [String] {
-        try StoreChecker.check(environment.memory).findings.filter { $0.severity == .error }.map(\.place)
+        try StoreChecker.check(environment.memory).findings.filter { $0.severity == .error }.map(\.location)
     }
 
     private func expectIntact(_ monitor: Monitor, from first: UInt64) throws {
@@ -90,7 +90,7 @@ import Testing
         monitor.shutDown()
         let store = environment.memory
         var repairer = StoreRepairer(store)
-        let report = try repairer.run(apply: { try store.apply($0) }, tell: { _ in })
+        let report = try repairer.run(apply: { try store.apply($0) }, log: { _ in })
         #expect(repairer.count == 1 && report.findings.allSatisfy { $0.severity == .info })
         try expectIntact(try TestEnvironment.start(TestEnvironment(store)), from: first)
     }

@@ -78,7 +78,7 @@ import Testing
         batch.erase(StoreKey("osdmap", "1").combined)
         story.store.store.write(batch, sync: true)
         let error = #expect(throws: MapVersionError.self) { try versions.osdMap(3) }
-        #expect(error?.description.contains("is not stored whole") == true)
+        #expect(error?.description.contains("has no full map") == true)
         #expect(throws: MapVersionError.self) { try versions.osdMap(4) }
 
         try story.store.commit(("osdmap", "full_2", second.encoded()), inPaxos: false)

@@ -181,7 +181,7 @@ struct OSDMapChange: CustomTestStringConvertible, Sendable {
 
         try story.store.commit(("osdmap", "full_2", full), inPaxos: false)
         lines = try story.store.lines("osdmap")
-        #expect(lines[1].hasPrefix("osdmap 2: increment unusable: "))
+        #expect(lines[1].hasPrefix("osdmap 2: unusable incremental: "))
         #expect(lines[1].hasSuffix("; osd.2 marked out"))
         #expect(Array(lines[2...]) == ["osdmap 3: osd.1 down", "osdmap 4: osd.1 nodown set"])
     }

@@ -26,7 +26,7 @@ import Testing
             #expect(whole.readableBytes > 0, "\(record)")
             store.erase(prefix, key)
             let erased = try store.report()
-            #expect(erased.findings.contains { $0.place == record && $0.remedy != nil }, "\(record)")
+            #expect(erased.findings.contains { $0.location == record && $0.remedy != nil }, "\(record)")
             #expect(try store.repair(after: erased).isClean)
             #expect(store[prefix, key] == whole, "\(record)")
         }

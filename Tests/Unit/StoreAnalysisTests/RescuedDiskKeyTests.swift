@@ -37,6 +37,6 @@ import Testing
         let rescue = try rescue(try DamagedStore(), gaps: [gap])
         let extent = rescue.findings.first { $0.part.hasPrefix("configuration") }?.extent
         #expect(extent?.contains("perhaps") == true, "\(extent ?? "")")
-        #expect(rescue.losses.contains { $0.meaning.contains("don't reboot") })
+        #expect(rescue.losses.contains { $0.meaning.contains("do not reboot") })
     }
 }

@@ -37,8 +37,8 @@ import Testing
         (inputs.keyrings, inputs.members) = ([ring], [("a", nil)])
         var rescue = try Rescue(inputs)
         #expect(
-            rescue.logins.state.keys.secrets[Self.administrator]?.key == ring.keys[Self.administrator]?.key)
-        #expect(rescue.logins.leftOut == [AuthEntityName(.client, "removed")])
+            rescue.authKeys.state.keys.secrets[Self.administrator]?.key == ring.keys[Self.administrator]?.key)
+        #expect(rescue.authKeys.leftOut == [AuthEntityName(.client, "removed")])
         let isNew = rescue.ensureAdministrator(CryptoKey())
         #expect(!isNew)
     }

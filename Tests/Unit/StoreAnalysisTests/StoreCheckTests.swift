@@ -23,7 +23,7 @@ import Testing
         let store = try DamagedStore(small)
         try damage.plant(store)
         let report = try store.report()
-        let found = report.findings.first { $0.place == damage.place && $0.sentence.contains(damage.says) }
+        let found = report.findings.first { $0.location == damage.place && $0.sentence.contains(damage.says) }
         #expect(found?.severity == damage.severity, "\(report.findings)")
         #expect(!report.isClean)
         let after = try store.repair(after: report)
@@ -34,9 +34,9 @@ import Testing
             #expect(!store.repairs.isEmpty)
         case .left:
             #expect(found?.remedy == nil)
-            let left = after.findings.contains { $0.place == damage.place }
+            let left = after.findings.contains { $0.location == damage.place }
             #expect(left, "\(after.findings) after \(store.repairs)")
-            #expect(found?.mendText(path: "x") != nil)
+            #expect(found?.fixText(path: "x") != nil)
         }
     }
 
@@ -58,7 +58,7 @@ import Testing
         store.set("paxos", "pending_v", 60)
         let report = try store.report()
         #expect(report.isClean)
-        #expect(report.findings.map(\.place) == ["paxos/60"])
+        #expect(report.findings.map(\.location) == ["paxos/60"])
     }
 
     @Test func `What is not known is only told`() throws {
@@ -67,7 +67,7 @@ import Testing
         store["mgr", "mood"] = ByteBuffer(string: "!")
         let report = try store.report()
         #expect(report.isClean)
-        #expect(report.findings.map(\.place) == ["tomorrow", "mgr/mood"])
+        #expect(report.findings.map(\.location) == ["tomorrow", "mgr/mood"])
     }
 
     @Test func `The newest full map may be unseen where a monitor was stopped`() throws {
@@ -75,7 +75,7 @@ import Testing
         store.set("osdmap", "full_latest", 18)
         let report = try store.report()
         #expect(report.isClean)
-        #expect(report.findings.map(\.place) == ["osdmap/full_latest"])
+        #expect(report.findings.map(\.location) == ["osdmap/full_latest"])
     }
 
     @Test func `An injected monmap is left alone`() throws {
@@ -87,7 +87,7 @@ import Testing
         store["monmap", "latest"] = LatestMonMap(version: 3, map: map).encoded()
         let report = try store.report()
         #expect(report.isClean)
-        #expect(report.findings.map(\.place) == ["monmap/last_committed"])
+        #expect(report.findings.map(\.location) == ["monmap/last_committed"])
     }
 
     @Test func `The report has a form for programs`() throws {

@@ -46,7 +46,7 @@ import Testing
         try rescue.write { try written.apply($0) }
         let report = try StoreChecker.check(
             written, files: StoreChecker.SmallFiles(backend: "rocksdb", minMonRelease: "reef"))
-        #expect(!report.findings.contains { $0.severity == .error && $0.place.hasPrefix("osdmap") })
+        #expect(!report.findings.contains { $0.severity == .error && $0.location.hasPrefix("osdmap") })
     }
 
     @Test func `Groups whose newest copies only a missing OSD has are named`() throws {

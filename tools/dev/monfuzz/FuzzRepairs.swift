@@ -56,7 +56,7 @@ struct FuzzRepairs: ParsableCommand {
         print(result.damage)
         for line in result.lost { print("lost: \(line)") }
         for finding in result.report.findings {
-            print("\(finding.severity) \(finding.place): \(finding.sentence)")
+            print("\(finding.severity) \(finding.location): \(finding.sentence)")
         }
     }
 

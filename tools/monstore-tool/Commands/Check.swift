@@ -74,9 +74,9 @@ extension CheckReport {
     /// Writes one line for each finding, and a last one with the result.
     func write(path: String, isBackup: Bool = false, seconds: Double, to output: inout Output) throws {
         for finding in findings {
-            let mend = finding.mendText(path: path, isBackup: isBackup).map { " — fix: \($0)" } ?? ""
+            let mend = finding.fixText(path: path, isBackup: isBackup).map { " — fix: \($0)" } ?? ""
             let line =
-                "\(finding.severity.rawValue.uppercased()) \(URLEscape.escape(finding.place)): "
+                "\(finding.severity.rawValue.uppercased()) \(URLEscape.escape(finding.location)): "
                 + finding.sentence + mend
             try output.line(line.split(whereSeparator: \.isNewline).joined(separator: " "))
         }

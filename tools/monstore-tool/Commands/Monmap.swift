@@ -62,7 +62,7 @@ struct Monmap: ParsableCommand {
         let change = try makeChange()
         let stored = try StoredMonMap(in: SnapshotStore(path: directory.database))
         if change.isEmpty { return try show(stored) }
-        guard !stored.isHalfCopied else {
+        guard !stored.hasUnfinishedSync else {
             throw ToolError.damaged(
                 "cannot edit the monmap of \(store.path): its sync from another monitor did not "
                     + "finish, so a monitor clears the store at startup; use another monitor's store")
@@ -151,7 +151,7 @@ struct Monmap: ParsableCommand {
             }
         } else {
             try output.write(stored.map.text(at: max(stored.map.minMonRelease, .pacific)))
-            if stored.isHalfCopied {
+            if stored.hasUnfinishedSync {
                 try output.line("(the store's sync from another monitor did not finish)")
             }
         }

@@ -95,7 +95,7 @@ struct Repair: ParsableCommand {
             mayBeOld: { salvaged?.mayBeOld($0) ?? false })
         let report = try repairer.run(
             apply: { try database.apply($0) },
-            tell: { line in
+            log: { line in
                 try output.line(line)
                 try output.flush()
             })

@@ -54,8 +54,8 @@ struct Report: ParsableCommand {
         picture.storeBytes = files.bytes
         picture.findings = found.filter { $0.severity != .info }.map { finding in
             (
-                "\(finding.place): \(finding.sentence)",
-                finding.mendText(path: files.path, isBackup: store.isBackup) ?? ""
+                "\(finding.location): \(finding.sentence)",
+                finding.fixText(path: files.path, isBackup: store.isBackup) ?? ""
             )
         }
         if let damage { picture.findings.insert((damage, ""), at: 0) }
@@ -96,7 +96,7 @@ struct Report: ParsableCommand {
         var repairer = StoreRepairer(
             database, files: StoreChecker.SmallFiles(directory), start: { try Monitor.tryStart(on: $0) },
             mayBeOld: { _ in false })
-        _ = try repairer.run(apply: { try database.apply($0) }, tell: { _ in })
+        _ = try repairer.run(apply: { try database.apply($0) }, log: { _ in })
         return try SnapshotStore(path: path)
     }
 }

@@ -88,7 +88,7 @@ struct Summary: ParsableCommand {
             try output.line("cluster    \(map.fsid), \(map.minMonRelease.name)")
             try output.line("monitors   \(profile.members.joined(separator: ", "))")
         }
-        if profile.isHalfCopied {
+        if profile.hasUnfinishedSync {
             try output.line("state      unusable: its sync from another monitor did not finish")
         }
         var last = "Paxos version \(profile.lastCommitted)"

@@ -13,7 +13,7 @@ struct FirstAnswer {
     init(from rescue: Rescue) {
         let administrator = AuthEntityName(.client, "admin")
         var keyring = KeyRing([:])
-        keyring.keys[administrator] = rescue.logins.state.keys.secrets[administrator]
+        keyring.keys[administrator] = rescue.authKeys.state.keys.secrets[administrator]
         cluster = MonClientConfiguration(
             monitors: rescue.monMap.ranks.compactMap { rescue.monMap.monitors[$0]?.publicAddresses },
             name: administrator, keyring: keyring)

@@ -16,10 +16,10 @@ extension Rescue {
                 "not sure: later OSD maps than \(osdMap.epoch) (\(osdMap.modified.toTheSecond)) may be lost with parts of a store, "
                     + "and not all OSDs are here. Pools made since will be DELETED")
         }
-        for source in material.inputs.old + material.inputs.maps where source.isDamaged {
+        for source in material.inputs.old + material.inputs.maps where source.isCorrupt {
             let count = source.gaps.count
             try output.line("\(source.name) is damaged: \(count) part\(count == 1 ? "" : "s") can't be read")
-            for gap in source.gaps.prefix(5) { try output.line("  \(gap.place): \(gap.reason)") }
+            for gap in source.gaps.prefix(5) { try output.line("  \(gap.location): \(gap.reason)") }
         }
         for note in material.notes { try output.line(note) }
         try output.line("found:")

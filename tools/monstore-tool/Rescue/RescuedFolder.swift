@@ -55,7 +55,7 @@ struct RescuedFolder {
             try Self.write("\(rescue.monMap.minMonRelease.name)\n", to: "\(folder)/min_mon_release")
         }
         let administrator = AuthEntityName(.client, "admin")
-        if keepsAdministratorKey, let auth = rescue.logins.state.keys.secrets[administrator] {
+        if keepsAdministratorKey, let auth = rescue.authKeys.state.keys.secrets[administrator] {
             try Self.write(KeyRing([administrator: auth]).plain, to: "\(folder)/ceph.client.admin.keyring")
         }
     }

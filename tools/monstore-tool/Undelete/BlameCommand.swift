@@ -59,12 +59,12 @@ struct BlameCommand: ParsableCommand {
             // What one command did stands together.
             for (index, change) in changes.enumerated() {
                 try output.line(change.title)
-                if index + 1 < changes.count, changes[index + 1].place == change.place,
+                if index + 1 < changes.count, changes[index + 1].timeAndVersion == change.timeAndVersion,
                     changes[index + 1].verdict == change.verdict
                 {
                     continue
                 }
-                try output.line("  \(change.place)")
+                try output.line("  \(change.timeAndVersion)")
                 for line in change.culprits { try output.line("  \(line)") }
             }
         }

@@ -36,7 +36,7 @@ final class ArrivalBudget: Sendable {
         }
     }
 
-    /// The message is complete, or will never be.
+    /// Stops counting a socket's message, because it is complete or the socket has closed.
     func release(_ id: UInt64) {
         let waiting: [@Sendable () -> Void] = state.withLockedValue { state in
             guard let index = state.held.firstIndex(where: { $0.id == id }) else { return [] }

@@ -11,7 +11,7 @@ extension ConnectionHandler {
 
     func admit(_ size: Int) {
         // Unauthenticated peers have their own budget and must not use up the throttles.
-        guard isProven else { return }
+        guard isAuthenticated else { return }
         if throttles == nil { throttles = wire.peerType.map(throttles(of:)) }
         guard let throttles, !throttles.isEmpty else { return }
         admission = Admission(size: size, throttles: throttles)
@@ -59,12 +59,12 @@ extension ConnectionHandler {
     }
 
     private func resume() {
-        guard isPaused, !isGone else { return }
+        guard isPaused, !isDetached else { return }
         isPaused = false
         continueAdmission()
         guard !isPaused else { return }
         process()
-        guard !isPaused, !isMoving, !isGone else { return }
+        guard !isPaused, !isMoving, !isDetached else { return }
         context?.channel.setOption(.autoRead, value: true).whenFailure { _ in }
     }
 

@@ -12,12 +12,12 @@ extension ConnectionHandler {
     /// Partial messages up to this size do not count against the budget.
     private static let smallPart = 64 << 10
     /// The timeout for receiving a message. It is extended in proportion to the bytes already received.
-    private static let patience = TimeAmount.seconds(60)
+    private static let timeout = TimeAmount.seconds(60)
     private static let slowestRate = 256 << 10
 
     func announce(_ size: Int) throws(WireError) {
-        guard isProven || size <= messenger.sockets.limits.strangerBytes else {
-            throw WireError("a message of \(size) bytes from an unauthenticated peer")
+        guard isAuthenticated || size <= messenger.sockets.limits.unauthenticatedBytes else {
+            throw WireError("a message of \(size) bytes is too large for an unauthenticated peer")
         }
         endArrival()
         arrival = Arrival(size: size, began: lastActivity)
@@ -33,22 +33,22 @@ extension ConnectionHandler {
 
     /// Waits for the rest of a message after all received bytes have been processed.
     func awaitRest() {
-        guard arrival != nil, isServer, !isGone, !isPaused, let context else { return }
+        guard arrival != nil, isServer, !isDetached, !isPaused, let context else { return }
         watchArrival()
         let held = wire.heldBytes
         guard held > Self.smallPart else { return }
         isArrivalCounted = true
         let transport = Transport(self, on: context.channel)
-        let mayGoOn = messenger.arrivals.hold(id, held) {
-            transport.channel.eventLoop.execute { transport.run { $0.readOn() } }
+        let mayContinue = messenger.arrivals.hold(id, held) {
+            transport.channel.eventLoop.execute { transport.run { $0.resumeReading() } }
         }
-        guard !mayGoOn, arrival?.isHeldBack == false else { return }
+        guard !mayContinue, arrival?.isHeldBack == false else { return }
         arrival?.isHeldBack = true
         context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
     }
 
-    private func readOn() {
-        guard arrival?.isHeldBack == true, !isGone else { return }
+    private func resumeReading() {
+        guard arrival?.isHeldBack == true, !isDetached else { return }
         arrival?.isHeldBack = false
         arrival?.began = .now()
         guard !isMoving else { return }
@@ -58,18 +58,19 @@ extension ConnectionHandler {
     private func watchArrival() {
         guard !isArrivalWatched else { return }
         isArrivalWatched = true
-        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: Self.patience) { [link] in
+        _ = context?.eventLoop.assumeIsolated().scheduleTask(in: Self.timeout) { [link] in
             link.handler?.checkArrival()
         }
     }
 
     private func checkArrival() {
-        guard !isGone else { return }
+        guard !isDetached else { return }
         isArrivalWatched = false
         guard let arrival, wire.heldBytes > 0 else { return }
-        let allowed = Self.patience + .seconds(Int64(wire.heldBytes / Self.slowestRate))
+        let allowed = Self.timeout + .seconds(Int64(wire.heldBytes / Self.slowestRate))
         guard arrival.isHeldBack || .now() - arrival.began < allowed else {
-            return fail(WireError("only \(wire.heldBytes) of a message's \(arrival.size) bytes came"))
+            return fail(
+                WireError("timed out after receiving \(wire.heldBytes) of a message's \(arrival.size) bytes"))
         }
         watchArrival()
     }

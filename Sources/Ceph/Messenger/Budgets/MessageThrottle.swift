@@ -25,7 +25,7 @@ public final class MessageThrottle: Sendable {
         var retry: @Sendable () -> Void
     }
 
-    /// Counts since the start.
+    /// Totals since the throttle was created.
     struct Totals: Sendable {
         var taken: UInt64 = 0
         var takenBytes: UInt64 = 0
@@ -68,12 +68,12 @@ public final class MessageThrottle: Sendable {
     /// - Returns: whether the capacity was reserved.
     func take(_ bytes: Int, orWait retry: @escaping @Sendable () -> Void) -> Bool {
         state.withLockedValue { state in
-            let hasRoom = take(bytes, &state)
-            if !hasRoom {
+            let fits = take(bytes, &state)
+            if !fits {
                 state.totals.refused &+= 1
                 state.waiters.append(Waiter(since: .now(), retry: retry))
             }
-            return hasRoom
+            return fits
         }
     }
 

@@ -2,7 +2,7 @@ import CephTypes
 import NIOConcurrencyHelpers
 import NIOCore
 
-/// Bytes that wait for slow peers, on all lossy connections together.
+/// Limits the total size of the messages that are queued on lossy connections.
 final class OutgoingBudget: Sendable {
     private let maximumBytes: Int
     private let bytes = AtomicCounter()
@@ -16,7 +16,7 @@ final class OutgoingBudget: Sendable {
 
     /// Postpones the next search after one found no slow peer. Scanning thousands of connections for every further
     /// message would take longer than draining their queues.
-    func nobodyIsSlow() { nextSearch.withLockedValue { $0 = .now() + .milliseconds(10) } }
+    func postponeSearch() { nextSearch.withLockedValue { $0 = .now() + .milliseconds(10) } }
 
     /// Counts a message against the budget until the returned charge is released.
     func charge(_ size: Int) -> Charge { Charge(self, size) }

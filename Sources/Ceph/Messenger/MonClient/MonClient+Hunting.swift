@@ -48,8 +48,8 @@ extension MonClient {
         }
     }
 
-    /// The monitors in the order in which they are tried, the last one first. A host that is named without its port may have a
-    /// monitor of msgr v1 alone.
+    /// The monitors to try, last first. Until there is a monmap, the v1 addresses are tried too, because a host
+    /// that is named without a port may run a monitor that speaks only msgr v1.
     private func candidates(_ state: State) -> [EntityAddressVector] {
         let known = known(state).shuffled()
         guard state.monMap == nil else { return known }
@@ -76,7 +76,7 @@ extension MonClient {
             return true
         }
         guard isWanted else { return connection.markDown() }
-        loop.scheduleTask(in: patience) { [weak self] in
+        loop.scheduleTask(in: huntTimeout) { [weak self] in
             guard let self else { return }
             let isLate = self.state.withLockedValue { state in
                 guard state.attempt == attempt, state.phase == .hunting else { return false }
@@ -88,15 +88,15 @@ extension MonClient {
     }
 
     /// The timeout for one attempt: `mon_client_hunt_interval_backoff`, `mon_client_hunt_interval_max_multiple`.
-    private var patience: TimeAmount {
+    private var huntTimeout: TimeAmount {
         let late = state.withLockedValue { min($0.lateAttempts, 6) }
         let factor = (0..<late).reduce(1.0) { factor, _ in min(factor * 1.5, 10) }
         return .nanoseconds(Int64(Double(configuration.huntInterval.nanoseconds) * factor))
     }
 
-    /// The connection is of no more use: tries the next monitor.
+    /// Closes a failed connection, and tries the next monitor.
     func lost(_ connection: Connection, _ kind: ResetKind) {
-        guard !endTold(connection, kind) else { return }
+        guard !endTell(connection, kind) else { return }
         let isMine = state.withLockedValue { state in
             guard state.connection == connection else { return false }
             state.connection = nil
@@ -115,7 +115,7 @@ extension MonClient {
     }
 
     func ready(_ connection: Connection) {
-        guard !beginTold(connection) else { return }
+        guard !beginTell(connection) else { return }
         let first: MessageEnvelope? = state.withLockedValue { state in
             guard state.connection == connection, state.phase == .hunting, !state.isAuthenticated,
                 state.exchange == nil
@@ -170,10 +170,10 @@ extension MonClient {
     private func keepAlive(_ connection: Connection, since opened: NIODeadline) {
         loop.scheduleTask(in: configuration.pingInterval) { [weak self] in
             guard let self, self.connection == connection else { return }
-            let told = connection.lastKeepaliveAcknowledgement
-            let silence = Int64(Self.now().seconds) - Int64(told.seconds)
+            let acknowledged = connection.lastKeepaliveAcknowledgement
+            let silence = Int64(Messenger.now().seconds) - Int64(acknowledged.seconds)
             let isSilent =
-                told.isZero
+                acknowledged.isZero
                 ? NIODeadline.now() - opened > self.configuration.pingTimeout
                 : TimeAmount.seconds(silence) > self.configuration.pingTimeout
             guard !isSilent else { return self.lost(connection, .lossy) }
@@ -196,7 +196,7 @@ extension MonClient {
         case let map as MMonMap: take(map, connection)
         case let reply as MCommandReply:
             let answer = MonClientReply(code: reply.result, status: reply.resultString, output: reply.data)
-            finishTold(connection, .success(answer))
+            finishTell(connection, .success(answer))
         default:
             configuration.onMessage?(message)
         }
@@ -204,7 +204,7 @@ extension MonClient {
 
     private func take(_ message: MMonMap, _ connection: Connection) {
         guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap) else {
-            configuration.log?(0, "a monmap that cannot be read, from \(connection)")
+            configuration.log?(0, "cannot decode the monmap from \(connection)")
             return lost(connection, .lossy)
         }
         state.withLockedValue { state in
@@ -215,7 +215,7 @@ extension MonClient {
 
     private func authenticate(_ reply: MAuthReply, _ connection: Connection) {
         var exchange = state.withLockedValue {
-            $0.connection == connection ? $0.exchange : $0.told[connection]?.exchange
+            $0.connection == connection ? $0.exchange : $0.tells[connection]?.exchange
         }
         guard exchange != nil else { return }
         do {
@@ -230,7 +230,7 @@ extension MonClient {
                     if $0.connection == connection {
                         $0.exchange = kept
                     } else {
-                        $0.told[connection]?.exchange = kept
+                        $0.tells[connection]?.exchange = kept
                     }
                 }
                 connection.send(
@@ -238,7 +238,7 @@ extension MonClient {
                         MAuth(
                             protocolNumber: reply.protocolNumber, authPayload: payload, monMapEpoch: epoch)))
             case .done:
-                guard !sendTold(connection) else { return }
+                guard !sendTell(connection) else { return }
                 let subscription = state.withLockedValue { state in
                     state.exchange = nil
                     state.isAuthenticated = true
@@ -253,11 +253,11 @@ extension MonClient {
         }
     }
 
-    // MARK: the end
+    // MARK: failure
 
-    /// Fails everything that waits for an answer.
+    /// Fails all pending commands and connection requests.
     func fail(_ error: MonClientError, isFinal: Bool) {
-        if isFinal { endAllTold(error) }
+        if isFinal { endAllTells(error) }
         let (pending, waiters, connection) = state.withLockedValue { state in
             state.phase = isFinal ? .shutDown : .idle
             state.candidates = []

@@ -8,18 +8,18 @@ import NIOCore
 // Commands for single daemons.
 
 extension MonClient {
-    /// A command on its way to a daemon.
-    struct Told: Sendable {
+    /// A `tell` command that awaits its reply.
+    struct PendingTell: Sendable {
         let message: MessageEnvelope
         /// The authentication exchange with a msgr v1 monitor, which authenticates clients by messages.
         var exchange: KeyringMessageSession?
         let completion: Completion
     }
 
-    /// Sends a command to one daemon, over a connection of its own, and waits for the answer until the task is cancelled. It
-    /// is never sent twice.
+    /// Sends a command to one daemon, over a connection of its own, and waits for the reply until the task is
+    /// cancelled. The command is never sent twice.
     /// - Parameters:
-    ///   - type: one of ``MonClientConfiguration/services``; their tickets came with the monitors' answer to
+    ///   - type: one of ``MonClientConfiguration/services``; their tickets are obtained by
     ///     ``connect()``.
     ///   - json: `{"prefix": "perf dump"}`
     /// - Throws: ``MonClientError``
@@ -37,32 +37,32 @@ extension MonClient {
                 // Connect on the connection's event loop, so that no event is delivered too early.
                 loop.execute { [self] in
                     let message = MCommand(fsid: monMap?.fsid ?? .zero, command: [json], data: input)
-                    let told = Told(message: MessageEnvelope(message, tid: tid)) {
+                    let pending = PendingTell(message: MessageEnvelope(message, tid: tid)) {
                         continuation.resume(with: $0.mapError { $0 as any Error })
                     }
                     guard let messenger, !isCancelled.withLockedValue({ $0 }) else {
-                        return told.completion(.failure(.shutDown))
+                        return pending.completion(.failure(.shutDown))
                     }
                     let connection = messenger.connect(to: addresses, type: type)
-                    state.withLockedValue { $0.told[connection] = told }
+                    state.withLockedValue { $0.tells[connection] = pending }
                 }
             }
         } onCancel: {
             isCancelled.withLockedValue { $0 = true }
             loop.execute { [self] in
-                let told = state.withLockedValue { $0.told.first { $0.value.message.tid == tid }?.key }
-                if let told { finishTold(told, .failure(.interrupted)) }
+                let pending = state.withLockedValue { $0.tells.first { $0.value.message.tid == tid }?.key }
+                if let pending { finishTell(pending, .failure(.interrupted)) }
             }
         }
     }
 
     /// - Returns: whether the connection belongs to a `tell` command.
-    func beginTold(_ connection: Connection) -> Bool {
+    func beginTell(_ connection: Connection) -> Bool {
         let (isMine, first) = state.withLockedValue { state -> (Bool, MessageEnvelope?) in
-            guard let told = state.told[connection] else { return (false, nil) }
-            guard connection.peerType == .mon, !connection.isV2 else { return (true, told.message) }
+            guard let pending = state.tells[connection] else { return (false, nil) }
+            guard connection.peerType == .mon, !connection.isV2 else { return (true, pending.message) }
             let exchange = auth.makeMessageSession()
-            state.told[connection]?.exchange = exchange
+            state.tells[connection]?.exchange = exchange
             return (true, Self.opening(of: exchange, state))
         }
         if let first { connection.send(first) }
@@ -70,33 +70,33 @@ extension MonClient {
     }
 
     /// Sends the pending `tell` command once a msgr v1 monitor has authenticated this client.
-    func sendTold(_ connection: Connection) -> Bool {
-        guard let told = state.withLockedValue({ $0.told[connection] }) else { return false }
-        connection.send(told.message)
+    func sendTell(_ connection: Connection) -> Bool {
+        guard let pending = state.withLockedValue({ $0.tells[connection] }) else { return false }
+        connection.send(pending.message)
         return true
     }
 
-    func endTold(_ connection: Connection, _ kind: ResetKind) -> Bool {
+    func endTell(_ connection: Connection, _ kind: ResetKind) -> Bool {
         switch kind {
         case .authenticationFailed(let errno):
-            finishTold(connection, .failure(.authentication(errno: errno)))
-        case .refused: finishTold(connection, .failure(.notRunning))
-        case .lossy, .remote: finishTold(connection, .failure(.interrupted))
+            finishTell(connection, .failure(.authentication(errno: errno)))
+        case .refused: finishTell(connection, .failure(.notRunning))
+        case .lossy, .remote: finishTell(connection, .failure(.interrupted))
         }
     }
 
     @discardableResult
-    func finishTold(_ connection: Connection, _ result: Result<MonClientReply, MonClientError>) -> Bool {
-        guard let told = state.withLockedValue({ $0.told.removeValue(forKey: connection) }) else {
+    func finishTell(_ connection: Connection, _ result: Result<MonClientReply, MonClientError>) -> Bool {
+        guard let pending = state.withLockedValue({ $0.tells.removeValue(forKey: connection) }) else {
             return false
         }
         connection.markDown()
-        told.completion(result)
+        pending.completion(result)
         return true
     }
 
-    func endAllTold(_ error: MonClientError) {
-        for connection in state.withLockedValue({ $0.told.keys }) { finishTold(connection, .failure(error)) }
+    func endAllTells(_ error: MonClientError) {
+        for connection in state.withLockedValue({ $0.tells.keys }) { finishTell(connection, .failure(error)) }
     }
 
     // MARK: subscriptions

@@ -2,15 +2,14 @@ import CephAuth
 import CephEncoding
 import CephMessages
 import CephTypes
-import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
 
 /// A client of a cluster's monitors: it finds one that accepts it, keeps its monmap, and sends commands.
 ///
-/// When it loses its monitor it finds another one and repeats unanswered commands, so a command is lost only
-/// together with the client. If the lost monitor had carried the command out already, it is carried out
-/// twice, as with Ceph's own client (src/mon/MonClient.cc).
+/// When it loses its monitor it finds another one and repeats unanswered commands, so no command is lost while
+/// the client runs. If the lost monitor had already executed the command, it is executed twice, as with Ceph's
+/// own client (src/mon/MonClient.cc).
 public final class MonClient: Sendable {
     public typealias Completion = @Sendable (Result<MonClientReply, MonClientError>) -> Void
 
@@ -47,7 +46,7 @@ public final class MonClient: Sendable {
         /// The subscriptions to request from each new monitor.
         var subscriptions: CephMap<String, MMonSubscribe.Item>
         /// Pending `tell` commands, each by its dedicated connection.
-        var told: [Connection: Told] = [:]
+        var tells: [Connection: PendingTell] = [:]
     }
 
     struct Pending: Sendable {
@@ -62,7 +61,7 @@ public final class MonClient: Sendable {
         loop = group.next()
         auth = KeyringAuthClient(
             name: configuration.name, keyring: configuration.keyring, wanted: configuration.services,
-            policy: configuration.policy, now: { Self.now() })
+            policy: configuration.policy, now: { Messenger.now() })
         state = NIOLockedValueBox(State(subscriptions: configuration.subscriptions))
         var messenger = MessengerConfiguration(
             name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
@@ -75,7 +74,7 @@ public final class MonClient: Sendable {
         messengerBox.withLockedValue { $0 = made }
     }
 
-    /// A client that a monitor has accepted.
+    /// Creates a client, and waits until a monitor has accepted it.
     public static func connected(
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup
     ) async throws -> MonClient {
@@ -88,12 +87,12 @@ public final class MonClient: Sendable {
 
     /// The newest monmap that was received.
     public var monMap: MonMap? { state.withLockedValue { $0.monMap } }
-    /// The connection with the present monitor; nil while the client looks for one.
+    /// The connection with the current monitor; nil while the client looks for one.
     public var connection: Connection? { state.withLockedValue { $0.phase == .open ? $0.connection : nil } }
     /// The global id that the monitors gave this client; 0 before that.
     public var globalID: UInt64 { auth.globalID }
 
-    // MARK: use
+    // MARK: commands
 
     /// Waits until a monitor has accepted this client and has sent its monmap.
     public func connect() async throws {
@@ -102,7 +101,7 @@ public final class MonClient: Sendable {
         }
     }
 
-    /// Sends a command and waits for its answer, without a time limit.
+    /// Sends a command and waits for its reply, without a timeout.
     /// - Parameters:
     ///   - json: `{"prefix": "status", "format": "json"}`
     ///   - input: the data that `ceph -i` sends.
@@ -141,7 +140,7 @@ public final class MonClient: Sendable {
         }
     }
 
-    /// Ends the client. Unanswered commands fail.
+    /// Shuts the client down. Unanswered commands fail.
     public func shutdown() async {
         fail(.shutDown, isFinal: true)
         await messenger?.shutdown()
@@ -168,12 +167,6 @@ public final class MonClient: Sendable {
         MessageEnvelope(MMonCommand(fsid: fsid, command: pending.command, data: pending.input), tid: tid)
     }
 
-    static func now() -> UTime {
-        let time = max(0, Date().timeIntervalSince1970)
-        return UTime(
-            seconds: UInt32(truncatingIfNeeded: UInt64(time)),
-            nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
-    }
 }
 
 extension MonClient.State {

@@ -2,14 +2,14 @@ import CephAuth
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import NIOCore
+import SystemSupport
 
 extension MonClientConfiguration {
     /// The configuration of a client from a `ceph.conf`: `mon_host`, `keyring`, and requirements for
     /// connections.
     /// - Parameters:
-    ///   - path: the configuration file; nil where `overrides` say all that is needed.
+    ///   - path: the configuration file; nil if `overrides` contain everything that is needed.
     ///   - name: the entity whose key is used, usually `client.admin`.
     ///   - cluster: the value of `$cluster` in file names.
     ///   - overrides: options that take precedence over the file's, such as those of a command line.
@@ -29,7 +29,7 @@ extension MonClientConfiguration {
         }
         guard !monitors.isEmpty else {
             throw ClusterFileError(
-                "\(path ?? "the command line") names no monitor: mon_host is missing, and DNS knows none either"
+                "\(path ?? "the command line") names no monitor: mon_host is not set, and DNS has no SRV records for monitors"
             )
         }
         self.init(monitors: monitors, name: entity, keyring: try Self.keyring(options, path, of: entity))
@@ -46,7 +46,7 @@ extension MonClientConfiguration {
         guard let path else { return options }
         let file: ConfigFile
         do {
-            file = try ConfigFile(saved: try contents(of: path))
+            file = try ConfigFile(saved: Data(try contents(of: path)))
         } catch let error as ClusterFileError {
             throw error
         } catch {
@@ -56,33 +56,36 @@ extension MonClientConfiguration {
         return options
     }
 
-    private static func contents(of path: String) throws(ClusterFileError) -> Data {
-        if let data = FileManager.default.contents(atPath: path) { return data }
-        let reason = access(path, R_OK) == 0 ? "it is no file" : String(cString: strerror(errno))
-        throw ClusterFileError("\(path) cannot be read: \(reason)")
+    private static func contents(of path: String) throws(ClusterFileError) -> [UInt8] {
+        do throws(SystemError) {
+            if try FileStatus(of: path).isRegularFile { return try FileSystem.contents(of: path) }
+        } catch {
+            throw ClusterFileError("cannot read \(path): \(error.code)")
+        }
+        throw ClusterFileError("cannot read \(path): not a regular file")
     }
 
     private static func keyring(
         _ options: MonitorOptions, _ path: String?, of entity: AuthEntityName
     ) throws -> KeyRing {
-        let folder = URL(fileURLWithPath: path ?? "./ceph.conf").deletingLastPathComponent().path
+        let directory = URL(fileURLWithPath: path ?? "./ceph.conf").deletingLastPathComponent().path
         let names = options.expand(options.string("keyring")).split(separator: ",").map(String.init)
         for name in names {
-            let file = name.hasPrefix("/") ? name : "\(folder)/\(name)"
-            guard access(file, F_OK) == 0 else { continue }
+            let file = name.hasPrefix("/") ? name : "\(directory)/\(name)"
+            guard FileSystem.exists(file) else { continue }
             let data = try contents(of: file)
             guard let ring = try? KeyRing(bytes: ByteBuffer(bytes: data)) else {
                 // The parser's error is omitted because it could reveal the key.
-                throw ClusterFileError("\(file) is no keyring, or a key in it is damaged")
+                throw ClusterFileError("\(file) is not a keyring, or contains a corrupt key")
             }
             guard ring.keys[entity] != nil || entity.type == .mon else {
                 throw ClusterFileError(
-                    "\(file) has no key of \(entity): give the file that has it, with --keyring")
+                    "\(file) has no key for \(entity): pass the right keyring with --keyring")
             }
             return ring
         }
         throw ClusterFileError(
-            "no key for \(entity): there is no \(names.joined(separator: ", no ")); give its file with --keyring"
+            "no keyring found for \(entity) (tried \(names.joined(separator: ", "))); pass one with --keyring"
         )
     }
 }

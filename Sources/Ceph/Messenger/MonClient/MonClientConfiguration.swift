@@ -4,7 +4,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// The monitors of a ``MonClient``, and its way of finding one.
+/// The monitors, identity and timeouts of a ``MonClient``.
 public struct MonClientConfiguration: Sendable {
     /// One vector for each monitor; `MonHost` reads them from `mon_host`. A monmap replaces them once there
     /// is one.
@@ -42,7 +42,7 @@ public struct MonClientConfiguration: Sendable {
     }
 }
 
-/// A monitor's answer to a command.
+/// A monitor's reply to a command.
 public struct MonClientReply: Hashable, Sendable {
     /// 0, or a negative errno.
     public var code: Int32
@@ -65,17 +65,17 @@ public enum MonClientError: Error, Hashable, Sendable, CustomStringConvertible {
     case shutDown
     /// Nothing listens at a daemon's address.
     case notRunning
-    /// The connection with a daemon has ended before the answer.
+    /// The connection with a daemon closed before the reply arrived.
     case interrupted
 
     public var description: String {
         switch self {
-        case .authentication(let errno): "the monitors do not let this client in (errno \(errno))"
-        case .noMonitors: "no monitor's address is known"
+        case .authentication(let errno): "authentication with the monitors failed (errno \(errno))"
+        case .noMonitors: "no monitor address is known"
         case .shutDown: "the client is shut down"
         case .notRunning: "nothing listens at its address"
         case .interrupted:
-            "the connection ended before the answer came; the command may have been carried out or not"
+            "the connection closed before the reply arrived; the command may or may not have been executed"
         }
     }
 }

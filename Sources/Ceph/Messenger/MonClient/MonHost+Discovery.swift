@@ -2,10 +2,6 @@ import CLinux
 import CephEncoding
 import CephTypes
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 extension MonHost {
     /// A monitor found through DNS, which is used when `mon_host` is empty.
     public struct Discovered: Hashable, Sendable {

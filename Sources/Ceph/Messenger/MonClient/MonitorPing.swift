@@ -10,15 +10,15 @@ public struct MonitorPing: Sendable {
     /// - Parameter configuration: the client's name, key and policy.
     public init(_ configuration: MonClientConfiguration) { self.configuration = configuration }
 
-    /// - Returns: the monitor's health and `mon_status` as JSON; nil if it does not reply within `patience`.
+    /// - Returns: the monitor's health and `mon_status` as JSON; nil if it does not reply within `timeout`.
     public func ask(
-        _ monitor: EntityAddressVector, _ group: any EventLoopGroup, patience: TimeAmount = .seconds(3)
+        _ monitor: EntityAddressVector, _ group: any EventLoopGroup, timeout: TimeAmount = .seconds(3)
     ) async -> String? {
         let loop = group.next()
         let answer = loop.makePromise(of: String?.self)
         let auth = KeyringAuthClient(
             name: configuration.name, keyring: configuration.keyring, policy: configuration.policy,
-            now: { MonClient.now() })
+            now: { Messenger.now() })
         var settings = MessengerConfiguration(
             name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
             policies: .client, authClient: auth)
@@ -26,7 +26,7 @@ public struct MonitorPing: Sendable {
         let messenger = Messenger(group: loop, configuration: settings, dispatcher: Listener(answer: answer))
         let connection = messenger.connect(to: monitor, type: .mon)
         connection.send(MessageEnvelope(MPing()))
-        let timer = loop.scheduleTask(in: patience) { answer.succeed(nil) }
+        let timer = loop.scheduleTask(in: timeout) { answer.succeed(nil) }
         let text = try? await answer.futureResult.get()
         timer.cancel()
         await messenger.shutdown()

@@ -2,8 +2,8 @@ import CephEncoding
 
 /// The rules for connections with one type of peer (src/msg/Policy.h).
 public struct ConnectionPolicy: Hashable, Sendable {
-    /// Whether a broken connection is over, and its queued messages lost. Otherwise the session is resumed,
-    /// and messages are neither lost nor doubled.
+    /// Whether a broken connection is closed and its queued messages are lost. Otherwise the session is
+    /// resumed, and no message is lost or duplicated.
     public var isLossy: Bool
     /// Whether this side only waits for the peer to connect.
     public var isServer: Bool
@@ -32,7 +32,7 @@ public struct ConnectionPolicy: Hashable, Sendable {
     /// Whether a peer's connections are independent and never looked up by address.
     var isAnonymous: Bool { isServer && isLossy && !registersLossyClients }
 
-    /// A server whose clients come and go.
+    /// For a server that keeps no sessions for disconnected clients.
     public static func statelessServer(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: true, isServer: true, standsBy: false, checksReset: false, registersLossyClients: false,

@@ -56,7 +56,7 @@ extension MessageEnvelope {
     }
 }
 
-/// Messages by priority, the highest first; those of one priority in their order.
+/// A queue of messages, highest priority first, and first in, first out within one priority.
 struct OutgoingQueue: Sendable {
     /// A queued message. It is a class because it is passed on several times, and each copy of a struct would retain
     /// all its references.
@@ -75,9 +75,10 @@ struct OutgoingQueue: Sendable {
         }
     }
 
-    /// The highest priority first; there are few. An empty queue may keep one small level, for its next message.
+    /// One queue per priority, highest first; there are few. An empty queue may keep one small level, for its
+    /// next message.
     private var levels: [(priority: UInt16, messages: CircularBuffer<Item>)] = []
-    private static let mostKeptRoom = 16
+    private static let retainedCapacity = 16
     private(set) var count = 0
     /// The total size of the queued messages, as far as it is known.
     private(set) var bytes = 0
@@ -105,7 +106,7 @@ struct OutgoingQueue: Sendable {
         guard !levels.isEmpty, let item = levels[0].messages.popFirst() else { return nil }
         count -= 1
         bytes -= item.size
-        let isKept = isEmpty && levels[0].messages.capacity <= Self.mostKeptRoom
+        let isKept = isEmpty && levels[0].messages.capacity <= Self.retainedCapacity
         if levels[0].messages.isEmpty, !isKept { levels.removeFirst() }
         return item
     }

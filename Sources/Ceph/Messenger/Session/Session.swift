@@ -4,7 +4,7 @@ import NIOCore
 /// identity.
 ///
 /// When its socket breaks, a lossless session resumes over another one. Each side reports the last message
-/// that it has received, and the other sends the rest again. So no message is lost or doubled.
+/// that it has received, and the other sends the rest again. No message is lost or duplicated.
 struct Session: Sendable {
     struct Sent: Sendable {
         var seq: UInt64
@@ -25,7 +25,7 @@ struct Session: Sendable {
     /// msgr v2: the two sides' cookies for the session; 0 before there is one.
     var clientCookie: UInt64 = 0
     var serverCookie: UInt64 = 0
-    /// How often this session was connected.
+    /// The number of times that this session has connected.
     var connectSeq: UInt64 = 0
     /// The number of the peer's attempt that this session last used.
     var peerGlobalSeq: UInt64 = 0
@@ -41,7 +41,7 @@ struct Session: Sendable {
         return next
     }
 
-    /// The peer has received everything up to `seq`.
+    /// Records that the peer has received everything up to `seq`.
     mutating func acknowledge(_ seq: UInt64) {
         while let first = sent.first, first.seq <= seq { sent.removeFirst() }
     }
@@ -54,7 +54,7 @@ struct Session: Sendable {
         return true
     }
 
-    /// The socket broke: unacknowledged messages wait for the next one.
+    /// Keeps the unacknowledged messages of a broken socket for the next socket.
     mutating func interrupt() {
         outSeq &-= UInt64(sent.count)
         sent.append(contentsOf: requeued)

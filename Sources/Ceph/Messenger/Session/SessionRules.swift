@@ -3,7 +3,7 @@ import CephEncoding
 /// The accepting side's decision about a peer that it knows already (`handle_existing_connection` and
 /// `handle_reconnect` in src/msg/async/ProtocolV2.cc, `handle_connect_message_2` in ProtocolV1.cc).
 enum SessionRules {
-    /// The facts about the peer's present connection.
+    /// The state of the peer's current connection.
     struct Existing: Hashable, Sendable {
         enum Phase: Hashable, Sendable {
             /// Connecting, or about to.
@@ -33,7 +33,7 @@ enum SessionRules {
         case takeOver(isReset: Bool)
         /// Resume the existing session on this socket, after the peer's last message.
         case resume(acknowledged: UInt64, connectSeq: UInt64)
-        /// msgr v1: resume the session. Both sides then report how far they are.
+        /// msgr v1: resume the session. Both sides then report the last message that they received.
         case continueV1
         /// The peer has to ask again, or to wait for this side's own attempt, which `isWoken` begins at once.
         case answer(SessionAnswer, isWoken: Bool = false)
@@ -80,7 +80,7 @@ enum SessionRules {
         // A restarted peer counts from the beginning, so an old number is refused only while the existing
         // socket works.
         if existing.phase == .ready && existing.peerGlobalSeq > request.globalSeq {
-            return .refuse("an attempt older than the connection that the peer has")
+            return .refuse("the attempt is older than the peer's existing connection")
         }
         if existing.isLossy { return .replace }
         if existing.serverCookie != 0 && existing.clientCookie != 0 && existing.clientCookie != cookie {

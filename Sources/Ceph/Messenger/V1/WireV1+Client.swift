@@ -7,11 +7,11 @@ import NIOCore
 
 extension WireV1 {
     mutating func open(_ opening: SessionOpening) throws(WireError) {
-        guard state == .openingPending else { throw WireError("a session opened in state \(state)") }
+        guard state == .openingPending else { throw WireError("cannot open a session in state \(state)") }
         self.opening = opening
         if authorizer == nil {
             guard let client = configuration.authClient, let peer = peerType else {
-                throw WireError("this side has no key to authenticate with", authenticationErrno: 13)
+                throw WireError("no key is available for authentication", authenticationErrno: 13)
             }
             var session = client.makeV1Session(
                 peer: peer, peerAddresses: EntityAddressVector([configuration.peerAddress]))
@@ -22,7 +22,7 @@ extension WireV1 {
     }
 
     private mutating func sendConnect() throws(WireError) {
-        guard let opening, let peer = peerType else { throw WireError("nothing to connect for") }
+        guard let opening, let peer = peerType else { throw WireError("no session is being opened") }
         var connect = V1Connect()
         connect.features = policy.supported
         connect.hostType = configuration.ownType
@@ -47,7 +47,7 @@ extension WireV1 {
             let reply = V1ConnectReply(from: &bytes)
         else { return nil }
         guard reply.authorizerLength <= Self.maximumAuthorizerSize else {
-            throw WireError("the reply to an authorizer has \(reply.authorizerLength) bytes")
+            throw WireError("the authorizer reply is too large: \(reply.authorizerLength) bytes")
         }
         self.reply = reply
         if reply.authorizerLength > 0 {
@@ -55,7 +55,7 @@ extension WireV1 {
             return nil
         }
         guard (authorizer?.payload.readableBytes ?? 0) == 0 || !isAgreement else {
-            throw WireError("the peer does not prove that it could read the authorizer")
+            throw WireError("cannot verify the peer's authorizer reply")
         }
         return try handleReply()
     }
@@ -89,11 +89,11 @@ extension WireV1 {
         case .features:
             let missing = reply.features.subtracting(policy.supported)
             throw WireError(
-                "the peer needs features that this side lacks: \(String(missing.rawValue, radix: 16))")
+                "the peer requires features that this side lacks: \(String(missing.rawValue, radix: 16))")
         case .badProtocolVersion:
-            throw WireError("the peer speaks protocol \(reply.protocolVersion)")
+            throw WireError("protocol version mismatch: the peer speaks version \(reply.protocolVersion)")
         case .badAuthorizer:
-            throw WireError("the peer does not take the authorizer", authenticationErrno: 13)
+            throw WireError("the peer rejected the authorizer", authenticationErrno: 13)
         case .resetSession:
             return .sessionAnswered(.reset(isFull: true))
         case .retryGlobal:
@@ -108,7 +108,7 @@ extension WireV1 {
             state = .replySeq
             return nil
         default:
-            throw WireError("a connect message was answered with tag \(reply.tag)")
+            throw WireError("unexpected reply to a connect message: tag \(reply.tag)")
         }
     }
 
@@ -122,7 +122,7 @@ extension WireV1 {
         let missing = policy.required.subtracting(reply.features)
         guard missing.isEmpty else {
             throw WireError(
-                "the peer lacks features that this side needs: \(String(missing.rawValue, radix: 16))")
+                "the peer lacks features that this side requires: \(String(missing.rawValue, radix: 16))")
         }
         features = reply.features.intersection(policy.supported)
         becomeReady()

@@ -7,7 +7,7 @@ import NIOCore
 extension WireV1 {
     mutating func readTag() throws(WireError) -> WireEvent? {
         guard let byte = input.getInteger(at: input.readerIndex, as: UInt8.self) else { return nil }
-        guard let tag = V1Tag(rawValue: byte) else { throw WireError("an unknown tag, \(byte)") }
+        guard let tag = V1Tag(rawValue: byte) else { throw WireError("unknown tag \(byte)") }
         switch tag {
         case .keepalive:
             input.moveReaderIndex(forwardBy: 1)
@@ -23,11 +23,11 @@ extension WireV1 {
         case .ack, .keepalive2, .keepalive2Ack:
             return readTagged(tag)
         default:
-            throw WireError("a tag \(tag) within a session")
+            throw WireError("unexpected tag \(tag) in an open session")
         }
     }
 
-    /// Reads a tag that eight bytes follow.
+    /// Reads a tag and the eight bytes after it.
     private mutating func readTagged(_ tag: V1Tag) -> WireEvent? {
         guard var bytes = input.readSlice(length: 9) else { return nil }
         bytes.moveReaderIndex(forwardBy: 1)
@@ -51,7 +51,8 @@ extension WireV1 {
         let header = try V1MessageHeader(from: &bytes)
         guard header.bodySize <= configuration.maximumMessageSize else {
             throw WireError(
-                "a message of \(header.bodySize) bytes; \(configuration.maximumMessageSize) are allowed")
+                "a message of \(header.bodySize) bytes exceeds the limit of \(configuration.maximumMessageSize)"
+            )
         }
         state = .messageBody(header)
         return .announced(size: Int(header.bodySize))
@@ -75,16 +76,16 @@ extension WireV1 {
         _ message: WireMessage, _ header: V1MessageHeader, _ footer: V1MessageFooter
     ) throws(WireError) {
         guard footer.flags & V1MessageFooter.complete != 0 else {
-            throw WireError("the sender gave a message up halfway")
+            throw WireError("the sender aborted a message")
         }
         let expected = V1MessageFooter(message)
         let hasDataCRC = footer.flags & V1MessageFooter.noDataCRC == 0
         guard footer.frontCRC == expected.frontCRC, footer.middleCRC == expected.middleCRC,
             !hasDataCRC || footer.dataCRC == expected.dataCRC
-        else { throw WireError("a message has a wrong crc") }
+        else { throw WireError("bad crc in a message") }
         guard let signer else { return }
         guard try Self.signature(signer, header, footer) == footer.signature else {
-            throw WireError("a message's signature is wrong")
+            throw WireError("bad message signature")
         }
     }
 
@@ -98,12 +99,14 @@ extension WireV1 {
         do {
             return try signer.signature(of: subject)
         } catch {
-            throw WireError("a message cannot be signed: \(error)")
+            throw WireError("cannot sign a message: \(error)")
         }
     }
 
     mutating func write(_ message: WireMessage, acknowledging: UInt64) throws(WireError) {
-        guard message.size <= UInt32.max else { throw WireError("a message of \(message.size) bytes") }
+        guard message.size <= UInt32.max else {
+            throw WireError("a message of \(message.size) bytes is too large to send")
+        }
         var header = V1MessageHeader(message)
         var footer = V1MessageFooter(message)
         output.reserveCapacity(minimumWritableBytes: 1 + V1MessageHeader.size + message.size + 21)

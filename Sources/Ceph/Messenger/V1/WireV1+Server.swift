@@ -11,11 +11,11 @@ extension WireV1 {
             return nil
         }
         guard connect.authorizerLength <= Self.maximumAuthorizerSize else {
-            throw WireError("an authorizer of \(connect.authorizerLength) bytes")
+            throw WireError("an authorizer of \(connect.authorizerLength) bytes is too large")
         }
         handshakeSize += V1Connect.size + Int(connect.authorizerLength)
         guard handshakeSize <= WireConfiguration.maximumHandshakeSize else {
-            throw WireError("a handshake of more than \(WireConfiguration.maximumHandshakeSize) bytes")
+            throw WireError("the handshake exceeds \(WireConfiguration.maximumHandshakeSize) bytes")
         }
         self.connect = connect
         state = .connectAuthorizer
@@ -26,7 +26,7 @@ extension WireV1 {
         guard let payload = input.readSlice(length: Int(connect.authorizerLength)) else { return nil }
         let isFirstConnect = peerType == nil
         guard isFirstConnect || peerType == connect.hostType else {
-            throw WireError("the peer changed its type to \(connect.hostType.name) within the handshake")
+            throw WireError("the peer changed its type to \(connect.hostType.name) during the handshake")
         }
         peerType = connect.hostType
         state = .connect
@@ -101,11 +101,13 @@ extension WireV1 {
     }
 
     mutating func answer(_ answer: SessionAnswer) throws(WireError) {
-        guard state == .sessionPending else { throw WireError("a session answered in state \(state)") }
+        guard state == .sessionPending else {
+            throw WireError("cannot answer a session request in state \(state)")
+        }
         state = .connect
         switch answer {
         case .accepted(let acceptance): accept(acceptance)
-        case .resumed: throw WireError("msgr v1 does not resume sessions by themselves")
+        case .resumed: throw WireError("msgr v1 has no separate reply for a resumed session")
         case .reset: reply(.resetSession)
         case .retry(let connectSeq):
             reply(.retrySession) { $0.connectSeq = UInt32(clamping: connectSeq) &+ 1 }

@@ -104,7 +104,7 @@ struct WireV1: WireProtocol {
             if !waiting.isEmpty { return waiting.removeFirst() }
             let before = (input.readableBytes, state)
             if let event = try step() { return event }
-            // Nothing was used and nothing has changed: the protocol needs more bytes, or an answer.
+            // Nothing was used and nothing has changed: the protocol needs more bytes, or a decision from its owner.
             if before == (input.readableBytes, state) && waiting.isEmpty { return nil }
         }
     }
@@ -129,7 +129,7 @@ struct WireV1: WireProtocol {
         let start = input.readableBytesView.prefix(Self.banner.count)
         guard Self.banner.starts(with: start) else {
             let isV2 = start.starts(with: Array("ceph v2".utf8))
-            throw WireError(isV2 ? "the peer speaks msgr v2" : "this is not the banner of msgr v1")
+            throw WireError(isV2 ? "the peer speaks msgr v2" : "invalid msgr v1 banner")
         }
         let addresses = configuration.isServer ? 1 : 2
         guard var bytes = input.readSlice(length: Self.banner.count + addresses * Self.addressSize) else {
@@ -181,7 +181,7 @@ struct WireV1: WireProtocol {
             var decoder = CephDecoder(part)
             return try EntityAddress(from: &decoder)
         } catch {
-            throw WireError("an address: \(error)")
+            throw WireError("cannot decode an address: \(error)")
         }
     }
 

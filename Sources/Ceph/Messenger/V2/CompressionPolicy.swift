@@ -3,10 +3,10 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Which connections are compressed, since 17 (src/msg/compressor_registry.cc): those with OSDs, where the
-/// configuration says so.
+/// Selects the connections to compress (Ceph 17 and later; src/msg/compressor_registry.cc). Only connections
+/// with OSDs are compressed, and only if the configuration enables it.
 public struct CompressionPolicy: Hashable, Sendable {
-    /// Best first; empty for none.
+    /// The compression methods, preferred first; empty for none.
     var methods: [FrameCompression] = []
     /// Smaller frames are sent uncompressed.
     var minimumSize = 1024
@@ -107,7 +107,7 @@ extension WireV2 {
                 throw WireError("the peer chose compression \(done.method), which was not offered")
             }
             compress(with: method)
-        default: throw WireError("a frame \(frame.tag) where a compression was to be agreed on")
+        default: throw WireError("unexpected frame \(frame.tag) during compression negotiation")
         }
         return expectSession()
     }

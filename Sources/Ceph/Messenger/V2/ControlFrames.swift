@@ -17,7 +17,7 @@ extension ControlPayload {
             var decoder = CephDecoder(payload)
             return try Self(from: &decoder)
         } catch {
-            throw WireError("frame \(tag): \(error)")
+            throw WireError("cannot decode frame \(tag): \(error)")
         }
     }
 }
@@ -295,7 +295,7 @@ enum NumberFrame {
         guard
             let number = frame.first.getInteger(
                 at: frame.first.readerIndex, endianness: .little, as: UInt64.self)
-        else { throw WireError("a frame \(frame.tag) without its number") }
+        else { throw WireError("frame \(frame.tag) is truncated") }
         return number
     }
 }

@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 
 /// One direction of secure mode: AES-128-GCM. The nonce is a fixed u32 and a u64 that counts the operations;
-/// both begin as the connection's secret says (src/msg/async/crypto_onwire.cc, msgr 2.1).
+/// their initial values come from the connection's secret (src/msg/async/crypto_onwire.cc, msgr 2.1).
 ///
 /// Most frames are small, so the key schedule would cost more than the encryption. Each direction therefore keeps a
 /// context with its schedule.
@@ -35,7 +35,7 @@ struct FrameCipher: Sendable {
         secret: [UInt8], isServer: Bool
     ) throws(WireError) -> (receive: FrameCipher, send: FrameCipher) {
         guard secret.count >= secretSize else {
-            throw WireError("secure mode needs a secret of \(secretSize) bytes, there are \(secret.count)")
+            throw WireError("secure mode needs a secret of \(secretSize) bytes, but got \(secret.count)")
         }
         let (first, second) = (secret[16..<28], secret[28..<40])
         let receive = try FrameCipher(
@@ -45,7 +45,7 @@ struct FrameCipher: Sendable {
     }
 
     private mutating func nextNonce() throws(WireError) -> GCMContext.Nonce {
-        // Using a nonce twice would give the key away.
+        // Using a nonce twice would break the encryption.
         if counter == initialCounter {
             guard !isUsed else { throw WireError("a connection has used up its nonces") }
             isUsed = true
@@ -62,7 +62,7 @@ struct FrameCipher: Sendable {
         let isSealed = output.withUnsafeMutableReadableBytes { bytes in
             context.seal(UnsafeMutableRawBufferPointer(rebasing: bytes.suffix(size)), nonce, tag: &tag)
         }
-        guard isSealed else { throw WireError("a frame could not be encrypted") }
+        guard isSealed else { throw WireError("cannot encrypt a frame") }
         withUnsafeBytes(of: tag) { output.append($0) }
     }
 
@@ -76,7 +76,7 @@ struct FrameCipher: Sendable {
     mutating func open(_ sealed: ByteBuffer, appendingTo plain: inout ByteBuffer) throws(WireError) {
         let nonce = try nextNonce()
         let size = sealed.readableBytes - Self.tagSize
-        guard size >= 0 else { throw WireError("an encrypted part without its tag") }
+        guard size >= 0 else { throw WireError("an encrypted block lacks its authentication tag") }
         let isGenuine = sealed.withUnsafeReadableBytes { sealed in
             var isGenuine = false
             plain.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { room in
@@ -85,6 +85,6 @@ struct FrameCipher: Sendable {
             }
             return isGenuine
         }
-        guard isGenuine else { throw WireError("an encrypted frame was changed on its way") }
+        guard isGenuine else { throw WireError("an encrypted frame failed its integrity check") }
     }
 }

@@ -4,7 +4,8 @@ import CZlib
 import CZstandard
 import NIOCore
 
-/// A way to compress frames: each segment by itself, as Ceph's compressors do (`Compressor::CompressionAlgorithm`,
+/// A compression method for frames. Each segment is compressed separately, as Ceph's compressors do
+/// (`Compressor::CompressionAlgorithm`,
 /// src/compressor).
 enum FrameCompression: UInt32, CaseIterable, Sendable {
     /// A plain block, which begins with its size.
@@ -13,8 +14,8 @@ enum FrameCompression: UInt32, CaseIterable, Sendable {
     case zlib = 2
     /// The size u32, then one frame.
     case zstandard = 3
-    /// A count u32, the sizes of as many blocks before and after (u32 each), then the blocks. Each refers to the texts
-    /// before it.
+    /// A count u32, the sizes of as many blocks before and after (u32 each), then the blocks. Each block may
+    /// refer to the data of earlier blocks.
     case lz4 = 4
 
     /// Creates the method from its name in the options.
@@ -148,14 +149,14 @@ extension FrameCompression {
         }
     }
 
-    private var malformed: WireError { WireError("a frame's segment is no \(self) data") }
+    private var malformed: WireError { WireError("a frame's segment is not valid \(self) data") }
 
     private func check(_ size: Int?, of count: Int, limit: Int) throws(WireError) -> Int {
         guard let size, size >= 0 else { throw malformed }
         let (honest, overflow) = (count + 1).multipliedReportingOverflow(by: largestExpansion)
         guard size <= limit, overflow || size <= honest else {
             throw WireError(
-                "a segment of \(count) bytes that claims to be \(size) bytes of \(self) data; \(limit) are allowed"
+                "a segment of \(count) bytes that claims to be \(size) bytes of \(self) data; the limit is \(limit)"
             )
         }
         return size

@@ -58,12 +58,12 @@ struct FramePreamble: Hashable, Sendable {
         let crc = withUnsafeBytes(of: bytes) {
             CRC32C.checksum(UnsafeRawBufferPointer(rebasing: $0[..<28]), seed: 0)
         }
-        guard crc == word(28, as: UInt32.self) else { throw WireError("a frame's preamble has a wrong crc") }
+        guard crc == word(28, as: UInt32.self) else { throw WireError("bad crc in a frame preamble") }
         guard let tag = FrameTag(rawValue: word(0)) else {
-            throw WireError("a frame of unknown tag \(word(0, as: UInt8.self))")
+            throw WireError("unknown frame tag \(word(0, as: UInt8.self))")
         }
         let count = Int(word(1, as: UInt8.self))
-        guard (1...4).contains(count) else { throw WireError("a frame of \(count) segments") }
+        guard (1...4).contains(count) else { throw WireError("invalid segment count \(count) in a frame") }
         var lengths = SIMD4<UInt32>()
         for index in 0..<count { lengths[index] = word(2 + 6 * index) }
         guard count == 1 || lengths[count - 1] > 0 else {
@@ -76,7 +76,7 @@ struct FramePreamble: Hashable, Sendable {
     }
 }
 
-/// A whole frame. Missing segments are empty.
+/// A complete frame. Missing segments are empty.
 struct Frame: Hashable, Sendable {
     var tag: FrameTag
     var first = ByteBuffer()
@@ -85,7 +85,7 @@ struct Frame: Hashable, Sendable {
     var fourth = ByteBuffer()
 }
 
-/// `FRAME_LATE_STATUS_*`: whether the sender gave a message up after it had sent the preamble. The two values
+/// `FRAME_LATE_STATUS_*`: whether the sender aborted a message after it had sent the preamble. The two values
 /// differ in all of their four bits; the other four are free.
 enum LateStatus {
     static let aborted: UInt8 = 0x1
@@ -96,7 +96,7 @@ enum LateStatus {
         switch byte & 0xf {
         case complete: return true
         case aborted: return false
-        default: throw WireError("a frame of late status \(byte)")
+        default: throw WireError("invalid late status \(byte) in a frame")
         }
     }
 }

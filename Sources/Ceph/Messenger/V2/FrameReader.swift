@@ -20,7 +20,7 @@ struct FrameReader: Sendable {
         /// The preamble was read. The next step reads the rest.
         case announced(FramePreamble)
         case frame(Frame)
-        /// The sender gave the frame up, so it has no contents.
+        /// The sender aborted the frame, so it has no contents.
         case aborted
     }
 
@@ -62,14 +62,14 @@ struct FrameReader: Sendable {
         guard preamble.tag != .message else {
             guard preamble.trailingLength <= limits.message, preamble.lengths[0] <= limits.control else {
                 let size = preamble.trailingLength + UInt64(preamble.lengths[0])
-                throw WireError("a message of \(size) bytes; \(limits.message) are allowed")
+                throw WireError("a message of \(size) bytes exceeds the limit of \(limits.message)")
             }
             return
         }
         guard preamble.segmentCount == 1, preamble.lengths[0] <= limits.control else {
             throw WireError(
-                "a frame \(preamble.tag) of \(preamble.segmentCount) segments and \(preamble.lengths[0]) bytes; "
-                    + "one of \(limits.control) is allowed")
+                "control frame \(preamble.tag) has \(preamble.segmentCount) segments and \(preamble.lengths[0]) bytes; "
+                    + "the limit is one segment of \(limits.control) bytes")
         }
     }
 
@@ -86,7 +86,7 @@ struct FrameReader: Sendable {
     /// Decompresses a frame. The size limits apply to the decompressed contents too.
     private func expand(_ packed: Frame) throws(WireError) -> Frame {
         guard let compression else {
-            throw WireError("a compressed frame, though no compression was agreed on")
+            throw WireError("received a compressed frame, but no compression was negotiated")
         }
         var frame = packed
         frame.first = try compression.expand(packed.first, limit: Int(limits.control))
@@ -167,6 +167,6 @@ struct FrameReader: Sendable {
     }
 
     private static func check(_ segment: ByteBuffer, _ crc: UInt32?) throws(WireError) {
-        guard crc == FrameWriter.crc(segment) else { throw WireError("a frame's segment has a wrong crc") }
+        guard crc == FrameWriter.crc(segment) else { throw WireError("bad crc in a frame segment") }
     }
 }

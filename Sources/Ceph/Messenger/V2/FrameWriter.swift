@@ -47,7 +47,7 @@ struct FrameWriter: Sendable {
         }
     }
 
-    /// The frame with all of its segments compressed; nil where it goes as it is.
+    /// The frame with all of its segments compressed; nil if it is sent uncompressed.
     private static func compress(_ frame: Frame, _ compression: Compression) -> Frame? {
         let segments = [frame.first, frame.second, frame.third, frame.fourth]
         guard segments.reduce(0, { $0 + $1.readableBytes }) >= compression.minimumSize else { return nil }

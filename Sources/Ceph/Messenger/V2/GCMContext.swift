@@ -10,7 +10,7 @@ final class GCMContext: @unchecked Sendable {
         private let bytes: (UInt32, UInt32, UInt32)
 
         init(fixed: UInt32, counter: UInt64) {
-            // Three words have no gaps between them.
+            // Three 32-bit fields are laid out without padding.
             let low = UInt32(truncatingIfNeeded: counter)
             let high = UInt32(truncatingIfNeeded: counter >> 32)
             bytes = (fixed.littleEndian, low.littleEndian, high.littleEndian)
@@ -25,7 +25,7 @@ final class GCMContext: @unchecked Sendable {
 
     init(key: ArraySlice<UInt8>, isSealing: Bool) throws(WireError) {
         guard OpenSSL.isReady, key.count == 16, let context = EVP_CIPHER_CTX_new() else {
-            throw WireError("OpenSSL can't encrypt here")
+            throw WireError("cannot create an OpenSSL cipher context")
         }
         self.context = context
         let isSet = key.withUnsafeBufferPointer {

@@ -9,7 +9,7 @@ extension WireV2 {
 
     mutating func beginAuthentication() throws(WireError) {
         guard let client = configuration.authClient, let peer = peerType else {
-            throw WireError("this side has no key to authenticate with", authenticationErrno: 13)
+            throw WireError("no key is available for authentication", authenticationErrno: 13)
         }
         var session = client.makeSession(
             peer: peer, peerAddresses: EntityAddressVector([configuration.peerAddress]))
@@ -54,7 +54,7 @@ extension WireV2 {
             mode = done.mode
             try finishAuthentication(result)
         default:
-            throw WireError("a frame \(frame.tag) within the authentication")
+            throw WireError("unexpected frame \(frame.tag) during authentication")
         }
         return nil
     }
@@ -73,7 +73,7 @@ extension WireV2 {
 
     mutating func handleAsServer(_ frame: Frame, isFirst: Bool) throws(WireError) -> WireEvent? {
         guard let server = configuration.authServer, let peer = peerType else {
-            throw WireError("this side accepts no connections: it has no keys to check peers with")
+            throw WireError("cannot accept connections: no keys are available to authenticate peers")
         }
         let payload: ByteBuffer
         switch frame.tag {
@@ -92,7 +92,7 @@ extension WireV2 {
         case .authRequestMore where !isFirst:
             payload = try AuthRequestMoreFrame.read(frame.first).payload
         default:
-            throw WireError("a frame \(frame.tag) within the authentication")
+            throw WireError("unexpected frame \(frame.tag) during authentication")
         }
         state = .authenticationPending
         return .authenticate(

@@ -35,7 +35,7 @@ enum MessageHeader2 {
         _ segment: ByteBuffer, source: EntityName
     ) throws(WireError) -> (header: MessageHeader, acknowledged: UInt64) {
         guard segment.readableBytes >= size else {
-            throw WireError("a message's header of \(segment.readableBytes) bytes; \(size) are needed")
+            throw WireError("truncated message header: \(segment.readableBytes) of \(size) bytes")
         }
         return segment.withUnsafeReadableBytes { bytes in
             func field<T: FixedWidthInteger & BitwiseCopyable>(at offset: Int) -> T {
@@ -68,10 +68,10 @@ extension WireV2 {
             do {
                 return .keepaliveAcknowledged(try CephDecoder.decode(from: frame.first))
             } catch {
-                throw WireError("frame \(frame.tag): \(error)")
+                throw WireError("cannot decode frame \(frame.tag): \(error)")
             }
         default:
-            throw WireError("a frame \(frame.tag) within a session")
+            throw WireError("unexpected frame \(frame.tag) in an open session")
         }
     }
 

@@ -7,7 +7,7 @@ extension WireV2 {
     // MARK: the connecting side
 
     mutating func open(_ opening: SessionOpening) throws(WireError) {
-        guard state == .openingPending else { throw WireError("a session opened in state \(state)") }
+        guard state == .openingPending else { throw WireError("cannot open a session in state \(state)") }
         switch opening.kind {
         case .new:
             let offer = SessionOffer(
@@ -36,7 +36,7 @@ extension WireV2 {
             return try handle(ServerIdentFrame.read(frame.first))
         case .identMissingFeatures where isNew:
             let missing = try NumberFrame.read(frame)
-            throw WireError("the peer needs features that this side lacks: \(String(missing, radix: 16))")
+            throw WireError("the peer requires features that this side lacks: \(String(missing, radix: 16))")
         case .sessionReconnectOK where !isNew:
             let seq = try NumberFrame.read(frame)
             state = .ready
@@ -44,7 +44,7 @@ extension WireV2 {
             return .sessionAnswered(.resumed(inSeq: seq))
         case .sessionReset where !isNew:
             guard let isFull = frame.first.readableBytesView.first else {
-                throw WireError("a frame \(frame.tag) without its flag")
+                throw WireError("frame \(frame.tag) is truncated")
             }
             return .sessionAnswered(.reset(isFull: isFull != 0))
         case .sessionRetry where !isNew:
@@ -54,7 +54,7 @@ extension WireV2 {
         case .wait:
             return .sessionAnswered(.wait)
         default:
-            throw WireError("a frame \(frame.tag) as the answer to a session's opening")
+            throw WireError("unexpected frame \(frame.tag) in reply to a session request")
         }
     }
 
@@ -89,7 +89,7 @@ extension WireV2 {
                 SessionRequest(
                     kind: kind, addresses: reconnect.addresses, number: nil, globalSeq: reconnect.globalSeq))
         default:
-            throw WireError("a frame \(frame.tag) where a session was to be opened")
+            throw WireError("unexpected frame \(frame.tag) instead of a session request")
         }
     }
 
@@ -116,7 +116,9 @@ extension WireV2 {
     }
 
     mutating func answer(_ answer: SessionAnswer) throws(WireError) {
-        guard state == .sessionPending else { throw WireError("a session answered in state \(state)") }
+        guard state == .sessionPending else {
+            throw WireError("cannot answer a session request in state \(state)")
+        }
         state = .sessionExpected
         switch answer {
         case .accepted(let acceptance):

@@ -133,7 +133,7 @@ struct WireV2: WireProtocol {
         let start = input.readableBytesView.prefix(Self.banner.count)
         guard Self.banner.starts(with: start) else {
             let isV1 = start.starts(with: Array("ceph v0".utf8))
-            throw WireError(isV1 ? "the peer speaks msgr v1" : "this is not the banner of msgr v2")
+            throw WireError(isV1 ? "the peer speaks msgr v1" : "invalid msgr v2 banner")
         }
         guard var bytes = take(Self.banner.count + 2) else { return false }
         bytes.moveReaderIndex(forwardBy: Self.banner.count)
@@ -145,13 +145,13 @@ struct WireV2: WireProtocol {
         guard var bytes = take(length) else { return false }
         guard let supported = bytes.readInteger(endianness: .little, as: UInt64.self),
             let required = bytes.readInteger(endianness: .little, as: UInt64.self)
-        else { throw WireError("a banner with a payload of \(length) bytes; 16 are needed") }
+        else { throw WireError("invalid banner payload of \(length) bytes; at least 16 are required") }
         guard supported & Self.revision1 != 0 else {
-            throw WireError("the peer knows msgr v2.0 only; v2.1 is needed")
+            throw WireError("the peer supports only msgr v2.0; v2.1 is required")
         }
         guard required & ~(Self.revision1 | Self.compression) == 0 else {
             throw WireError(
-                "the peer needs features of msgr v2 that this side lacks: \(String(required, radix: 16))")
+                "the peer requires msgr v2 features that this side lacks: \(String(required, radix: 16))")
         }
         peerKnowsCompression = supported & Self.compression != 0
         state = .hello
@@ -174,7 +174,7 @@ struct WireV2: WireProtocol {
         if let used = before.getSlice(at: before.readerIndex, length: length) {
             transcript?.received.writeImmutableBuffer(used)
             guard (transcript?.received.readableBytes ?? 0) <= WireConfiguration.maximumHandshakeSize else {
-                throw WireError("a handshake of more than \(WireConfiguration.maximumHandshakeSize) bytes")
+                throw WireError("the handshake exceeds \(WireConfiguration.maximumHandshakeSize) bytes")
             }
         }
         return step
@@ -197,7 +197,7 @@ struct WireV2: WireProtocol {
         case (.compressionExpected, _): return try handleCompression(frame)
         case (.opening(let isNew), _): return try handleAnswer(frame, isNew: isNew)
         case (.sessionExpected, _): return try handleSessionRequest(frame)
-        default: throw WireError("a frame \(frame.tag) in state \(state)")
+        default: throw WireError("unexpected frame \(frame.tag) in state \(state)")
         }
     }
 
@@ -217,7 +217,7 @@ struct WireV2: WireProtocol {
 
     private mutating func handleSignature(_ frame: AuthSignatureFrame) throws(WireError) -> WireEvent? {
         guard OpenSSL.areEqual(frame.signature, try sign(transcript?.sent ?? ByteBuffer())) else {
-            throw WireError("the peer's signature of the handshake is wrong: it was changed on its way")
+            throw WireError("bad handshake signature: the handshake was modified in transit")
         }
         transcript = nil
         return try negotiateCompression()
@@ -234,11 +234,11 @@ struct WireV2: WireProtocol {
         }
     }
 
-    /// The mode is agreed, and this side's signature is the first frame in it.
+    /// Switches to the negotiated mode, and sends this side's signature as the first frame.
     mutating func finishAuthentication(_ result: AuthResult) throws(WireError) {
         authentication = result
         guard mode == .crc || mode == .secure else {
-            throw WireError("a connection cannot be in mode \(mode.rawValue)")
+            throw WireError("unsupported connection mode \(mode.rawValue)")
         }
         if mode == .secure {
             let pair = try FrameCipher.pair(secret: result.connectionSecret, isServer: configuration.isServer)

@@ -47,8 +47,8 @@ extension AdminCommands {
             "override an option in this daemon until it restarts"
         ) { commands, call in
             let name = try call.arguments.required("var")
-            let said = try commands.set(name, try call.arguments.strings("val").joined(separator: " "))
-            return call.formatted("config set") { $0.string("success", said) }
+            let changes = try commands.set(name, try call.arguments.strings("val").joined(separator: " "))
+            return call.formatted("config set") { $0.string("success", changes) }
         },
         Entry("config unset name=var,type=CephString", "drop the runtime override of an option") {
             commands, call in

@@ -1,10 +1,9 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
-import Glibc
 import Messenger
 import Monitor
 import NIOCore
+import SystemSupport
 
 /// The commands for this process, over its admin socket and the network (`ceph daemon`, `ceph tell mon.a`):
 /// the daemon's own commands, and the monitor's commands that need no quorum.
@@ -58,7 +57,7 @@ final class AdminCommands {
     func run(_ text: String, _ done: @escaping (ByteBuffer) -> Void) {
         let reply: (CommandReply) -> Void = { answer in
             guard answer.code < 0 else { return done(answer.output) }
-            let words = String(cString: strerror(-answer.code))
+            let words = Errno(rawValue: -answer.code).description
             var text = ByteBuffer(string: "ERROR: (\(-answer.code)) \(words)\n\(answer.status)\n")
             text.writeImmutableBuffer(answer.output)
             done(text)
@@ -78,8 +77,8 @@ final class AdminCommands {
             return answer(arguments, for: session, done)
         }
         do {
-            let file = try AnswerFile(path, for: arguments, options: monitor.options)
-            answer(arguments, for: session) { done(file.take($0)) }
+            let file = try OutputFile(path, for: arguments, options: monitor.options)
+            answer(arguments, for: session) { done(file.write($0)) }
         } catch {
             done(CommandReply(catching: { throw error }))
         }

@@ -1,10 +1,10 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Glibc
 import Monitor
 import NIOCore
 import NIOPosix
+import SystemSupport
 import WebPort
 
 /// The socket of `ceph daemon PATH …` (src/common/admin_socket.cc).
@@ -29,13 +29,13 @@ final class AdminSocket: Sendable {
         _ path: String, mode: mode_t? = nil, on loop: any EventLoop, commands: NIOLoopBound<AdminCommands>
     ) async throws -> AdminSocket {
         // A socket without a listener was left by a killed process.
-        if FileManager.default.fileExists(atPath: path) {
+        if FileSystem.exists(path) {
             let other = try? await ClientBootstrap(group: loop).connect(unixDomainSocketPath: path).get()
             guard other == nil else {
                 try? await other?.close()
                 throw UsageError("admin_socket \(path): another process is listening on this socket")
             }
-            unlink(path)
+            try? FileSystem.remove(path)
         }
         let clients = BoundedChannels(limit: 32)
         let channel = try await ServerBootstrap(group: loop)
@@ -53,7 +53,7 @@ final class AdminSocket: Sendable {
 
     func close() async throws {
         try await channel.close().get()
-        unlink(path)
+        try? FileSystem.remove(path)
     }
 }
 
@@ -64,7 +64,7 @@ private final class AdminConnection: ChannelInboundHandler {
 
     private static let longestCommand = 1 << 20
     /// The timeout for receiving the command.
-    private static let patience = TimeAmount.seconds(10)
+    private static let timeout = TimeAmount.seconds(10)
     private let commands: NIOLoopBound<AdminCommands>
     private let loop: any EventLoop
     private var received = ByteBuffer()
@@ -78,7 +78,7 @@ private final class AdminConnection: ChannelInboundHandler {
 
     func channelActive(context: ChannelHandlerContext) {
         let bound = NIOLoopBound((self, context), eventLoop: context.eventLoop)
-        context.eventLoop.scheduleTask(in: Self.patience) {
+        context.eventLoop.scheduleTask(in: Self.timeout) {
             let (connection, context) = bound.value
             if !connection.hasCommand { context.close(promise: nil) }
         }

@@ -27,8 +27,8 @@ final class CounterCollection {
     /// The engine of the store.
     var engine: StoreEngine { store.engine }
 
-    /// All counters, sorted by group and within a group in Ceph's order. Only the group `cluster` comes and
-    /// goes.
+    /// All counters, sorted by group and within a group in Ceph's order. Only the group `cluster` is sometimes
+    /// absent.
     var all: [PerfCounter] {
         guard !resets.isEmpty else { return counted }
         return counted.map { counter in

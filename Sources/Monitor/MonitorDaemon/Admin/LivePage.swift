@@ -12,7 +12,7 @@ final class LivePage {
     private var events: EventPicture?
     private var absences: [String: PeerReachability] = [:]
     private var lastQuorum: Double?
-    private var lastLook: NIODeadline?
+    private var lastProbe: NIODeadline?
     private var made: (time: NIODeadline, data: [UInt8])?
 
     /// Must be called on the loop. From then on the page periodically samples commit latency and quorum
@@ -23,11 +23,11 @@ final class LivePage {
         let interval = TimeAmount(CommitHistory.interval)
         loop.scheduleRepeatedTask(initialDelay: interval, delay: interval) { task in
             guard let page = bound.value.object else { return task.cancel() }
-            page.note()
+            page.sample()
         }
     }
 
-    private func note() {
+    private func sample() {
         let now = monitor.environment.now.seconds1970
         history.sample(monitor.paxos.counters.commitLatency.total, at: now)
         if monitor.isInQuorum { lastQuorum = now }
@@ -37,7 +37,7 @@ final class LivePage {
     var data: [UInt8] {
         let now = NIODeadline.now()
         if let made, now - made.time < .seconds(1) { return made.data }
-        lookForAbsent(now)
+        probeAbsentMonitors(now)
         let map = monitor.service(OSDMapService.self).map
         if osds?.epoch != map.epoch { osds = OSDPicture(map) }
         let log = monitor.service(LogService.self)
@@ -53,9 +53,9 @@ final class LivePage {
     }
 
     /// Probes the monitors that are out of the quorum. The results appear in the next refresh of the page.
-    private func lookForAbsent(_ now: NIODeadline) {
-        if let lastLook, now - lastLook < .seconds(2) { return }
-        lastLook = now
+    private func probeAbsentMonitors(_ now: NIODeadline) {
+        if let lastProbe, now - lastProbe < .seconds(2) { return }
+        lastProbe = now
         let members = Set(monitor.isInQuorum ? monitor.quorumNames : [monitor.name])
         absences = absences.filter { !members.contains($0.key) }
         for (name, info) in monitor.monmap.monitors where !members.contains(name) {

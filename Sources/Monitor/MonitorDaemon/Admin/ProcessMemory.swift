@@ -1,4 +1,4 @@
-import FoundationEssentials
+import SystemSupport
 
 /// The memory of this process, as the kernel reports it.
 struct ProcessMemory {
@@ -7,7 +7,7 @@ struct ProcessMemory {
 
     static var current: ProcessMemory {
         var memory = ProcessMemory()
-        let text = (try? String(contentsOfFile: "/proc/self/status", encoding: .utf8)) ?? ""
+        let text = FileSystem.text(of: "/proc/self/status") ?? ""
         for line in text.split(separator: "\n") {
             let words = line.split(whereSeparator: { " \t".contains($0) })
             guard words.count >= 2, let kilobytes = UInt64(words[1]) else { continue }

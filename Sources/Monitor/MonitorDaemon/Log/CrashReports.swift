@@ -8,14 +8,14 @@ import Monitor
 /// Writes reports for `ceph crash`, one directory each in `crash_dir` (src/global/signal_handler.cc). The
 /// `ceph-crash` service uploads them, and the cluster then warns of a recent crash.
 struct CrashReports {
-    private let folder: String
+    private let directory: String
     /// The fields of a report that are known before any crash.
     private let facts: [(name: String, value: String)]
 
     /// Fails if `crash_dir` is empty, which turns reports off.
     init?(_ configuration: DaemonConfiguration) {
-        folder = configuration.path("crash_dir")
-        guard !folder.isEmpty else { return nil }
+        directory = configuration.path("crash_dir")
+        guard !directory.isEmpty else { return nil }
         facts =
             [
                 ("process_name", "swift-ceph-mon"), ("entity_name", "mon.\(configuration.id)"),
@@ -27,7 +27,7 @@ struct CrashReports {
     func watch(log: String?) {
         let known = object { _ in }.dropFirst(2).dropLast(3)
         // The copies are never freed, because the signal handler may need them until the process exits.
-        crash_report_install(strdup(folder), strdup(known + ",\n"), log.flatMap { strdup($0) })
+        crash_report_install(strdup(directory), strdup(known + ",\n"), log.flatMap { strdup($0) })
     }
 
     /// Writes a report for a monitor that aborts because of an unrecoverable error.
@@ -40,7 +40,7 @@ struct CrashReports {
             report.string("assert_msg", reason)
             report.array("backtrace") { _ in }
         }
-        let report = "\(folder)/\(id)"
+        let report = "\(directory)/\(id)"
         try FileManager.default.createDirectory(
             atPath: report, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
         try Data(text.utf8).write(to: URL(filePath: "\(report)/meta"))

@@ -5,12 +5,12 @@ import Monitor
 extension FileLog.Settings {
     /// - Parameters:
     ///   - toStandardError: `-d`: everything goes to standard error, and nothing to a file.
-    ///   - isWatched: standard error is a terminal, and gets a copy of every line.
-    init(_ options: MonitorOptions, toStandardError: Bool, isWatched: Bool = false) {
+    ///   - isTerminal: standard error is a terminal, and gets a copy of every line.
+    init(_ options: MonitorOptions, toStandardError: Bool, isTerminal: Bool = false) {
         func levels(_ name: String) -> LogLevels {
             LogLevels(options.string(name)) ?? LogLevels(written: 1, kept: 5)
         }
-        (isOnStandardErrorAlone, self.isWatched) = (toStandardError, isWatched)
+        (isOnStandardErrorAlone, self.isTerminal) = (toStandardError, isTerminal)
         self.levels = [
             .mon: levels("debug_mon"), .paxos: levels("debug_paxos"), .auth: levels("debug_auth"),
             .none: LogLevels(written: 0, kept: 5),
@@ -18,7 +18,7 @@ extension FileLog.Settings {
         recentLimit = options.int("log_max_recent")
         let file = options.expand(options.string("log_file"))
         path = toStandardError || file.isEmpty || !options.bool("log_to_file") ? nil : file
-        self.toStandardError = toStandardError || isWatched || options.bool("log_to_stderr")
+        self.toStandardError = toStandardError || isTerminal || options.bool("log_to_stderr")
         errorsToStandardError = options.bool("err_to_stderr")
         standardErrorPrefix = options.string("log_stderr_prefix")
         toJournal = options.bool("log_to_journald")
@@ -41,7 +41,7 @@ extension FileLog {
         let commandLine = configuration.commandLine
         var settings = Settings(
             configuration.options, toStandardError: commandLine.logsToStandardError,
-            isWatched: commandLine.isForeground && !Background.isChild && isatty(STDERR_FILENO) == 1)
+            isTerminal: commandLine.isForeground && !Background.isChild && isatty(STDERR_FILENO) == 1)
         settings.asJSON = commandLine.logsJSON
         self.init(
             settings, journal: Journal(name: "mon.\(configuration.id)"),

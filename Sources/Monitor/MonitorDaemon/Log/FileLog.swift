@@ -33,7 +33,7 @@ final class FileLog: DaemonLog {
         var cluster: ClusterLogSettings
         /// Whether the process was started with `-d`. No option can change this.
         let isOnStandardErrorAlone: Bool
-        let isWatched: Bool
+        let isTerminal: Bool
 
         fileprivate var highestLevel: Int { levels.values.reduce(0) { max($0, $1.kept) } }
     }
@@ -44,14 +44,14 @@ final class FileLog: DaemonLog {
         /// The cluster log paths that were already tried, so that a failure to open one is reported only
         /// once.
         var missing: Set<String> = []
-        private var looked = NIODeadline.now()
+        private var lastRotationCheck = NIODeadline.now()
 
         /// Reopens files that were rotated. logrotate signals only processes named `ceph-mon`, and this
         /// process may have another name.
         mutating func followRotation() {
             let now = NIODeadline.now()
-            guard now - looked >= .seconds(1) else { return }
-            looked = now
+            guard now - lastRotationCheck >= .seconds(1) else { return }
+            lastRotationCheck = now
             // If opening fails, keep writing to the renamed file and try again later.
             if let own, own.isRenamed, let new = FileLog.open(own.path) { self.own = new }
             cluster = cluster.filter { !$0.value.isRenamed }
@@ -98,7 +98,7 @@ final class FileLog: DaemonLog {
     /// Applies options that have changed at run time.
     func adopt(_ options: MonitorOptions) {
         let now = settings.withLockedValue { $0 }
-        let new = Settings(options, toStandardError: now.isOnStandardErrorAlone, isWatched: now.isWatched)
+        let new = Settings(options, toStandardError: now.isOnStandardErrorAlone, isTerminal: now.isTerminal)
         let old = adopted.withLockedValue { adopted in
             defer { adopted = new }
             return adopted ?? new
@@ -130,7 +130,7 @@ final class FileLog: DaemonLog {
         do {
             return try LogFile(path)
         } catch {
-            if !isSilent { StandardError.write("cannot write the log \(path): \(error)\n") }
+            if !isSilent { StandardError.write("cannot open log file \(path): \(error)\n") }
             return nil
         }
     }
@@ -151,7 +151,7 @@ final class FileLog: DaemonLog {
         let isError = level < 0
         var goesToStandardError = settings.toStandardError || (isError && settings.errorsToStandardError)
         if settings.toJournal || (isError && settings.errorsToJournal), !journal.write(line) {
-            // A line that the journal does not take must not be lost.
+            // A line that the journal rejects must not be lost.
             goesToStandardError = true
         }
         if settings.toSyslog || (isError && settings.errorsToSyslog), !syslog.write(line) {

@@ -18,17 +18,17 @@ final class Graylog: Sendable {
     }
 
     /// The state of resolving a server's address.
-    private enum Place: Sendable {
+    private enum Lookup: Sendable {
         case known(NIOCore.SocketAddress)
         /// The lookup is in progress; the associated datagrams are sent when it succeeds.
-        case sought([[UInt8]])
+        case pending([[UInt8]])
         /// The lookup failed, and is not tried again before the deadline.
         case unknown(until: NIODeadline)
     }
 
     private let host: String
     private let fsid: String
-    private let places = NIOLockedValueBox<[Server: Place]>([:])
+    private let lookups = NIOLockedValueBox<[Server: Lookup]>([:])
     private let sockets: [Int32: SystemPackage.FileDescriptor]
 
     /// - Parameters:
@@ -85,20 +85,20 @@ final class Graylog: Sendable {
             fields(&message)
         }
         guard let datagram = Self.compressed(formatter.text + "\n") else { return }
-        let address: NIOCore.SocketAddress? = places.withLockedValue { places in
-            switch places[server] {
+        let address: NIOCore.SocketAddress? = lookups.withLockedValue { lookups in
+            switch lookups[server] {
             case .known(let address): return address
-            case .sought(let lines):
-                if lines.count < 1000 { places[server] = .sought(lines + [datagram]) }
+            case .pending(let lines):
+                if lines.count < 1000 { lookups[server] = .pending(lines + [datagram]) }
                 return nil
             case .unknown(let time) where NIODeadline.now() < time: return nil
             case .unknown, nil: break
             }
             if let address = try? NIOCore.SocketAddress(ipAddress: server.host, port: server.port) {
-                places[server] = .known(address)
+                lookups[server] = .known(address)
                 return address
             }
-            places[server] = .sought([datagram])
+            lookups[server] = .pending([datagram])
             DispatchQueue.global().async { [self] in find(server) }
             return nil
         }
@@ -108,12 +108,12 @@ final class Graylog: Sendable {
     private func find(_ server: Server) {
         let address = try? NIOCore.SocketAddress.makeAddressResolvingHost(server.host, port: server.port)
         if address == nil {
-            StandardError.write("no Graylog server: nobody knows the address of '\(server.host)'\n")
+            StandardError.write("cannot resolve the Graylog host '\(server.host)'\n")
         }
-        let waiting: [[UInt8]] = places.withLockedValue { places in
-            let old = places[server]
-            places[server] = address.map { .known($0) } ?? .unknown(until: .now() + .minutes(1))
-            if case .sought(let lines)? = old { return lines }
+        let waiting: [[UInt8]] = lookups.withLockedValue { lookups in
+            let old = lookups[server]
+            lookups[server] = address.map { .known($0) } ?? .unknown(until: .now() + .minutes(1))
+            if case .pending(let lines)? = old { return lines }
             return []
         }
         if let address { for datagram in waiting { send(datagram, to: address) } }
@@ -153,8 +153,8 @@ extension LogEntry {
             item.string("type", rank.type.name)
             item.int("num", UInt64(bitPattern: rank.number))
         }
-        var place = CephFormatter(.json)
-        place.object("") { addresses.dumpAddresses(to: &$0) }
-        return name.text + place.text
+        var location = CephFormatter(.json)
+        location.object("") { addresses.dumpAddresses(to: &$0) }
+        return name.text + location.text
     }
 }

@@ -1,5 +1,6 @@
 import Glibc
 import SystemPackage
+import SystemSupport
 
 /// A file to which whole lines are appended, even if other processes append to it too.
 final class LogFile: Sendable {
@@ -27,9 +28,8 @@ final class LogFile: Sendable {
 
     /// Whether the path now names another file or none, as after log rotation.
     var isRenamed: Bool {
-        var (named, open) = (stat(), stat())
-        guard fstat(descriptor.rawValue, &open) == 0 else { return false }
-        return stat(path, &named) != 0 || named.st_ino != open.st_ino || named.st_dev != open.st_dev
+        guard let open = try? FileStatus(of: descriptor.rawValue, named: path) else { return false }
+        return (try? FileStatus(of: path))?.identity != open.identity
     }
 
     /// Appends bytes and ignores errors such as a full disk, because a monitor must not stop for its log.

@@ -23,7 +23,7 @@ final class LogLimiter: Sendable {
             var lines: [String] = []
             if time - state.began >= .seconds(1) {
                 if state.dropped > 0 {
-                    lines.append("\(state.dropped) lines like the last ones were left out")
+                    lines.append("\(state.dropped) similar lines were suppressed")
                 }
                 state = State(began: time)
             }

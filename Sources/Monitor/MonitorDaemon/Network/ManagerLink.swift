@@ -8,7 +8,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 
 /// The daemon's connection with the active manager. As in Ceph, it has its own messenger (`mon-mgrc`) with an
-/// address of its own, because at the monitor's address managers are clients.
+/// address of its own, because the monitor's messenger treats managers as clients.
 final class ManagerLink: Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `connection` are only touched on `loop`.
     private let loop: any EventLoop

@@ -19,7 +19,7 @@ extension MessengerConfiguration {
                 name: dispatchThrottle.name, maximumBytes: options.int("ms_dispatch_throttle_bytes"))
         }
         socketOptions = SocketOptions(
-            sendsAtOnce: options.bool("ms_tcp_nodelay"), receiveBuffer: options.int("ms_tcp_rcvbuf"),
+            noDelay: options.bool("ms_tcp_nodelay"), receiveBuffer: options.int("ms_tcp_rcvbuf"),
             backlog: options.int("ms_tcp_listen_backlog"))
     }
 }

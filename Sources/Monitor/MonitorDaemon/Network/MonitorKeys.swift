@@ -1,8 +1,6 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
-import Glibc
 import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
@@ -53,14 +51,5 @@ final class KeySnapshot: Sendable {
             })
         environment.hasQuorumKeys = { self.keys.withLockedValue { ($0?.data.version ?? 0) > 0 } }
         return environment
-    }
-}
-
-/// The system's wall clock.
-enum SystemTime {
-    static var now: UTime {
-        var time = timespec()
-        clock_gettime(CLOCK_REALTIME, &time)
-        return UTime(seconds: UInt32(truncatingIfNeeded: time.tv_sec), nanoseconds: UInt32(time.tv_nsec))
     }
 }

@@ -6,11 +6,13 @@ import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import SystemSupport
 
-/// Connects the messenger's loops with the monitor's: incoming messages become turns, and outgoing ones find
-/// their connection.
+/// Connects the messenger's loops with the monitor's: incoming messages become turns, and outgoing messages are
+/// routed to their connections.
 final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
-    // Unchecked: `monitor` and `isLookingAgain` are only touched on `loop`; the rest is locked or set before the first
+    // Unchecked: `monitor` and `isPollingPaused` are only touched on `loop`; the rest is locked or set before
+    // the first
     // connection.
     private let loop: any EventLoop
     private let group: any EventLoopGroup
@@ -20,7 +22,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     /// Ready connections whose sessions the monitor's loop has not yet opened.
     private let unopened = NIOLockedValueBox<[UInt64: Connection]>([:])
     private let messengerBox = NIOLockedValueBox<Messenger?>(nil)
-    private var isLookingAgain = false
+    private var isPollingPaused = false
 
     init(loop: any EventLoop, group: any EventLoopGroup, monitor: Monitor) {
         self.loop = loop
@@ -50,7 +52,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     }
 
     func proved(_ connection: ConnectionID) {
-        connections.withLockedValue { $0[connection.rawValue] }?.proved()
+        connections.withLockedValue { $0[connection.rawValue] }?.markAuthenticated()
     }
 
     func silence(of connection: ConnectionID) -> Duration? {
@@ -81,7 +83,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
 
     /// Only `ECONNREFUSED` proves that no process listens at the address.
     private static func reachability(_ error: any Error) -> PeerReachability {
-        let isRefusal = (error as? IOError)?.errnoCode == ECONNREFUSED
+        let isRefusal = (error as? IOError)?.errnoCode == Errno.connectionRefused.rawValue
         return isRefusal ? .refused : .unknown
     }
 
@@ -165,11 +167,11 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         let messenger = messenger
         // A short request can ask for a large map. Yield to the sockets before hundreds of such replies pile
         // up.
-        let most = (messenger?.waitingBytes ?? 0) + Self.mostBytesInSlice
+        let limit = (messenger?.waitingBytes ?? 0) + Self.maximumSliceBytes
         while let item = waiting.next() {
-            guard takesAnswers(item.client) else {
+            guard isReadingReplies(item.client) else {
                 waiting.hold(item, lane: .connection(item.connection))
-                lookAgain()
+                pollPausedClients()
                 continue
             }
             if queueForwarded(item) { continue }
@@ -184,7 +186,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
             waiting.charge(now - began)
             // Continue after a short delay. A task that is due at once would keep the loop from its sockets,
             // where leases and their acknowledgements arrive.
-            if now >= end || messenger?.waitingBytes ?? 0 > most {
+            if now >= end || messenger?.waitingBytes ?? 0 > limit {
                 _ = loop.assumeIsolated().scheduleTask(in: .microseconds(20)) { [self] in deliver() }
                 return
             }
@@ -192,31 +194,31 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     }
 
     private static let slice = TimeAmount.milliseconds(2)
-    private static let mostBytesInSlice = 16 << 20
+    private static let maximumSliceBytes = 16 << 20
 
     // MARK: Clients that do not read their replies
 
     /// A client with this many bytes of unsent replies is paused.
-    private static let mostWaitingBytes = 1 << 20
+    private static let maximumWaitingBytes = 1 << 20
 
-    private func takesAnswers(_ client: Connection?) -> Bool {
+    private func isReadingReplies(_ client: Connection?) -> Bool {
         guard let client else { return true }
-        return client.waitingBytes < Self.mostWaitingBytes || client.isClosed
+        return client.waitingBytes < Self.maximumWaitingBytes || client.isClosed
     }
 
     /// Polls the paused clients, and resumes each one once it has read its replies.
-    private func lookAgain() {
-        guard !isLookingAgain else { return }
-        isLookingAgain = true
+    private func pollPausedClients() {
+        guard !isPollingPaused else { return }
+        isPollingPaused = true
         loop.scheduleTask(in: .milliseconds(5)) { [self] in
-            isLookingAgain = false
+            isPollingPaused = false
             let held = waiting.held
             let released = held.filter { lane in
                 guard case .connection(let id) = lane else { return true }
-                return takesAnswers(connections.withLockedValue { $0[id] })
+                return isReadingReplies(connections.withLockedValue { $0[id] })
             }
             let mustDeliver = waiting.release(released)
-            if released.count < held.count { lookAgain() }
+            if released.count < held.count { pollPausedClients() }
             if mustDeliver { deliver() }
         }
     }

@@ -4,7 +4,7 @@ import NIOCore
 
 extension CheckedFile {
     func write(_ contents: ByteBuffer) throws {
-        try MonitorFolder.write(Self.sealed(contents).readableBytesView, to: path)
+        try MonitorDataDirectory.write(Self.sealed(contents).readableBytesView, to: path)
     }
 
     func remove() { try? FileManager.default.removeItem(atPath: path) }

@@ -1,5 +1,5 @@
 import DatabaseReader
-import Glibc
+import SystemSupport
 
 /// Tracks which write-ahead log a database appends to. Neither engine reports that.
 struct CurrentLog {
@@ -28,7 +28,6 @@ struct CurrentLog {
     }
 
     private static func size(of path: String) -> Int {
-        var status = stat()
-        return stat(path, &status) == 0 ? Int(status.st_size) : 0
+        (try? FileStatus(of: path).size) ?? 0
     }
 }

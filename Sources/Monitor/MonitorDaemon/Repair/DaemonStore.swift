@@ -20,7 +20,7 @@ final class DaemonStore {
     private let name: String
 
     init(_ configuration: DaemonConfiguration, after handover: Handover) throws {
-        (files, name) = (RepairFiles(directory: configuration.dataFolder), configuration.id)
+        (files, name) = (RepairFiles(directory: configuration.dataDirectory), configuration.id)
         self.handover = handover
         do {
             if case .corrupt(let cause) = handover { throw StoreError(.corruption, cause) }

@@ -28,7 +28,7 @@ extension MonitorDaemon {
         if case .repaired(let line) = daemonStore.handover {
             monitor.turn { monitor.clusterLog(.warn, line) }
         }
-        let files = RepairFiles(directory: configuration.dataFolder)
+        let files = RepairFiles(directory: configuration.dataDirectory)
         let saved = NIOLoopBoundBox<RepairFiles.Settings?>(nil, eventLoop: loop)
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop, log] _ in
             guard let settings = self?.repairSettings, settings != saved.value else {

@@ -1,10 +1,9 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
-import Glibc
 import Monitor
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// The files and directories of self-repair in a monitor's data directory.
 ///
@@ -39,7 +38,7 @@ struct RepairFiles: Sendable {
         if settings.isEnabled { offNote.remove() } else if !isTurnedOff { try offNote.write(ByteBuffer()) }
     }
 
-    var isTurnedOff: Bool { access(offNote.path, F_OK) == 0 }
+    var isTurnedOff: Bool { FileSystem.exists(offNote.path) }
 
     /// The saved monmap; without one, the newest monmap that can be salvaged from the corrupt store.
     func monMap() -> MonMap? {
@@ -64,7 +63,7 @@ struct RepairFiles: Sendable {
     func restoreBackendFile() throws {
         let files = try MonitorDirectory(path: directory)
         guard files.backend != files.engine.rawValue else { return }
-        try MonitorFolder.write("\(files.engine.rawValue)\n", to: "\(directory)/kv_backend")
+        try MonitorDataDirectory.write("\(files.engine.rawValue)\n", to: "\(directory)/kv_backend")
     }
 
     // MARK: Scrub verdicts
@@ -89,7 +88,7 @@ struct RepairFiles: Sendable {
     private func keptPath(_ number: UInt16) -> String { "\(directory)/\(Self.keptPrefix)\(number)" }
 
     private var keptNumbers: [UInt16] {
-        ((try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [])
+        ((try? FileSystem.names(in: directory)) ?? [])
             .filter { $0.hasPrefix(Self.keptPrefix) }.compactMap {
                 UInt16($0.dropFirst(Self.keptPrefix.count))
             }
@@ -108,17 +107,14 @@ struct RepairFiles: Sendable {
     /// Completes a replacement that a crash interrupted between its two renames. If the copy is incomplete after all,
     /// it stays where it is.
     func finishReplacement() throws {
-        guard access(database, F_OK) != 0, let copy = try? SnapshotStore(path: incoming),
+        guard !FileSystem.exists(database), let copy = try? SnapshotStore(path: incoming),
             try copy.value(of: StoreKey("mon_sync", "in_sync")) == nil, try copy.contains(prefix: "paxos")
         else { return }
         try move(incoming, to: database)
     }
 
     private func move(_ path: String, to new: String) throws {
-        guard rename(path, new) == 0 else {
-            throw StoreError(
-                .inputOutput, "cannot rename \(path) to \(new): \(String(cString: strerror(errno)))")
-        }
+        try translated { try FileSystem.rename(path, to: new) }
         try MonitorDirectory.sync(path: directory)
     }
 }

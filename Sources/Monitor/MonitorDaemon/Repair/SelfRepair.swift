@@ -13,21 +13,21 @@ final class SelfRepair {
     /// The empty store that receives the copy.
     let store: GuardedStore
     private let files: RepairFiles
-    private let lock: FolderLock
+    private let lock: DatabaseLock
 
     /// - Throws: ``UsageError`` with the cause and the operator's next step, if this monitor cannot repair itself.
     init(of configuration: DaemonConfiguration, cause: String) throws {
-        let files = RepairFiles(directory: configuration.dataFolder)
+        let files = RepairFiles(directory: configuration.dataDirectory)
         let monmap = try Self.monMap(for: configuration, files) { obstacle in
             UsageError(
                 "the store in \(files.directory) is corrupt: \(cause). Self-repair is not possible: \(obstacle). "
                     + "Nothing was changed; \(Self.advice(files))")
         }
-        guard let lock = try FolderLock.take(files.database) else {
+        guard let lock = try DatabaseLock.take(files.database) else {
             throw StoreError(
                 .locked, "cannot repair \(files.database): another process has it open; stop it first")
         }
-        FolderContents.remove(files.incoming)
+        DatabaseDirectory.remove(files.incoming)
         var options = StoreOptions(configuration.options)
         options.createIfMissing = true
         let empty = try MonitorDirectory(path: files.directory).engine.open(files.incoming, options: options)
@@ -71,5 +71,5 @@ final class SelfRepair {
     }
 
     /// Removes an incomplete copy, which must be closed.
-    func abandon() { FolderContents.remove(files.incoming) }
+    func abandon() { DatabaseDirectory.remove(files.incoming) }
 }

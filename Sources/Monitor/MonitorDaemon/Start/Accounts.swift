@@ -1,5 +1,5 @@
-import FoundationEssentials
 import Glibc
+import SystemSupport
 
 /// Looks up the host's users and groups. `/etc/passwd` and `/etc/group` are read first: containers define
 /// their accounts there, and a static program may be unable to use other NSS sources.
@@ -25,7 +25,7 @@ enum Accounts {
     }
 
     private static func line(of path: String, where isWanted: ([String]) -> Bool) -> [String]? {
-        let text = String(decoding: FileManager.default.contents(atPath: path) ?? Data(), as: UTF8.self)
+        let text = String(decoding: FileSystem.contents(ofRegularFile: path) ?? [], as: UTF8.self)
         return text.split(separator: "\n").lazy
             .map { $0.split(separator: ":", omittingEmptySubsequences: false).map(String.init) }
             .first(where: isWanted)

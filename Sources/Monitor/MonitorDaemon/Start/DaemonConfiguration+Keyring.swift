@@ -1,6 +1,6 @@
 import CephTypes
-import FoundationEssentials
 import NIOCore
+import SystemSupport
 
 extension DaemonConfiguration {
     /// The key of `mon.` that a running monitor uses. Other entries are dropped, because only the cluster's
@@ -10,9 +10,9 @@ extension DaemonConfiguration {
     /// administrator's file for every program. The other files are used only if the data directory has no
     /// key.
     var monitorKeyring: KeyRing {
-        let paths = ["\(dataFolder)/keyring", commandLine.keyring, path("keyring")].compactMap(\.self)
+        let paths = ["\(dataDirectory)/keyring", commandLine.keyring, path("keyring")].compactMap(\.self)
         for path in paths {
-            guard let data = FileManager.default.contents(atPath: path),
+            guard let data = FileSystem.contents(ofRegularFile: path),
                 let keyring = try? KeyRing(bytes: ByteBuffer(bytes: data)).monitors, !keyring.keys.isEmpty
             else { continue }
             return keyring

@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import FoundationEssentials
+import SystemSupport
 
 /// The configuration of the daemon, from command line, environment and configuration file.
 struct DaemonConfiguration {
@@ -11,7 +12,7 @@ struct DaemonConfiguration {
     /// The configuration file; empty if there is none.
     let file: ConfigFile
     /// Warnings about the configuration, one line each.
-    let complaints: [String]
+    let warnings: [String]
     /// The release of the `ceph-mon` that this program replaces; nil if it runs under its own name.
     let replacedRelease: CephRelease?
 
@@ -24,7 +25,7 @@ struct DaemonConfiguration {
         replacedRelease = InstalledCeph.release(
             replacedBy: program, searchPath: environment["PATH"] ?? "/usr/bin")
         guard let id = commandLine.id, !id.isEmpty else {
-            throw UsageError("which monitor? Give its name, -i ID (swift-ceph-mon --help)")
+            throw UsageError("no monitor id given: pass -i ID (see swift-ceph-mon --help)")
         }
         self.id = id
         var host = ProcessInfo.processInfo.hostName
@@ -33,17 +34,17 @@ struct DaemonConfiguration {
             monitor: MonitorOptions.Identity(
                 name: AuthEntityName(.mon, id), cluster: commandLine.cluster, host: host,
                 processID: ProcessInfo.processInfo.processIdentifier, home: environment["HOME"] ?? ""))
-        var complaints = commandLine.notes
-        complaints += try Self.set(commandLine.defaults, .default, in: &options)
+        var warnings = commandLine.notes
+        warnings += try Self.set(commandLine.defaults, .default, in: &options)
         file = try Self.readFile(commandLine, environment, home: options.identity.home)
-        complaints += options.read(file)
+        warnings += options.read(file)
         if let path = environment["CEPH_KEYRING"], !path.isEmpty {
-            complaints += try Self.set([("keyring", path)], .env, in: &options)
+            warnings += try Self.set([("keyring", path)], .env, in: &options)
         }
-        complaints += try Self.set(commandLine.environmentOptions, .env, in: &options)
-        complaints += try Self.set(commandLine.options, .cmdline, in: &options)
+        warnings += try Self.set(commandLine.environmentOptions, .env, in: &options)
+        warnings += try Self.set(commandLine.options, .cmdline, in: &options)
         self.options = options
-        self.complaints = complaints
+        self.warnings = warnings
     }
 
     /// The arguments in `CEPH_ARGS`, which apply to every Ceph program.
@@ -59,7 +60,7 @@ struct DaemonConfiguration {
         }
         let name = "\(commandLine.cluster).conf"
         for path in ["/etc/ceph/\(name)", "\(home)/.ceph/\(name)", name]
-        where FileManager.default.fileExists(atPath: path) {
+        where FileSystem.exists(path) {
             return try read(path)
         }
         return ConfigFile()
@@ -76,25 +77,25 @@ struct DaemonConfiguration {
         _ given: [(name: String, value: String)], _ level: MonitorOptions.Level,
         in options: inout MonitorOptions
     ) throws -> [String] {
-        var complaints: [String] = []
+        var warnings: [String] = []
         for (name, value) in given {
             do throws(MonitorOptions.SetError) {
                 try options.set(name, to: value, at: level)
             } catch {
                 switch error {
-                case .unknownOption: throw UsageError("there is no option \(name)")
+                case .unknownOption: throw UsageError("unknown option \(name)")
                 case .badValue where value.isEmpty || value.hasPrefix("$("):
                     // Orchestrators pass on empty or unexpanded variables, such as
                     // `--public-bind-addr=$(ADDRESS)`.
-                    complaints.append("\(name) = '\(value)' is left out: it has no value")
+                    warnings.append("ignoring \(name) = '\(value)': the value is empty or unexpanded")
                 case .badValue(let error):
-                    let reason = error.description.isEmpty ? "that is not a valid value" : error.description
+                    let reason = error.description.isEmpty ? "invalid value" : error.description
                     throw UsageError("\(name) = '\(value)': \(reason)\(example(for: name))")
                 case .notAtRuntime(let reason): throw UsageError(reason)
                 }
             }
         }
-        return complaints
+        return warnings
     }
 
     private static func example(for option: String) -> String {
@@ -106,7 +107,7 @@ struct DaemonConfiguration {
     }
 
     /// The output of `--show-config` and `--show-config-value`; nil for other tasks.
-    var answer: String? {
+    var requestedOutput: String? {
         get throws {
             switch commandLine.task {
             case .showConfiguration:
@@ -132,5 +133,5 @@ struct DaemonConfiguration {
     }
 
     func path(_ option: String) -> String { options.expand(options.string(option)) }
-    var dataFolder: String { path("mon_data") }
+    var dataDirectory: String { path("mon_data") }
 }

@@ -1,7 +1,7 @@
 import FoundationEssentials
-import Glibc
 import Monitor
 import NIOConcurrencyHelpers
+import SystemSupport
 
 /// The process of a running monitor: its log, signals and pid file.
 ///
@@ -37,7 +37,7 @@ final class DaemonProcess: Sendable {
         var signals: Signals?
         defer {
             signals?.stop()
-            if state.withLockedValue({ $0.isAnnounced }), !pidFile.isEmpty { unlink(pidFile) }
+            if state.withLockedValue({ $0.isAnnounced }), !pidFile.isEmpty { try? FileSystem.remove(pidFile) }
         }
         var handover = DaemonStore.Handover.none
         do {
@@ -59,7 +59,7 @@ final class DaemonProcess: Sendable {
     }
 
     /// Runs a daemon until it has stopped.
-    /// - Returns: the reason of a failed monitor, nil for a clean stop, or the error that kept it from running.
+    /// - Returns: the reason why the monitor failed, nil for a clean stop, or the error that kept it from running.
     private func run(_ daemon: MonitorDaemon) async throws -> Result<String?, any Error> {
         do {
             try await daemon.start()
@@ -89,7 +89,7 @@ final class DaemonProcess: Sendable {
             try Files.write("\(ProcessInfo.processInfo.processIdentifier)\n", toPublic: pidFile)
         }
         state.withLockedValue { $0.isAnnounced = true }
-        Background.tellReady()
+        Background.notifyReady()
     }
 
     private func finish(_ failure: String?) -> Int32 {

@@ -16,8 +16,8 @@ struct DescriptorLimit {
     /// The socket limits: half of the descriptors for authenticated peers, less than a quarter for
     /// unauthenticated ones.
     var sockets: SocketLimits {
-        var limits = SocketLimits(strangers: max(8, min(512, total / 8)), peers: max(16, total / 2))
-        limits.newcomers = min(2048, total / 10)
+        var limits = SocketLimits(unauthenticated: max(8, min(512, total / 8)), peers: max(16, total / 2))
+        limits.protectedUnauthenticated = min(2048, total / 10)
         return limits
     }
 }

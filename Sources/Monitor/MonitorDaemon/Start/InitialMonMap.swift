@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Messenger
 import Monitor
 import MonitorStore
@@ -19,16 +18,17 @@ enum InitialMonMap {
         if !fsid.isZero { map.fsid = fsid }
         guard !map.fsid.isZero else {
             throw UsageError(
-                "which cluster? Give its id with --fsid (a new one: uuidgen), or a monmap that has it")
+                "no cluster fsid given: pass --fsid (uuidgen generates a new one), or a monmap that has an fsid"
+            )
         }
-        try takeOwnPlace(in: &map, configuration)
+        try addOwnEntry(in: &map, configuration)
         // Tools write their own release into a new cluster's monmap, so that value does not restrict
         // `--release`.
         let isNew = map.isOfNewCluster
         map.epoch = 0
         if let release = configuration.commandLine.release {
             guard isNew || release >= map.minMonRelease else {
-                throw UsageError("--release \(release): the monmap is one of \(map.minMonRelease) already")
+                throw UsageError("--release \(release): the monmap already requires \(map.minMonRelease)")
             }
             map.minMonRelease = release
         } else if engine == .rocksdb, isNew {
@@ -79,7 +79,7 @@ enum InitialMonMap {
                 continue
             }
             guard let address = EntityAddress(configuration.options.expand(text), defaultKind: .legacy) else {
-                throw UsageError("[\(section)] mon addr = \(text): that is no address")
+                throw UsageError("[\(section)] mon addr = \(text): not a valid address")
             }
             let addresses = EntityAddressVector([address.atItsUsualPort])
             if let other = map.name(of: addresses.front) { map.remove(other) }
@@ -100,7 +100,7 @@ enum InitialMonMap {
     /// Gives this monitor's name to the member at its address, because a map built from addresses has no
     /// names. A monitor whose address is not in the map joins the others when it starts. It never replaces a
     /// member, not even the only one: it would then lead alone, as a second cluster with the same fsid.
-    private static func takeOwnPlace(in map: inout MonMap, _ configuration: DaemonConfiguration) throws {
+    private static func addOwnEntry(in map: inout MonMap, _ configuration: DaemonConfiguration) throws {
         guard !map.contains(configuration.id) else { return }
         let given =
             try configuration.addresses("public_addrv")

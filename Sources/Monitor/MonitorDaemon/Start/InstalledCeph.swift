@@ -1,5 +1,5 @@
 import CephEncoding
-import FoundationEssentials
+import SystemSupport
 
 /// Finds the release of Ceph whose `ceph-mon` this program replaces, as in an image built from Ceph's.
 enum InstalledCeph {
@@ -19,7 +19,7 @@ enum InstalledCeph {
     }
 
     private static func release(inScript path: String) -> CephRelease? {
-        guard let data = FileManager.default.contents(atPath: path) else { return nil }
+        guard let data = FileSystem.contents(ofRegularFile: path) else { return nil }
         let lines = String(decoding: data.prefix(8192), as: UTF8.self).split(separator: "\n")
         let assignment = lines.first { $0.hasPrefix("CEPH_RELEASE ") || $0.hasPrefix("CEPH_RELEASE=") }
         return assignment.flatMap { UInt8($0.filter(\.isNumber)) }.map { CephRelease(rawValue: $0) }

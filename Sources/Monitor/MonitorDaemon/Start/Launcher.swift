@@ -1,5 +1,4 @@
 import CephTypes
-import FoundationEssentials
 import Glibc
 import Monitor
 
@@ -39,12 +38,12 @@ public enum Launcher {
             default: break
             }
             let configuration = try DaemonConfiguration(commandLine, environment: environment)
-            for complaint in configuration.complaints { StandardError.write("\(complaint)\n") }
-            if let text = try configuration.answer { return .ended(show(text)) }
+            for warning in configuration.warnings { StandardError.write("\(warning)\n") }
+            if let text = try configuration.requestedOutput { return .ended(show(text)) }
             let privileges = try Privileges(configuration)
             if let warning = privileges.warning { StandardError.write("\(warning)\n") }
             if case .run = commandLine.task {
-                privileges.makeRunFolder(configuration.path("run_dir"))
+                privileges.makeRunDirectory(configuration.path("run_dir"))
                 privileges.handOver(configuration)
             }
             try privileges.take()
@@ -65,7 +64,7 @@ public enum Launcher {
     /// - Returns: the process's exit code.
     public static func run(_ job: Job) async -> Int32 {
         do {
-            return try await carryOut(job)
+            return try await perform(job)
         } catch {
             return report(error)
         }
@@ -76,7 +75,7 @@ public enum Launcher {
         return (error as? UsageError)?.status ?? 1
     }
 
-    private static func carryOut(_ job: Job) async throws -> Int32 {
+    private static func perform(_ job: Job) async throws -> Int32 {
         let configuration = job.configuration
         switch configuration.commandLine.task {
         case .makeStore:

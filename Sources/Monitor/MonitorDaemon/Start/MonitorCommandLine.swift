@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 
 /// `ceph-mon`'s command line (src/ceph_mon.cc, src/common/ceph_argparse.cc).
 public struct MonitorCommandLine: Sendable {
@@ -69,7 +68,7 @@ public struct MonitorCommandLine: Sendable {
     private mutating func take(_ argument: String, _ rest: inout ArraySlice<String>) throws {
         guard argument.hasPrefix("-"), argument != "-" else {
             throw UsageError(
-                "'\(argument)' is not an option: options begin with '--' (swift-ceph-mon --help)")
+                "'\(argument)' is not an option: options begin with '--' (see swift-ceph-mon --help)")
         }
         let pair = argument.split(
             separator: "=", maxSplits: 1, omittingEmptySubsequences: false
@@ -80,7 +79,7 @@ public struct MonitorCommandLine: Sendable {
         func value() throws -> String {
             if let given { return given }
             guard let next = rest.popFirst() else {
-                throw UsageError("\(argument) needs a value after it")
+                throw UsageError("\(argument) needs a value")
             }
             return next
         }
@@ -110,7 +109,7 @@ public struct MonitorCommandLine: Sendable {
         case "-D": options.append(("debug_ms", "1"))
         default:
             guard isLong else {
-                throw UsageError("there is no option \(argument) (swift-ceph-mon --help lists them)")
+                throw UsageError("unknown option \(argument) (see swift-ceph-mon --help)")
             }
             if name.hasPrefix("default_") {
                 takeDefault(String(name.dropFirst("default_".count)), try value())
@@ -124,7 +123,7 @@ public struct MonitorCommandLine: Sendable {
     /// release.
     private mutating func takeDefault(_ name: String, _ value: String) {
         if ConfigOptionTable.option(named: name) == nil {
-            notes.append("--default-\(name.withDashes) is left out: this monitor has no such option")
+            notes.append("ignoring --default-\(name.withDashes): this monitor has no such option")
         } else {
             defaults.append((name, value))
         }
@@ -170,7 +169,7 @@ public struct MonitorCommandLine: Sendable {
         } else {
             let near = Self.nearest(to: name).map { "; did you mean --\($0.withDashes)?" }
             throw UsageError(
-                "there is no option --\(name.withDashes)\(near ?? " (swift-ceph-mon --help lists them)")")
+                "unknown option --\(name.withDashes)\(near ?? " (see swift-ceph-mon --help)")")
         }
     }
 
@@ -207,7 +206,7 @@ public struct MonitorCommandLine: Sendable {
 
     private func monitorID(_ name: String) throws -> String {
         guard let entity = AuthEntityName(name), entity.type == .mon else {
-            throw UsageError("'\(name)' is no monitor's name: -n mon.ID, or -i ID")
+            throw UsageError("'\(name)' is not a monitor name: use -n mon.ID, or -i ID")
         }
         return entity.id
     }

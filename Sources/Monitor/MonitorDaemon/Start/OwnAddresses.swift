@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Glibc
 import Messenger
 
@@ -63,8 +62,8 @@ struct OwnAddresses: Equatable {
         let known = own ?? InitialMonMap.namesake(of: configuration.id, in: map, configuration.options)
         guard let known, let info = map.monitors[known] else {
             throw UsageError(
-                "which address has mon.\(configuration.id)? It is not in the monmap yet: give --public-addr, or set "
-                    + "public_network in ceph.conf")
+                "cannot determine the address of mon.\(configuration.id), which is not in the monmap yet: "
+                    + "give --public-addr, or set public_network in ceph.conf")
         }
         return info.publicAddresses
     }
@@ -137,7 +136,7 @@ struct PublicNetwork {
         guard parts.count == 2, let length = Int(parts[1]),
             let socket = SocketAddress(host.contains(":") ? "[\(host)]:0" : "\(host):0"),
             (0...socket.host.count * 8).contains(length)
-        else { throw UsageError("public_network: '\(text)' is no network such as 10.0.0.0/24") }
+        else { throw UsageError("public_network: '\(text)' is not a network such as 10.0.0.0/24") }
         return Network(bytes: socket.host, length: length, family: socket.family)
     }
 
@@ -151,8 +150,9 @@ struct PublicNetwork {
             }
         }
         let family = takesIPv6 && !takesIPv4 ? "IPv6" : "IPv4"
-        let place = interfaces.isEmpty ? "" : " interfaces '\(interfaces.sorted().joined(separator: ","))'"
-        throw UsageError("unable to find any \(family) address in networks '\(text)'\(place)")
+        let restriction =
+            interfaces.isEmpty ? "" : " interfaces '\(interfaces.sorted().joined(separator: ","))'"
+        throw UsageError("unable to find any \(family) address in networks '\(text)'\(restriction)")
     }
 
     private func contains(_ address: SocketAddress, _ network: Network) -> Bool {

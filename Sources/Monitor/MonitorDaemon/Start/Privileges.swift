@@ -1,6 +1,7 @@
 import CephTypes
 import Glibc
 import Monitor
+import SystemSupport
 
 /// The user and group to run as (`setuser`, `setgroup`, `setuser_match_path`).
 ///
@@ -38,7 +39,8 @@ struct Privileges: Equatable {
             self = Privileges(
                 warning: isAlreadyThem
                     ? nil
-                    : "--setuser and --setgroup are left out: this is \(Accounts.ofProcess), and only root can change"
+                    : "ignoring --setuser and --setgroup: this process runs as \(Accounts.ofProcess), and only root "
+                        + "can switch users"
             )
             return
         }
@@ -51,16 +53,18 @@ struct Privileges: Equatable {
     /// own user.
     private mutating func match(_ path: String) throws {
         guard !path.isEmpty, user ?? 0 != 0 || group ?? 0 != 0 else { return }
-        var status = stat()
-        guard stat(path, &status) == 0 else {
-            throw UsageError("--setuser-match-path \(path): \(String(cString: strerror(errno)))")
+        let owner: FileOwner
+        do {
+            owner = try FileStatus(of: path).owner
+        } catch {
+            throw UsageError("--setuser-match-path \(path): \(error.code)")
         }
-        if user ?? status.st_uid == status.st_uid, group ?? status.st_gid == status.st_gid {
-            note = "setuser_match_path \(path) owned by \(status.st_uid):\(status.st_gid). \(note ?? "")"
+        if user ?? owner.user == owner.user, group ?? owner.group == owner.group {
+            note = "setuser_match_path \(path) owned by \(owner.user):\(owner.group). \(note ?? "")"
         } else {
             self = Privileges(
                 warning:
-                    "WARNING: will not setuid/gid: \(path) owned by \(status.st_uid):\(status.st_gid) and not "
+                    "WARNING: will not setuid/gid: \(path) owned by \(owner.user):\(owner.group) and not "
                     + "requested \(user ?? 0):\(group ?? 0)")
         }
     }
@@ -76,8 +80,8 @@ struct Privileges: Equatable {
     }
 
     /// Creates the admin socket's directory for the target user, while this process still has its privileges.
-    func makeRunFolder(_ path: String) {
-        guard !path.isEmpty, mkdir(path, 0o755) == 0 else { return }
+    func makeRunDirectory(_ path: String) {
+        guard !path.isEmpty, (try? FileSystem.makeDirectory(path, mode: 0o755)) != nil else { return }
         // The `umask` has removed the permissions that the socket's clients need.
         chmod(path, 0o755)
         if user != nil || group != nil { chown(path, user ?? geteuid(), group ?? getegid()) }
@@ -88,9 +92,10 @@ struct Privileges: Equatable {
     func handOver(_ configuration: DaemonConfiguration) {
         guard let user, user != 0, geteuid() == 0 else { return }
         let group = group ?? getegid()
-        var status = stat()
-        let folder = configuration.dataFolder
-        if stat(folder, &status) == 0, status.st_uid == user { Files.give(storeIn: folder, to: user, group) }
+        let directory = configuration.dataDirectory
+        if (try? FileStatus(of: directory).owner.user) == user {
+            Files.give(storeIn: directory, to: user, group)
+        }
         let settings = FileLog.Settings(configuration.options, toStandardError: false)
         for path in [settings.path].compactMap(\.self) + settings.cluster.paths.values {
             Files.give(path, to: user, group)
@@ -98,6 +103,6 @@ struct Privileges: Equatable {
     }
 
     private func failure(_ what: String) -> UsageError {
-        UsageError("\(what): \(String(cString: strerror(errno)))")
+        UsageError("\(what): \(Errno.last)")
     }
 }

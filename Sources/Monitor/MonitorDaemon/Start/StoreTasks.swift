@@ -1,21 +1,20 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
-import Glibc
 import Monitor
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// The daemon's operations on a store before the monitor runs, or instead of running it.
 enum StoreTasks {
     /// Runs `--mkfs`. An existing store is kept and is not an error, because Kubernetes runs this before
     /// every start.
     static func makeStore(_ configuration: DaemonConfiguration, _ log: FileLog) throws {
-        let folder = configuration.dataFolder
-        if FileManager.default.fileExists(atPath: "\(folder)/store.db") {
+        let directory = configuration.dataDirectory
+        if FileSystem.exists("\(directory)/store.db") {
             return log.note(
-                "'\(folder)' already exists and is not empty: monitor may already exist; nothing was changed",
+                "'\(directory)' already exists and is not empty: monitor may already exist; nothing was changed",
                 level: -1)
         }
         let engine = try engineOfNewStore(configuration)
@@ -25,14 +24,14 @@ enum StoreTasks {
         let keyring = try firstKeys(leveled)
         var osdmap: ByteBuffer?
         if let path = configuration.commandLine.osdMap {
-            let data = try Files.contents(of: path, for: "the OSD map")
+            let data = try Files.contents(of: path, for: "the osdmap")
             osdmap = ByteBuffer(bytes: data)
             _ = try CephDecoder.decode(OSDMap.self, from: ByteBuffer(bytes: data), named: path)
         }
-        try MonitorFolder.mkfs(
-            MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: folder, engine: engine)
-        if map.level >= .reef { try writeOrigin(level: map.level, to: folder) }
-        log.note("created monfs at \(folder) for mon.\(configuration.id)")
+        try MonitorDataDirectory.mkfs(
+            MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
+        if map.level >= .reef { try writeOrigin(level: map.level, to: directory) }
+        log.note("created monfs at \(directory) for mon.\(configuration.id)")
     }
 
     /// The engine that `mon_keyvaluedb` names. By default that is LevelDB, unless the store may have to go back to a
@@ -50,11 +49,11 @@ enum StoreTasks {
     }
 
     /// Records when and by which version the store was created, which `mon metadata` shows since Ceph 18.
-    private static func writeOrigin(level: CephRelease, to folder: String) throws {
+    private static func writeOrigin(level: CephRelease, to directory: String) throws {
         let now = "\(SystemTime.now)".replacing("+0000", with: "Z")
-        try MonitorFolder.write("\(now)\n", to: "\(folder)/created_at")
+        try MonitorDataDirectory.write("\(now)\n", to: "\(directory)/created_at")
         let version = ProgramVersion.typical(of: level).pretty
-        try MonitorFolder.write("\(version)\n", to: "\(folder)/ceph_version_when_created")
+        try MonitorDataDirectory.write("\(version)\n", to: "\(directory)/ceph_version_when_created")
     }
 
     /// The initial keyring of the new store; nil if none is given and cephx is disabled.
@@ -62,42 +61,42 @@ enum StoreTasks {
         let path = configuration.commandLine.keyring ?? configuration.path("keyring")
         let policy = AuthPolicy(options: configuration.options)
         let areNeeded = (policy.clusterMethods + policy.serviceMethods).contains(.cephx)
-        guard FileManager.default.fileExists(atPath: path) else {
+        guard FileSystem.exists(path) else {
             let key = configuration.options.string("key")
             if !key.isEmpty {
                 let text = "[mon.]\n\tkey = \(key)\n\tcaps mon = \"allow *\"\n"
                 guard (try? KeyRing(bytes: ByteBuffer(string: text))) != nil else {
-                    throw UsageError("--key: that is no key; ceph-authtool --gen-print-key makes one")
+                    throw UsageError("--key: not a valid key; 'ceph-authtool --gen-print-key' generates one")
                 }
                 return ByteBuffer(string: text)
             }
             guard configuration.commandLine.keyring != nil || areNeeded else { return nil }
             throw UsageError(
-                "there is no keyring at \(path): take the cluster's with --keyring, or make one for a new cluster: "
+                "there is no keyring at \(path): pass the cluster's keyring with --keyring, or generate one for a new cluster: "
                     + "swift-ceph-mon --generate-keyring \(path)")
         }
-        let data = try Files.contents(of: path, for: "the keyring with the key of mon.")
+        let data = try Files.contents(of: path, for: "the keyring with the mon. key")
         do {
             _ = try KeyRing(bytes: ByteBuffer(bytes: data))
         } catch {
-            throw UsageError("\(path) is no keyring, or damaged: \(error)")
+            throw UsageError("\(path) is not a keyring, or is corrupt: \(error)")
         }
         return ByteBuffer(bytes: data)
     }
 
     /// Opens the store with the options that its engine has, and checks that it is a monitor's.
     static func open(_ configuration: DaemonConfiguration) throws -> any DatabaseStore {
-        let folder = configuration.dataFolder
-        guard access("\(folder)/store.db", F_OK) == 0 else { throw missing(folder, errno) }
-        let store = try MonitorDirectory(path: folder).open(options: StoreOptions(configuration.options))
+        let directory = configuration.dataDirectory
+        try requireStore(in: directory)
+        let store = try MonitorDirectory(path: directory).open(options: StoreOptions(configuration.options))
         guard let magic = try store.value(of: StoreKey("monitor", "magic")) else {
             throw UsageError(
-                "\(folder) has a database, but no monitor's store in it (monitor/magic is missing): --mkfs was interrupted; "
+                "\(directory) has a database, but not a monitor store (monitor/magic is missing): --mkfs was interrupted; "
                     + "remove the directory and run it again")
         }
         guard magic == CephEncoder.encode(StoredText.monitorMagic) else {
             throw UsageError(
-                "\(folder) has the store of something else: its magic is '\(String(buffer: magic))'")
+                "\(directory) does not contain a monitor store: its magic is '\(String(buffer: magic))'")
         }
         return store
     }
@@ -105,52 +104,63 @@ enum StoreTasks {
     static func requireConsentToSync(_ configuration: DaemonConfiguration) throws {
         guard configuration.commandLine.forceSync, !configuration.commandLine.reallyMeanIt else { return }
         throw UsageError(
-            "--force-sync throws this monitor's store away, and copies another monitor's, which must be in a quorum: "
-                + "add --yes-i-really-mean-it if that is what you want")
+            "--force-sync discards this monitor's store and syncs it from another monitor, which must be in a "
+                + "quorum; add --yes-i-really-mean-it to proceed")
+    }
+
+    private static func requireStore(in directory: String) throws {
+        do {
+            _ = try FileStatus(of: "\(directory)/store.db")
+        } catch {
+            throw missing(directory, error.code)
+        }
     }
 
     /// Explains why there is no store to open.
-    private static func missing(_ folder: String, _ code: Int32) -> UsageError {
-        guard code != EACCES else {
+    private static func missing(_ directory: String, _ code: Errno) -> UsageError {
+        guard code != .permissionDenied else {
             return UsageError(
-                "\(folder): Permission denied; this process runs as \(Accounts.ofProcess): use --setuser, or give the "
-                    + "directory to that user with 'chown -R \(geteuid()): \(folder)'")
+                "\(directory): Permission denied; this process runs as \(Accounts.ofProcess): use --setuser, or give the "
+                    + "directory to that user with 'chown -R \(FileOwner.ofProcess.user): \(directory)'")
         }
-        let above = folder.split(separator: "/").dropLast().joined(separator: "/")
-        let others = ((try? FileManager.default.contentsOfDirectory(atPath: "/\(above)")) ?? []).filter {
-            FileManager.default.fileExists(atPath: "/\(above)/\($0)/store.db")
+        let above = directory.split(separator: "/").dropLast().joined(separator: "/")
+        let others = ((try? FileSystem.names(in: "/\(above)")) ?? []).filter {
+            FileSystem.exists("/\(above)/\($0)/store.db")
         }
         let hint =
-            others.isEmpty ? "" : " Other stores are beside it: \(others.sorted().joined(separator: ", "))"
-        return UsageError("monitor data directory at '\(folder)' does not exist: have you run 'mkfs'?\(hint)")
+            others.isEmpty
+            ? "" : " Its parent directory has these stores: \(others.sorted().joined(separator: ", "))"
+        return UsageError(
+            "monitor data directory at '\(directory)' does not exist: have you run 'mkfs'?\(hint)")
     }
 
     /// Runs `--extract-monmap FILE`, which does not modify the store.
     static func extractMonMap(_ path: String, _ configuration: DaemonConfiguration) throws {
-        let folder = configuration.dataFolder
-        guard access("\(folder)/store.db", F_OK) == 0 else { throw missing(folder, errno) }
-        let map = try MonMap.stored(in: SnapshotStore(path: "\(folder)/store.db"))
+        let directory = configuration.dataDirectory
+        try requireStore(in: directory)
+        let map = try MonMap.stored(in: SnapshotStore(path: "\(directory)/store.db"))
         try Files.write(CephEncoder.encode(map, level: map.level).readableBytesView, toPublic: path)
         StandardError.write("wrote monmap to \(path)\n")
     }
 
     /// Refuses to start without enough free space (`mon_data_avail_crit`).
     /// - Throws: ``UsageError`` with the exit status `ENOSPC`.
-    static func requireRoom(_ configuration: DaemonConfiguration) throws {
-        let folder = configuration.dataFolder
-        let stats = DataStats(dataFolder: folder, at: .zero)
+    static func requireFreeSpace(_ configuration: DaemonConfiguration) throws {
+        let directory = configuration.dataDirectory
+        let stats = DataStats(dataDirectory: directory, at: .zero)
         let least: Int = configuration.options.int("mon_data_avail_crit")
         guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else {
             // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
-            DiskReserve(folder: folder).giveUp(ifLeft: 4 * DiskWatch.least)
+            DiskReserve(directory: directory).release(ifLeft: 4 * DiskWatch.least)
             return
         }
         throw UsageError(
-            "the disk of \(folder) has \(stats.availablePercent)% free (\(CephUnits.bytes(stats.bytesAvailable))): a monitor "
-                + "would fill it, and then nothing could be repaired there. Free some space: 'monstore-tool \(folder) "
-                + "compact' frees what the store doesn't need, 'monstore-tool \(folder) store-copy PATH' takes it to another "
-                + "disk. --mon-data-avail-crit=0 starts the monitor all the same",
-            status: ENOSPC)
+            "the file system of \(directory) has only \(stats.availablePercent)% free "
+                + "(\(CephUnits.bytes(stats.bytesAvailable))), and a full disk would prevent repairs. Free some space: "
+                + "'monstore-tool \(directory) compact' reclaims unused space in the store, and "
+                + "'monstore-tool \(directory) store-copy PATH' copies the store to another disk. "
+                + "To start anyway, pass --mon-data-avail-crit=0",
+            status: Errno.noSpace.rawValue)
     }
 
     /// `--inject-monmap FILE`: writes a map into the store as the newest one, without the agreement of other
@@ -163,7 +173,7 @@ enum StoreTasks {
         } catch {
             throw UsageError("\(path) is not a monmap, or is corrupt; --extract-monmap writes one (\(error))")
         }
-        defer { Files.giveToOwner(ofFolder: configuration.dataFolder) }
+        defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         try inject(&map, into: open(configuration))
     }
 

@@ -19,17 +19,17 @@ struct CompactionQueue {
     }
 
     /// The length of a pause as a multiple of the duration of the preceding compaction.
-    private static let restFactor = 100
-    private static let longestRest = Duration.seconds(60)
+    private static let pauseFactor = 100
+    private static let longestPause = Duration.seconds(60)
 
     private var ranges: Deque<Range> = []
-    private var restEnd: ContinuousClock.Instant?
+    private var pauseEnd: ContinuousClock.Instant?
 
     /// How long a range that is added now has to wait.
-    func rest(at now: ContinuousClock.Instant) -> Duration { Swift.max((restEnd ?? now) - now, .zero) }
+    func rest(at now: ContinuousClock.Instant) -> Duration { Swift.max((pauseEnd ?? now) - now, .zero) }
 
     mutating func noteCompaction(from began: ContinuousClock.Instant, to end: ContinuousClock.Instant) {
-        restEnd = end + Swift.min(rest(at: end) + (end - began) * Self.restFactor, Self.longestRest)
+        pauseEnd = end + Swift.min(rest(at: end) + (end - began) * Self.pauseFactor, Self.longestPause)
     }
 
     mutating func add(from: [UInt8], to: [UInt8]) -> Outcome {

@@ -71,7 +71,7 @@ final class StoreWriter: Sendable {
     /// Returns when all queued writes are done.
     func close() {
         writer.sync {}
-        // Ranges that still wait are left to the database.
+        // Queued ranges are dropped, and left to the database's own compactions.
         compactor.sync { ranges.withLockedValue { $0 = CompactionQueue() } }
     }
 
@@ -123,7 +123,7 @@ final class StoreWriter: Sendable {
         store.counters.queuedCompactions.subtract()
         guard let range = ranges.withLockedValue({ $0.next() }) else { return }
         let began = ContinuousClock.now
-        // A compaction changes no value. If it fails because the disk does, the next write reports that.
+        // A compaction changes no value. If the disk has failed, the next write reports the error.
         _ = StoreWriter.catching { try store.compact(from: range.from, to: range.to) }
         ranges.withLockedValue { $0.noteCompaction(from: began, to: .now) }
     }

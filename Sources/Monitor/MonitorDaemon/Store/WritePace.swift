@@ -8,8 +8,8 @@ struct WritePace {
     static let fast = Duration.microseconds(500)
     /// The threshold for a small write of at most a few dozen requests. Their clients are waiting for it, so
     /// the loop has little else to do.
-    private static let fastForLittle = Duration.microseconds(1500)
-    private static let little: UInt64 = 32 << 10
+    private static let fastForSmallWrite = Duration.microseconds(1500)
+    private static let smallWrite: UInt64 = 32 << 10
     /// The weight of the newest write in the average.
     private static let weight = 0.125
 
@@ -19,7 +19,7 @@ struct WritePace {
     var isFast: Bool { average < Self.fast / .seconds(1) }
 
     func isFast(forBytes size: UInt64) -> Bool {
-        isFast || size < Self.little && average < Self.fastForLittle / .seconds(1)
+        isFast || size < Self.smallWrite && average < Self.fastForSmallWrite / .seconds(1)
     }
 
     mutating func add(_ time: Duration) {

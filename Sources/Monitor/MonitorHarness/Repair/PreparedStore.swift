@@ -19,7 +19,7 @@ package struct PreparedStore {
     package let files: [String: [UInt8]]
     package let contents: [StoreKey: ByteBuffer]
     /// The location of the newest write to each key.
-    package let places: [StoreKey: EntryPlaces.Place]
+    package let places: [StoreKey: EntryLocations.Location]
     /// The files as they were before the last commits. The tables among them have been replaced since.
     let oldFiles: [String: [UInt8]]
 
@@ -30,7 +30,7 @@ package struct PreparedStore {
         let directory = try MonitorDirectory(path: path)
         name = path
         engine = directory.engine
-        defer { FolderContents.remove(folder) }
+        defer { DatabaseDirectory.remove(folder) }
         let store = try SnapshotStore(path: directory.database)
         let last = try store.version("paxos", "last_committed") ?? 0
         let start = last - min(Self.versionsLogged, last - 1)
@@ -53,8 +53,8 @@ package struct PreparedStore {
             return true
         }
         self.contents = contents
-        var places: [StoreKey: EntryPlaces.Place] = [:]
-        for (key, place) in try EntryPlaces(path: folder).places {
+        var places: [StoreKey: EntryLocations.Location] = [:]
+        for (key, place) in try EntryLocations(path: folder).locations {
             places[key.withUnsafeBytes { StoreKey(combined: $0) }] = place
         }
         self.places = places

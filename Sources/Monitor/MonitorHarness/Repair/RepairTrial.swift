@@ -65,7 +65,7 @@ package struct RepairTrial {
         }
         var repairer = StoreRepairer(
             copy, start: { try Monitor.tryStart(on: $0) }, mayBeOld: { salvaged.mayBeOld($0) })
-        let report = try repairer.run(apply: { try copy.apply($0) }, tell: { _ in })
+        let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
         let lost = try repairer.lost(of: salvaged.lostKeys, after: report)
         var result = Result(damage: damage.description, store: copy, report: report, lost: lost)
         if isOverlooked { result.failures.append("the damage goes unnoticed, and values are missing") }

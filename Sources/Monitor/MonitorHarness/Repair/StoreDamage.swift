@@ -60,7 +60,7 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
     }
 
     /// Whether the corruption overlaps the given log record or table block.
-    func hits(_ place: EntryPlaces.Place) -> Bool {
+    func hits(_ place: EntryLocations.Location) -> Bool {
         bytes.contains { $0.file == place.file && $0.range.overlaps(place.bytes) }
     }
 

@@ -13,7 +13,7 @@ public final class DatabaseSalvage {
     /// Whether a table, or part of one, is missing or unreadable.
     public private(set) var hasLostTables = false
     /// The file and offset of each lost part, to avoid duplicates when another cursor reaches it.
-    private var places: Set<String> = []
+    private var reported: Set<String> = []
 
     /// The parts that cannot be read. Corrupt table blocks are added as a cursor reaches them.
     public var lost: [LostPart] { found }
@@ -21,12 +21,12 @@ public final class DatabaseSalvage {
     /// - Parameter path: the database's directory. No other process may write to it.
     /// - Throws: ``DatabaseReaderError`` if a file cannot be read, or the store uses an unsupported format.
     public init(path: String) throws {
-        let folder = try Folder(path: path)
-        let names = try folder.names()
-        let manifest = try ManifestSalvage(folder, names: names)
+        let directory = try OpenDirectory(path: path)
+        let names = try directory.names()
+        let manifest = try ManifestSalvage(directory, names: names)
         manifest.lost.forEach(note)
-        try readTables(folder, names, manifest)
-        try readLogs(folder, names, manifest)
+        try readTables(directory, names, manifest)
+        try readLogs(directory, names, manifest)
         memTable.sort()
     }
 
@@ -51,39 +51,42 @@ public final class DatabaseSalvage {
     }
 
     private func note(_ part: LostPart) {
-        if places.insert("\(part.file) \(part.offset ?? -1)").inserted { found.append(part) }
+        if reported.insert("\(part.file) \(part.offset ?? -1)").inserted { found.append(part) }
     }
 
     // MARK: Tables
 
-    private func readTables(_ folder: Folder, _ names: [String], _ manifest: ManifestSalvage) throws {
+    private func readTables(_ directory: OpenDirectory, _ names: [String], _ manifest: ManifestSalvage) throws
+    {
         let present = Set(names)
         for (number, table) in manifest.tables.sorted(by: { $0.key < $1.key }) {
             guard let name = FileNames.table(number).first(where: present.contains) else {
                 hasLostTables = true
                 note(
-                    LostPart(file: folder.displayName(ofMissingTable: number), reason: "no such file")
+                    LostPart(file: directory.displayName(ofMissingTable: number), reason: "no such file")
                 )
                 continue
             }
             try readTable(
-                TableFile(table.meta, level: table.level, name: name, folder: folder, held: nil), folder)
+                TableFile(table.meta, level: table.level, name: name, directory: directory, held: nil),
+                directory)
         }
         for name in names.sorted() {
             guard let number = FileNames.tableNumber(name), manifest.tables[number] == nil,
                 manifest.mayNeedTable(
-                    number, newest: ForgottenTables.newestSequence(of: name, number, in: folder)),
-                let size = try folder.status(of: name)?.size
+                    number, newest: ForgottenTables.newestSequence(of: name, number, in: directory)),
+                let size = try directory.status(of: name)?.size
             else { continue }
             try readTable(
                 TableFile(
-                    TableMeta(number: number, size: size), level: 0, name: name, folder: folder, held: nil),
-                folder)
+                    TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
+                    held: nil),
+                directory)
         }
     }
 
-    private func readTable(_ file: TableFile, _ folder: Folder) throws {
-        let table = try SalvagedTable(file, in: folder)
+    private func readTable(_ file: TableFile, _ directory: OpenDirectory) throws {
+        let table = try SalvagedTable(file, in: directory)
         tables.append(table)
         var lost = table.lost
         // A partly restored backup can leave an older table under this name. Its blocks are intact, but the
@@ -93,7 +96,9 @@ public final class DatabaseSalvage {
             lost.append(
                 LostPart(
                     file: table.file.displayName,
-                    reason: "has \(size) bytes, and had \(file.meta.size): an older file has its name"))
+                    reason:
+                        "has \(size) bytes, but the MANIFEST records \(file.meta.size): it was replaced by an older file"
+                ))
         }
         if !lost.isEmpty { hasLostTables = true }
         lost.forEach(note)
@@ -102,12 +107,12 @@ public final class DatabaseSalvage {
 
     // MARK: Logs
 
-    private func readLogs(_ folder: Folder, _ names: [String], _ manifest: ManifestSalvage) throws {
+    private func readLogs(_ directory: OpenDirectory, _ names: [String], _ manifest: ManifestSalvage) throws {
         let logs = names.compactMap { name in FileNames.logNumber(name).map { (number: $0, name: name) } }
             .filter { manifest.needsLog($0.number) }.sorted { ($0.number, $0.name) < ($1.number, $1.name) }
         var gaps = LogGaps()
         for log in logs {
-            let contents = try FileContents(folder, log.name)
+            let contents = try FileContents(directory, log.name)
             try memTable.reserve(contents.bytes.count, for: contents.file)
             guard var salvage = LogSalvage(contents.bytes, number: log.number, file: contents.file) else {
                 continue
@@ -122,7 +127,7 @@ public final class DatabaseSalvage {
                     } catch let error as DatabaseReaderError where error.kind == .corruption {
                         gaps.open(contents.file, offset..<offset, error.reason, contents.bytes)
                     }
-                case .damage(let range, let reason):
+                case .corruption(let range, let reason):
                     gaps.open(contents.file, range, reason, contents.bytes)
                 case .unwritten(let range):
                     gaps.open(contents.file, range, nil, contents.bytes)
@@ -183,7 +188,7 @@ private struct LogGaps {
             lost.append(
                 LostPart(
                     file: gap.file, offset: gap.offset,
-                    reason: "\(gap.reason ?? "zeros, or a cut-off record"): \(extent)",
+                    reason: "\(gap.reason ?? "zeros, or a truncated record"): \(extent)",
                     keys: gap.keys))
         }
     }

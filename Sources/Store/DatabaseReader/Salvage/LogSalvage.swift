@@ -6,7 +6,7 @@ struct LogSalvage {
         /// A record's bytes, valid during the call.
         case record(UnsafeBufferPointer<UInt8>)
         /// Corrupt bytes that do not form a record.
-        case damage(Range<Int>, reason: String)
+        case corruption(Range<Int>, reason: String)
         /// Zeros, or a record truncated by the end of the file. Either a crash or corruption can cause this.
         case unwritten(Range<Int>)
     }
@@ -39,7 +39,7 @@ struct LogSalvage {
     mutating func forEachPart(_ body: (Part, Int) throws -> Void) throws {
         var offset = 0
         while offset < bytes.count {
-            if let piece = try piece(at: offset) ?? mendedPiece(at: offset),
+            if let piece = try piece(at: offset) ?? repairedPiece(at: offset),
                 offset >= searchedBlockEnd || follows(piece, at: offset)
             {
                 if isOwn(piece) {
@@ -49,7 +49,7 @@ struct LogSalvage {
                 }
                 offset += piece.size
             } else {
-                let end = try endOfDamage(at: offset)
+                let end = try endOfCorruption(at: offset)
                 if !isPadding(offset..<end) { try pass(offset..<end, body) }
                 offset = end
             }
@@ -84,18 +84,18 @@ struct LogSalvage {
         let available = blockEnd(offset) - offset
         guard available >= LogPiece.headerSize else { return nil }
         let piece = LogPiece(start + offset, isOfLog: number != nil)
-        return piece.isWhole(available: available) ? piece : nil
+        return piece.isIntact(available: available) ? piece : nil
     }
 
-    private mutating func mendedPiece(at offset: Int) throws -> LogPiece? {
+    private mutating func repairedPiece(at offset: Int) throws -> LogPiece? {
         let available = blockEnd(offset) - offset
         guard available >= LogPiece.headerSize else { return nil }
-        return try pieces.mended(at: start + offset, available: available, isOfLog: number != nil)
+        return try pieces.repaired(at: start + offset, available: available, isOfLog: number != nil)
     }
 
     /// Returns the offset at which to resume after a corrupt fragment. A value may contain bytes that look
     /// like a fragment, so the search skips everything that the corrupt fragment's batch covers.
-    private mutating func endOfDamage(at offset: Int) throws -> Int {
+    private mutating func endOfCorruption(at offset: Int) throws -> Int {
         let blockEnd = blockEnd(offset)
         let available = blockEnd - offset
         guard available >= LogPiece.headerSize else { return blockEnd }
@@ -107,7 +107,7 @@ struct LogSalvage {
             let extent = try pieces.extent(of: piece, available: available)
             covered = extent.covered
             switch extent.end {
-            case .whole(let count):
+            case .complete(let count):
                 let end = payload + count
                 if end <= blockEnd, end == declared || isBoundary(end, in: blockEnd) { return end }
             // First and middle fragments always fill their block.
@@ -128,10 +128,10 @@ struct LogSalvage {
         return next
     }
 
-    private mutating func isCutOff(_ piece: LogPiece, _ place: Range<Int>) throws -> Bool {
-        let room = LogFile.blockSize - place.lowerBound % LogFile.blockSize
-        return try piece.size > place.count
-            && pieces.overrun(of: piece, available: place.count, room: room) == .isCutOff
+    private mutating func isCutOff(_ piece: LogPiece, _ range: Range<Int>) throws -> Bool {
+        let space = LogFile.blockSize - range.lowerBound % LogFile.blockSize
+        return try piece.size > range.count
+            && pieces.overrun(of: piece, available: range.count, space: space) == .isCutOff
     }
 
     /// Whether `offset` is the end of the block, or the start of a valid fragment or of padding.
@@ -142,16 +142,16 @@ struct LogSalvage {
 
     private func nextPiece(from offset: Int, in blockEnd: Int) -> Int {
         guard offset < blockEnd else { return blockEnd }
-        return (offset..<blockEnd).first { place in
-            piece(at: place).map { follows($0, at: place) } ?? false
+        return (offset..<blockEnd).first { candidate in
+            piece(at: candidate).map { follows($0, at: candidate) } ?? false
         } ?? blockEnd
     }
 
     /// Whether a fragment found by searching is plausible at this offset. A fragment in the middle of a block
     /// must start a record, and its sequence number can have advanced by at most one per byte skipped.
     private func follows(_ piece: LogPiece, at offset: Int) -> Bool {
-        let room = LogFile.blockSize - offset % LogFile.blockSize
-        guard piece.kind == .full || piece.kind == .first && piece.size == room else { return false }
+        let space = LogFile.blockSize - offset % LogFile.blockSize
+        guard piece.kind == .full || piece.kind == .first && piece.size == space else { return false }
         guard number != nil, unpacker == nil, let lastSequence,
             piece.payload.count >= WriteBatchReplay.headerSize, let start = piece.payload.baseAddress
         else { return true }
@@ -165,16 +165,16 @@ struct LogSalvage {
         var isCutOff = range.upperBound == bytes.count && piece.size > range.count && piece.kind != nil
         if isCutOff, number != nil, unpacker == nil {
             isCutOff =
-                try pieces.overrun(of: piece, available: range.count, room: LogFile.blockSize) != .isFalse
+                try pieces.overrun(of: piece, available: range.count, space: LogFile.blockSize) != .isFalse
         }
         try dropRecord(before: range.lowerBound, body)
         if isZero || isCutOff { return try body(.unwritten(range), range.lowerBound) }
-        let room = blockEnd(range.lowerBound) - range.lowerBound
+        let space = blockEnd(range.lowerBound) - range.lowerBound
         let reason =
-            piece.problem(room: room, available: room)
+            piece.problem(space: space, available: space)
             ?? (piece.kind == nil
-                ? "record of unknown type \(piece.type)" : "record that is none of this place")
-        try body(.damage(range, reason: reason), range.lowerBound)
+                ? "record of unknown type \(piece.type)" : "record that does not belong at this offset")
+        try body(.corruption(range, reason: reason), range.lowerBound)
     }
 
     /// Discards the record being assembled, because its remaining fragments did not follow.
@@ -184,7 +184,7 @@ struct LogSalvage {
         recordStart = nil
         // Old writers left an empty first fragment at the end of a block.
         guard pieces.count > 0 else { return }
-        try body(.damage(start..<offset, reason: "record without an end"), start)
+        try body(.corruption(start..<offset, reason: "record without an end"), start)
     }
 
     private mutating func take(
@@ -202,7 +202,8 @@ struct LogSalvage {
         case .middle, .last:
             guard let start = recordStart else {
                 let range = offset..<offset + piece.size
-                return try body(.damage(range, reason: "piece of a record without its beginning"), offset)
+                return try body(
+                    .corruption(range, reason: "record fragment without a first fragment"), offset)
             }
             try pieces.append(piece.payload)
             guard piece.kind == .last else { return }

@@ -1,4 +1,4 @@
-/// A part of a store's files that can't be read.
+/// A part of a store's files that cannot be read.
 public struct LostPart: Sendable, CustomStringConvertible {
     /// The file's name, such as "store.db/000006.log".
     public let file: String

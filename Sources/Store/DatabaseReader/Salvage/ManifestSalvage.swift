@@ -10,26 +10,26 @@ struct ManifestSalvage {
     private var logNumber: UInt64 = 0
     private var previousLogNumber: UInt64 = 0
 
-    init(_ folder: Folder, names: [String]) throws {
-        guard let name = manifestName(folder, names) else {
-            lost.append(LostPart(file: folder.displayName, reason: "no MANIFEST, all files were read"))
+    init(_ directory: OpenDirectory, names: [String]) throws {
+        guard let name = manifestName(directory, names) else {
+            lost.append(LostPart(file: directory.displayName, reason: "no MANIFEST, all files were read"))
             return
         }
         // CURRENT can name an old MANIFEST, for example after a backup was restored.
         if let newest = Self.newest(names), newest != name {
-            let other = try Self(newest, in: folder)
-            if other.isWhole(names) {
+            let other = try Self(newest, in: directory)
+            if other.isIntact(names) {
                 self = other
                 return
             }
         }
-        try read(name, in: folder)
+        try read(name, in: directory)
     }
 
-    private init(_ name: String, in folder: Folder) throws { try read(name, in: folder) }
+    private init(_ name: String, in directory: OpenDirectory) throws { try read(name, in: directory) }
 
     /// Whether the MANIFEST is intact and complete, and all of its tables exist.
-    private func isWhole(_ names: [String]) -> Bool {
+    private func isIntact(_ names: [String]) -> Bool {
         let present = Set(names.compactMap(FileNames.tableNumber))
         return lost.isEmpty && nextFileNumber > 0 && !tables.isEmpty
             && tables.keys.allSatisfy(present.contains)
@@ -39,8 +39,8 @@ struct ManifestSalvage {
         names.filter(FileNames.isManifest).max { ($0.count, $0) < ($1.count, $1) }
     }
 
-    private mutating func read(_ name: String, in folder: Folder) throws {
-        let contents = try FileContents(folder, name)
+    private mutating func read(_ name: String, in directory: OpenDirectory) throws {
+        let contents = try FileContents(directory, name)
         guard var salvage = LogSalvage(contents.bytes, number: nil, file: contents.file) else {
             lost.append(LostPart(file: contents.file, reason: "empty, all files were read"))
             return
@@ -50,7 +50,7 @@ struct ManifestSalvage {
             case .record(let record):
                 guard let edit = try? VersionEdit(decoding: record) else { break }
                 apply(edit)
-            case .damage(_, let reason):
+            case .corruption(_, let reason):
                 lost.append(LostPart(file: contents.file, offset: offset, reason: reason))
             case .unwritten: break
             }
@@ -69,13 +69,13 @@ struct ManifestSalvage {
     }
 
     /// Returns the MANIFEST that CURRENT names or, failing that, the newest MANIFEST.
-    private mutating func manifestName(_ folder: Folder, _ names: [String]) -> String? {
+    private mutating func manifestName(_ directory: OpenDirectory, _ names: [String]) -> String? {
         do {
-            let state = try StoreState(of: folder)
+            let state = try StoreState(of: directory)
             if state.manifest != nil { return state.manifestName }
-            lost.append(LostPart(file: folder.displayName(of: state.manifestName), reason: "no such file"))
+            lost.append(LostPart(file: directory.displayName(of: state.manifestName), reason: "no such file"))
         } catch {
-            lost.append(LostPart(file: folder.displayName(of: FileNames.current), reason: "\(error)"))
+            lost.append(LostPart(file: directory.displayName(of: FileNames.current), reason: "\(error)"))
         }
         return Self.newest(names)
     }
@@ -110,9 +110,9 @@ final class FileContents {
         UnsafeBufferPointer(start: count > 0 ? UnsafePointer(buffer.base) : nil, count: count)
     }
 
-    init(_ folder: Folder, _ name: String) throws {
-        file = folder.displayName(of: name)
-        guard let opened = try folder.openIfPresent(name) else {
+    init(_ directory: OpenDirectory, _ name: String) throws {
+        file = directory.displayName(of: name)
+        guard let opened = try directory.openIfPresent(name) else {
             throw DatabaseReaderError(.missingFile, file: file, reason: "no such file")
         }
         count = opened.status.size

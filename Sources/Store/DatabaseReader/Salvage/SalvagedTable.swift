@@ -6,7 +6,7 @@ final class SalvagedTable {
     private(set) var blocks: [BlockHandle] = []
     private(set) var lost: [LostPart] = []
 
-    init(_ table: TableFile, in folder: Folder) throws {
+    init(_ table: TableFile, in directory: OpenDirectory) throws {
         file = try table.open()
         do {
             let reader = try TableReader(table, verifyChecksums: true)
@@ -20,7 +20,7 @@ final class SalvagedTable {
             (decoder, commonSequence) = (reader.decoder, reader.layout.commonSequence)
         } catch let error as DatabaseReaderError where error.kind != .unsupported {
             commonSequence = 0
-            let contents = try FileContents(folder, table.name)
+            let contents = try FileContents(directory, table.name)
             let scans = Self.decoders(of: table, file).compactMap { decoder in
                 TableScan(contents.bytes, decoder).map { (scan: $0, decoder: decoder) }
             }
@@ -69,9 +69,9 @@ final class SalvagedTableCursor: InternalCursor {
     init(_ table: SalvagedTable, onLoss: @escaping (LostPart) -> Void) {
         self.table = table
         self.onLoss = onLoss
-        let place = CurrentEntry.makePlace()
-        data = BlockCursor(place: place)
-        super.init(place: place)
+        let storage = CurrentEntry.makeStorage()
+        data = BlockCursor(storage: storage)
+        super.init(storage: storage)
     }
 
     override var location: (file: String, offset: Int?) { (table.file.displayName, data.blockOffset) }

@@ -49,17 +49,17 @@ struct TableScan {
 
     /// Returns the size of the block that begins at `offset`, or nil if none does.
     private mutating func blockSize(at offset: Int) -> Int? {
-        let room = min(bytes.count - offset - BlockHandle.trailerSize, Self.largestBlock, allowance)
-        guard room >= 4 else { return nil }
+        let space = min(bytes.count - offset - BlockHandle.trailerSize, Self.largestBlock, allowance)
+        guard space >= 4 else { return nil }
         guard decoder.checksum.kind == .crc32c, decoder.checksum.context == 0 else {
-            return plainSize(at: offset, room)
+            return plainSize(at: offset, space)
         }
         var examined = 0
         defer { allowance -= examined }
         let block = start + offset
         var crc = UInt32.max
         var covered = 0
-        for size in 4...room {
+        for size in 4...space {
             examined += 1
             let type = block[size]
             guard type <= 7, type != 0 || endsPlainly(block, size) else { continue }
@@ -74,17 +74,17 @@ struct TableScan {
 
     /// Finds a block's size when the checksum cannot be computed incrementally. This follows the entries to
     /// the block's end, so it finds only uncompressed blocks.
-    private mutating func plainSize(at offset: Int, _ room: Int) -> Int? {
+    private mutating func plainSize(at offset: Int, _ space: Int) -> Int? {
         let block = start + offset
         var position = 0
         defer { allowance -= position }
-        while position + 8 <= room {
-            if position > 0, let size = endOfPlaces(block, position, room), block[size] == 0,
+        while position + 8 <= space {
+            if position > 0, let size = endOfRestarts(block, position, space), block[size] == 0,
                 decoder.checksum.compute(block, size + 1, at: offset) == loadFixed32(block + size + 1)
             {
                 return size
             }
-            guard let entry = EntryHeader(block + position, end: block + room), entry.unshared > 0 else {
+            guard let entry = EntryHeader(block + position, end: block + space), entry.unshared > 0 else {
                 return nil
             }
             position = entry.rest + entry.unshared + entry.valueCount - block
@@ -94,10 +94,10 @@ struct TableScan {
 
     /// Returns the end of the restart array if one begins at `position`: increasing offsets that start with
     /// 0, followed by their count.
-    private func endOfPlaces(_ block: UnsafePointer<UInt8>, _ position: Int, _ room: Int) -> Int? {
+    private func endOfRestarts(_ block: UnsafePointer<UInt8>, _ position: Int, _ space: Int) -> Int? {
         guard loadFixed32(block + position) == 0 else { return nil }
         var (last, count) = (UInt32(0), 1)
-        while position + count * 4 + 4 <= room {
+        while position + count * 4 + 4 <= space {
             let next = loadFixed32(block + position + count * 4)
             if Int(next) == count { return position + count * 4 + 4 }
             guard next > last, next < position else { return nil }
@@ -144,7 +144,7 @@ struct TableScan {
         let scratch = BlockScratch()
         guard
             let contents = try? decoder.decode(start + block.offset, block, scratch: scratch, isData: true),
-            let form = try? BlockForm(contents), let first = contents.baseAddress,
+            let form = try? BlockLayout(contents), let first = contents.baseAddress,
             let header = EntryHeader(first, end: first + form.entriesEnd), header.shared == 0,
             header.unshared > 8
         else { return false }

@@ -2,27 +2,29 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
 #endif
 
-/// A whole store in one file, as `monctl backup` writes it.
+/// A complete store in one file, as `monctl backup` writes it.
 ///
-/// The file is a list of encoded transactions, which make the store when they are applied in order: Ceph's trace format, so
+/// The file is a list of encoded transactions, which rebuild the store when they are applied in order: Ceph's
+/// trace format, so
 /// `replay-trace` reads it too. Each record has a checksum in its envelope, after the fields that Ceph knows. Later commits
-/// follow at the end, one record for each Paxos version. So every beginning of the file that contains the first copy is a
-/// store as it was at some version.
+/// follow at the end, one record for each Paxos version. Every prefix of the file that contains the initial
+/// copy is therefore the store as it was at some version.
 public enum BackupFile {
-    /// Before the checksum, so that records without one are recognized.
+    /// Precedes the checksum, so that records without a checksum can be recognized.
     private static let mark: UInt32 = 0x7362_636d
     private static let headerSize = 6
     private static let tailSize = 8
 
-    /// Key of the note that the first copy is complete. Monitors write nothing under this prefix that they read.
+    /// The key that marks the initial copy as complete. Monitors do not use this prefix.
     package static let completed = StoreKey("backup", "complete")
 
-    /// The record of a transaction.
+    /// Encodes a transaction as a record.
     public static func encode(_ transaction: StoreTransaction) -> ByteBuffer {
         var bytes = transaction.encoded()
         let length = bytes.getInteger(at: bytes.readerIndex + 2, endianness: .little, as: UInt32.self) ?? 0
@@ -63,33 +65,32 @@ public enum BackupFile {
         return ByteBuffer(bytes: bytes).getInteger(at: 0, endianness: .little, as: UInt32.self) == mark
     }
 
-    /// Whether a path can be a backup: a file, not a data folder.
+    /// Whether a path can be a backup: a file, not a data directory.
     public static func isFile(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFREG
+        FileSystem.isRegularFile(path)
     }
 }
 
-/// Writes a backup: a new one under another name until it is complete, later commits at the end of an old one.
+/// Writes a new backup, which has a temporary name until it is complete, or appends commits to an existing backup.
 public final class BackupWriter {
     private let path: String
     private let temporary: String?
-    /// Whether the file under the other name is this writer's, and of no use yet.
+    /// Whether this writer has locked the temporary file and has not completed it.
     private var isUnfinished = false
     private let file: Int32
-    /// Where the backup is that a new one has replaced.
+    /// The new path of the backup that this one has replaced.
     public private(set) var kept: String?
 
-    /// A new backup. Only the owner may read it, because it has all keys of the cluster.
+    /// Starts a new backup. Only the owner may read it, because it contains all keys of the cluster.
     public init(new path: String) throws {
         self.path = path
         let temporary = "\(path).part"
         file = open(temporary, O_WRONLY | O_CREAT | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw Self.failure(temporary) }
+        guard file >= 0 else { throw Self.failure("create", temporary) }
         self.temporary = temporary
         try lock(temporary)
         isUnfinished = true
-        guard ftruncate(file, 0) == 0 else { throw Self.failure(temporary) }
+        guard ftruncate(file, 0) == 0 else { throw Self.failure("truncate", temporary) }
     }
 
     /// Continues a backup after its last complete record. Any bytes after that record are saved in `PATH.corrupt-N` first.
@@ -97,7 +98,7 @@ public final class BackupWriter {
         path = backup.path
         temporary = nil
         file = open(path, O_WRONLY | O_CLOEXEC)
-        guard file >= 0 else { throw Self.failure(path) }
+        guard file >= 0 else { throw Self.failure("open", path) }
         try lock(path)
         guard lseek(file, 0, SEEK_END) == backup.fileSize else {
             throw StoreError(.locked, "\(path) was changed by another backup; try again")
@@ -106,20 +107,19 @@ public final class BackupWriter {
             try backup.saveUnreadBytes(to: StoreExchange.freeName("\(path).corrupt"))
         }
         guard ftruncate(file, off_t(backup.size)) == 0, lseek(file, 0, SEEK_END) >= 0 else {
-            throw Self.failure(path)
+            throw Self.failure("truncate", path)
         }
     }
 
     deinit {
-        if isUnfinished, let temporary { unlink(temporary) }
+        if isUnfinished, let temporary { try? FileSystem.remove(temporary) }
         close(file)
     }
 
-    /// Keeps other writers away, and makes sure that the file still has this name.
+    /// Locks the file against other writers, and verifies that it still has this name.
     private func lock(_ name: String) throws {
-        var (opened, named) = (stat(), stat())
-        guard flock(file, LOCK_EX | LOCK_NB) == 0, fstat(file, &opened) == 0, stat(name, &named) == 0,
-            opened.st_ino == named.st_ino
+        guard flock(file, LOCK_EX | LOCK_NB) == 0, let opened = try? FileStatus(of: file, named: name),
+            let named = try? FileStatus(of: name), opened.identity.inode == named.identity.inode
         else { throw StoreError(.locked, "\(path): another backup to this file is running") }
     }
 
@@ -131,33 +131,33 @@ public final class BackupWriter {
                 write(file, bytes.baseAddress.map { $0 + done }, bytes.count - done)
             }
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw Self.failure(path) }
+            guard count > 0 else { throw Self.failure("write", path) }
             done += count
         }
     }
 
-    /// Makes everything durable. A new backup gets its name now.
+    /// Makes everything durable. A new backup is then renamed to its final path.
     public func finish() throws {
         if temporary != nil {
             var note = StoreTransaction()
             note.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
             try append(note)
         }
-        guard fsync(file) == 0 else { throw Self.failure(path) }
+        guard fsync(file) == 0 else { throw Self.failure("sync", path) }
         guard let temporary else { return }
         if BackupFile.isFile(path) {
             // One generation is kept. A file with bytes that are not understood is never rotated away.
             let isIntact = (try? BackupStore(path: path)).map { $0.warning == nil } ?? false
             let old = isIntact ? "\(path).previous" : StoreExchange.freeName("\(path).corrupt")
-            if isIntact { unlink(old) }
-            guard link(path, old) == 0 else { throw Self.failure(old) }
+            if isIntact { try? FileSystem.remove(old) }
+            try translated { try FileSystem.hardLink(path, as: old) }
             kept = old
         }
-        guard rename(temporary, path) == 0 else { throw Self.failure(path) }
+        try translated { try FileSystem.rename(temporary, to: path) }
         isUnfinished = false
     }
 
-    private static func failure(_ path: String) -> StoreError {
-        StoreError(.inputOutput, "\(path): \(String(cString: strerror(errno)))")
+    private static func failure(_ action: String, _ path: String) -> StoreError {
+        StoreError(SystemError(action, path, .last))
     }
 }

@@ -2,43 +2,43 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
 #endif
 
-/// Reads a backup as the store that it is a copy of. Only the places of the values are in memory.
+/// Reads a backup as a store. Only the keys and the locations of their values are held in memory.
 public final class BackupStore {
-    private struct Place {
+    private struct Location {
         let offset: Int
         let size: Int
         let operation: Int
     }
 
     public let path: String
-    /// Bytes of whole records. An interrupted addition may have left a part of one after them.
+    /// The size of the complete records. An interrupted append may have left a partial record after them.
     public let size: Int
     /// The size of the file, including any bytes after the last complete record.
     let fileSize: Int
     /// The size of the full copy with which the file begins.
     private let copySize: Int
     private let file: Int32
-    private var entries: [(key: [UInt8], place: Place)] = []
-    /// The record that was read last: neighbours lie together.
+    private var entries: [(key: [UInt8], location: Location)] = []
+    /// The last record that was read, cached because adjacent keys are usually in the same record.
     private var recent: (offset: Int, transaction: StoreTransaction)?
 
     public init(path: String) throws {
         self.path = path
         file = open(path, O_RDONLY | O_CLOEXEC)
         guard file >= 0 else {
-            throw StoreError(.inputOutput, "\(path): \(String(cString: strerror(errno)))")
+            throw StoreError(SystemError("open", path, .last))
         }
-        var status = stat()
-        guard fstat(file, &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
+        guard let status = try? FileStatus(of: file, named: path), status.isRegularFile else {
             close(file)
             throw StoreError(.notAStore, "\(path) is not a backup of a monitor's store")
         }
-        fileSize = Int(status.st_size)
+        fileSize = status.size
         do {
             (size, copySize, entries) = try Self.index(file, path, total: fileSize)
         } catch {
@@ -49,7 +49,8 @@ public final class BackupStore {
 
     deinit { close(file) }
 
-    /// Says that the end of the file cannot be read, so that the backup may lack commits; nil if all of it can.
+    /// A warning that the end of the file is unreadable, so that the backup may lack commits; nil if the file
+    /// is intact.
     package var warning: String? {
         guard size < fileSize else { return nil }
         return
@@ -61,18 +62,14 @@ public final class BackupStore {
 
     /// Copies the bytes after the last complete record to a new file.
     func saveUnreadBytes(to target: String) throws {
-        let failure = { StoreError(.inputOutput, "\(target): \(String(cString: strerror(errno)))") }
-        let copy = open(target, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard copy >= 0 else { throw failure() }
-        defer { close(copy) }
-        for offset in stride(from: size, to: fileSize, by: Self.blockSize) {
-            let block = try Self.read(file, path, min(Self.blockSize, fileSize - offset), at: offset)
-            guard
-                block.withUnsafeReadableBytes({ write(copy, $0.baseAddress, $0.count) })
-                    == block.readableBytes
-            else { throw failure() }
+        try translated {
+            let copy = try OpenFile(creating: target, mode: 0o600)
+            for offset in stride(from: size, to: fileSize, by: Self.blockSize) {
+                let block = try Self.read(file, path, min(Self.blockSize, fileSize - offset), at: offset)
+                try copy.write(block.readableBytesView)
+            }
+            try copy.sync()
         }
-        guard fsync(copy) == 0 else { throw failure() }
     }
 
     private static let blockSize = 1 << 20
@@ -88,8 +85,8 @@ public final class BackupStore {
 
     private static func index(
         _ file: Int32, _ path: String, total: Int
-    ) throws -> (size: Int, copySize: Int, entries: [(key: [UInt8], place: Place)]) {
-        var places: [StoreKey: Place] = [:]
+    ) throws -> (size: Int, copySize: Int, entries: [(key: [UInt8], location: Location)]) {
+        var locations: [StoreKey: Location] = [:]
         var (offset, copySize) = (0, 0)
         while offset < total {
             guard let header = try? read(file, path, 6, at: offset),
@@ -106,22 +103,25 @@ public final class BackupStore {
             }
             for (number, operation) in transaction.operations.enumerated() {
                 switch operation {
-                case .put(let key, _): places[key] = Place(offset: offset, size: size, operation: number)
-                case .erase(let key): places[key] = nil
+                case .put(let key, _):
+                    locations[key] = Location(offset: offset, size: size, operation: number)
+                case .erase(let key): locations[key] = nil
                 case .eraseRange(let prefix, let start, let end):
                     let (first, last) = (StoreKey(prefix, start), StoreKey(prefix, end))
-                    for key in places.keys
-                    where !StoreKey.precedes(key, first) && StoreKey.precedes(key, last) { places[key] = nil }
+                    for key in locations.keys
+                    where !StoreKey.precedes(key, first) && StoreKey.precedes(key, last) {
+                        locations[key] = nil
+                    }
                 case .compact: break
                 }
             }
             offset += size
-            if copySize == 0, places[BackupFile.completed] != nil { copySize = offset }
+            if copySize == 0, locations[BackupFile.completed] != nil { copySize = offset }
         }
-        guard places.removeValue(forKey: BackupFile.completed) != nil else {
+        guard locations.removeValue(forKey: BackupFile.completed) != nil else {
             throw StoreError(.notAStore, "\(path) is not a complete backup of a monitor's store")
         }
-        let entries = places.map { (key: $0.key.combined, place: $0.value) }
+        let entries = locations.map { (key: $0.key.combined, location: $0.value) }
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
         return (offset, copySize, entries)
     }
@@ -145,14 +145,17 @@ public final class BackupStore {
         return buffer
     }
 
-    private func value(at place: Place) throws -> ByteBuffer {
-        if recent?.offset != place.offset {
-            let record = try Self.read(file, path, place.size, at: place.offset)
-            recent = (place.offset, try BackupFile.decode(record, named: "\(path), byte \(place.offset)"))
+    private func value(at location: Location) throws -> ByteBuffer {
+        if recent?.offset != location.offset {
+            let record = try Self.read(file, path, location.size, at: location.offset)
+            recent = (
+                location.offset, try BackupFile.decode(record, named: "\(path), byte \(location.offset)")
+            )
         }
-        guard let operations = recent?.transaction.operations, operations.indices.contains(place.operation),
-            case .put(_, let value) = operations[place.operation]
-        else { throw StoreError(.corruption, "\(path) has changed while it was read") }
+        guard let operations = recent?.transaction.operations,
+            operations.indices.contains(location.operation),
+            case .put(_, let value) = operations[location.operation]
+        else { throw StoreError(.corruption, "\(path) changed while it was being read") }
         return value
     }
 
@@ -165,7 +168,7 @@ public final class BackupStore {
 extension BackupStore: SortedEntries {
     package var entryCount: Int { entries.count }
     package func entryKey(at index: Int) -> [UInt8] { entries[index].key }
-    package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: entries[index].place) }
+    package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: entries[index].location) }
 
     public func value(of key: StoreKey) throws -> ByteBuffer? { try storedValue(of: key) }
     public func makeCursor() -> any StoreCursor { SortedEntriesCursor(self) }

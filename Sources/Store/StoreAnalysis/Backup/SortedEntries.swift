@@ -2,16 +2,16 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 
-/// A store of which the sorted keys are in memory, and the values somewhere else.
+/// A store that holds its sorted keys in memory, and reads values on demand.
 package protocol SortedEntries: KeyValueReader {
     var entryCount: Int { get }
-    /// The combined key at a place.
+    /// The combined key at an index.
     func entryKey(at index: Int) -> [UInt8]
     func entryValue(at index: Int) throws -> ByteBuffer
 }
 
 extension SortedEntries {
-    /// Where a key is, or would be.
+    /// The index of a key, or the index at which it would be inserted.
     package func position(of key: [UInt8]) -> Int {
         var (low, high) = (0, entryCount)
         while low < high {
@@ -21,7 +21,7 @@ extension SortedEntries {
         return low
     }
 
-    /// What a reader's `value(of:)` answers.
+    /// The implementation of `value(of:)` for conforming types.
     package func storedValue(of key: StoreKey) throws -> ByteBuffer? {
         let combined = key.combined
         let index = position(of: combined)
@@ -61,9 +61,10 @@ package final class SortedEntriesCursor: StoreCursor {
         try store.entryValue(at: index).withUnsafeReadableBytes { Self.copy($0, to: &value) }
     }
 
-    private static func copy(_ bytes: UnsafeRawBufferPointer, to place: inout UnsafeMutableRawBufferPointer) {
-        place.deallocate()
-        place = .allocate(byteCount: bytes.count, alignment: 8)
-        place.copyMemory(from: bytes)
+    private static func copy(_ bytes: UnsafeRawBufferPointer, to storage: inout UnsafeMutableRawBufferPointer)
+    {
+        storage.deallocate()
+        storage = .allocate(byteCount: bytes.count, alignment: 8)
+        storage.copyMemory(from: bytes)
     }
 }

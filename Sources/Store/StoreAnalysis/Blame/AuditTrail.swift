@@ -6,7 +6,7 @@ import MonitorStore
 final class AuditTrail {
     private let reader: any KeyValueReader
     private let versions: [UInt64]
-    /// What was read last: neighbours are asked for one after the other.
+    /// The last version that was read, cached because adjacent versions are requested in sequence.
     private var read: [UInt64: [LogEntry]] = [:]
 
     init(_ reader: any KeyValueReader) throws {
@@ -14,12 +14,12 @@ final class AuditTrail {
         versions = try reader.storedVersions(of: "logm")
     }
 
-    /// The first line that the store still has; nil if there is none.
+    /// The time of the oldest log entry in the store; nil if there is none.
     lazy var begin: UTime? = versions.lazy.compactMap { self.entries($0).map(\.stamp).min() }.first
 
-    /// The commands that were finished in a span of time, the earliest first.
+    /// The commands that finished in a time range, earliest first.
     func commands(from start: UTime, to end: UTime) -> [LoggedCommand] {
-        // Lines are committed a moment after they were written, so versions are nearly in the order of time.
+        // Lines are committed a moment after they were written, so versions are nearly in time order.
         var (low, high) = (0, versions.count)
         while low < high {
             let middle = (low + high) / 2

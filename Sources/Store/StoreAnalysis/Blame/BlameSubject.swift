@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// The thing of which somebody wants to know who changed it.
+/// The object of a `blame` query, such as a pool or an option.
 public struct BlameSubject: Hashable, Sendable {
     public enum Kind: String, Sendable, CaseIterable {
         case pool, config, auth
@@ -9,30 +9,30 @@ public struct BlameSubject: Hashable, Sendable {
         case flag, crush, rule, profile, osd, fs, module
     }
 
-    /// Why words name nothing that can be asked for.
+    /// The error for arguments that do not name a subject.
     public struct Unknown: Error, CustomStringConvertible {
         public let description: String
     }
 
     public let kind: Kind
-    /// `rbd`, `client.nova`; for an option, the section: `osd.1`.
+    /// The object's name, such as `rbd` or `client.nova`; for an option, the section: `osd.1`.
     public let name: String
-    /// One part of it: `size`, `debug_ms`, `mon`. Nil for all.
+    /// One field of the object, such as `size`, `debug_ms` or `mon`; nil for all fields.
     public let part: String?
 
     /// - Parameter words: `pool rbd size`
     public init(_ words: [String]) throws(Unknown) {
         guard let first = words.first, let kind = Kind(rawValue: first) else {
             let kinds = Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            throw Unknown(description: "'\(words.first ?? "")' is none of \(kinds)")
+            throw Unknown(description: "unknown kind '\(words.first ?? "")'; choose from: \(kinds)")
         }
         let hasParts = [.pool, .config, .auth, .fs, .osd].contains(kind)
         let names = kind == .crush ? 0 : 1
         guard words.count > names, words.count <= 1 + names + (hasParts ? 1 : 0) else {
             throw Unknown(
                 description: kind == .crush
-                    ? "'crush' takes nothing after it"
-                    : "after '\(first)' comes a name\(hasParts ? ", and one part of it" : "")")
+                    ? "'crush' takes no arguments"
+                    : "'\(first)' takes a name\(hasParts ? ", and optionally one field" : "")")
         }
         self.kind = kind
         let name = names == 1 ? words[1] : ""
@@ -41,10 +41,10 @@ public struct BlameSubject: Hashable, Sendable {
         part = words.count == names + 2 ? words[names + 1] : nil
     }
 
-    /// `pool rbd`
+    /// The kind and name, such as `pool rbd`.
     public var title: String { name.isEmpty ? kind.rawValue : "\(kind.rawValue) \(name)" }
 
-    /// The service whose versions have it.
+    /// The Paxos service that stores the subject.
     var service: String {
         switch kind {
         case .pool, .flag, .crush, .rule, .profile, .osd: "osdmap"
@@ -57,17 +57,17 @@ public struct BlameSubject: Hashable, Sendable {
     }
 }
 
-/// What a version says of a subject, by the names of its parts.
+/// The values that one version gives to the subject's fields.
 struct BlameTouch {
     var values: [String: String] = [:]
-    /// Parts that went. In a whole state, all that have no value are gone.
+    /// The removed fields. In a full state, every field without a value counts as removed.
     var gone: Set<String> = []
-    var isWhole = true
-    /// Parts of which a whole state says nothing all the same.
-    var silent: Set<String> = []
-    /// What was before, if the version tells that too.
+    var isFullState = true
+    /// The fields that this version does not record, even if it is a full state.
+    var unrecorded: Set<String> = []
+    /// The previous values, if the version records them.
     var before: [String: String]?
-    /// Whether a change is certain though nothing tells what was before.
+    /// Whether the version is known to be a change, although the previous values are unknown.
     var isChange = false
     var time: UTime?
 }

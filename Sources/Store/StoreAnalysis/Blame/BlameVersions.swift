@@ -3,12 +3,12 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Reads from single versions what they say of one subject, without making whole maps of them.
+/// Extracts one subject's values from individual versions, without building full maps.
 struct BlameVersions {
     let subject: BlameSubject
     private let reader: any KeyValueReader
     private let newest: OSDMap
-    /// Numbers that the pool of that name has had.
+    /// The ids that pools of this name have had.
     private var pools: Set<Int64> = []
 
     init(_ subject: BlameSubject, _ reader: any KeyValueReader) throws {
@@ -20,11 +20,11 @@ struct BlameVersions {
         }
     }
 
-    /// A pool that is gone has its name in the version that made it.
+    /// A removed pool's name is in the version that created it.
     private func formerPools() throws -> Set<Int64> {
         let versions = try versions()
         for version in versions.reversed() {
-            let names = (try? increment(version))?.newPoolNames.filter { $0.value == subject.name } ?? [:]
+            let names = (try? incremental(version))?.newPoolNames.filter { $0.value == subject.name } ?? [:]
             if let number = names.keys.last { return [number] }
         }
         let oldest = try versions.first.map { try MapVersions(reader: reader).osdMap($0) }
@@ -39,14 +39,15 @@ struct BlameVersions {
     /// - Returns: nil for a version that does not concern the subject.
     func touch(_ version: UInt64) throws -> BlameTouch? {
         switch subject.kind {
-        case .pool, .flag, .crush, .rule, .profile, .osd: return try touch(increment(version))
+        case .pool, .flag, .crush, .rule, .profile, .osd: return try touch(incremental(version))
         case .config: return try configTouch(version)
         case .configKey:
             let changes = try KeyValueVersion.decode(from: try reader.value(of: "kv", version)).changes
             guard let value = changes[subject.name] else { return nil }
             let text = value.map { counted($0.readableBytes, "byte") }
             return BlameTouch(
-                values: text.map { ["value": $0] } ?? [:], gone: text == nil ? ["value"] : [], isWhole: false,
+                values: text.map { ["value": $0] } ?? [:], gone: text == nil ? ["value"] : [],
+                isFullState: false,
                 isChange: true)
         case .auth:
             for change in try AuthVersion.decode(from: try reader.value(of: "auth", version)).changes
@@ -61,25 +62,25 @@ struct BlameVersions {
                 }
             }
             return nil
-        case .fs, .module: return try whole(version)
+        case .fs, .module: return try fullState(version)
         }
     }
 
-    /// What the oldest version has, of which there is no older one to compare with.
+    /// The values in the oldest version, which has no predecessor to compare with.
     func base(_ version: UInt64) throws -> BlameTouch {
         guard version > 1 else { return BlameTouch() }
         switch subject.kind {
-        case .config, .configKey: return BlameTouch(isWhole: false)
+        case .config, .configKey: return BlameTouch(isFullState: false)
         case .auth:
             let keys = try MapVersions(reader: reader).auth(version).keys.secrets
             return BlameTouch(
                 values: keys.first { "\($0.key)" == subject.name }.map { Self.parts($0.value) } ?? [:])
-        case .fs, .module: return try whole(version) ?? BlameTouch()
+        case .fs, .module: return try fullState(version) ?? BlameTouch()
         default: return parts(try MapVersions(reader: reader).osdMap(version))
         }
     }
 
-    private func increment(_ version: UInt64) throws -> OSDMap.Incremental {
+    private func incremental(_ version: UInt64) throws -> OSDMap.Incremental {
         try OSDMap.Incremental.decode(from: try reader.value(of: "osdmap", version))
     }
 
@@ -95,7 +96,7 @@ struct BlameVersions {
             keys.append(($0, $1))
         }
         let set = ConfigChangeSet(version: version, keys: keys)
-        var touch = BlameTouch(isWhole: false, before: [:], time: set.stamp.isZero ? nil : set.stamp)
+        var touch = BlameTouch(isFullState: false, before: [:], time: set.stamp.isZero ? nil : set.stamp)
         for (key, change) in set.changes {
             let (who, name) = ConfigMap.parseKey(key)
             guard who == subject.name else { continue }
@@ -106,7 +107,7 @@ struct BlameVersions {
         return touch.values.isEmpty && touch.gone.isEmpty ? nil : touch
     }
 
-    private func whole(_ version: UInt64) throws -> BlameTouch? {
+    private func fullState(_ version: UInt64) throws -> BlameTouch? {
         let value = try reader.value(of: subject.service, version)
         if subject.kind == .module {
             let isEnabled = try MgrMap.decode(from: value).modules.contains(subject.name)
@@ -123,56 +124,56 @@ struct BlameVersions {
     }
 }
 
-// What an increment of the OSD map says, and what a whole one.
+// The subject's values in osdmap incrementals and in full maps.
 extension BlameVersions {
-    private func touch(_ increment: OSDMap.Incremental) throws -> BlameTouch? {
-        if increment.fullMap.readableBytes > 0 {
-            var touch = parts(try OSDMap.decode(from: increment.fullMap))
-            touch.time = increment.modified
+    private func touch(_ incremental: OSDMap.Incremental) throws -> BlameTouch? {
+        if incremental.fullMap.readableBytes > 0 {
+            var touch = parts(try OSDMap.decode(from: incremental.fullMap))
+            touch.time = incremental.modified
             return touch
         }
-        var touch = try touchOfParts(increment)
-        touch?.time = increment.modified
+        var touch = try touchOfParts(incremental)
+        touch?.time = incremental.modified
         return touch
     }
 
-    private func touchOfParts(_ increment: OSDMap.Incremental) throws -> BlameTouch? {
+    private func touchOfParts(_ incremental: OSDMap.Incremental) throws -> BlameTouch? {
         switch subject.kind {
         case .pool:
-            if pools.contains(where: increment.oldPools.contains) { return BlameTouch() }
-            let pool = increment.newPools.first { pools.contains($0.key) }?.value
-            let name = increment.newPoolNames.first { pools.contains($0.key) }?.value
-            guard let pool else { return name.map { BlameTouch(values: ["name": $0], isWhole: false) } }
-            return BlameTouch(values: parts(pool, name: name), silent: name == nil ? ["name"] : [])
+            if pools.contains(where: incremental.oldPools.contains) { return BlameTouch() }
+            let pool = incremental.newPools.first { pools.contains($0.key) }?.value
+            let name = incremental.newPoolNames.first { pools.contains($0.key) }?.value
+            guard let pool else { return name.map { BlameTouch(values: ["name": $0], isFullState: false) } }
+            return BlameTouch(values: parts(pool, name: name), unrecorded: name == nil ? ["name"] : [])
         case .flag:
-            guard increment.newFlags >= 0 else { return nil }
-            return flagTouch(OSDMapFlags(rawValue: UInt32(bitPattern: increment.newFlags)))
+            guard incremental.newFlags >= 0 else { return nil }
+            return flagTouch(OSDMapFlags(rawValue: UInt32(bitPattern: incremental.newFlags)))
         case .crush:
-            return increment.crush.readableBytes > 0
+            return incremental.crush.readableBytes > 0
                 ? BlameTouch(values: ["map": "changed"], isChange: true) : nil
         case .rule:
-            guard increment.crush.readableBytes > 0 else { return nil }
-            return ruleTouch(try CrushMap.decode(from: increment.crush))
+            guard incremental.crush.readableBytes > 0 else { return nil }
+            return ruleTouch(try CrushMap.decode(from: incremental.crush))
         case .profile:
-            if let pairs = increment.newErasureCodeProfiles[subject.name] {
+            if let pairs = incremental.newErasureCodeProfiles[subject.name] {
                 return BlameTouch(values: ["profile": pairs.pairsText])
             }
-            return increment.oldErasureCodeProfiles.contains(subject.name) ? BlameTouch() : nil
-        default: return osdTouch(increment)
+            return incremental.oldErasureCodeProfiles.contains(subject.name) ? BlameTouch() : nil
+        default: return osdTouch(incremental)
         }
     }
 
-    private func osdTouch(_ increment: OSDMap.Incremental) -> BlameTouch? {
+    private func osdTouch(_ incremental: OSDMap.Incremental) -> BlameTouch? {
         guard let osd = Int32(subject.name) else { return nil }
-        var touch = BlameTouch(isWhole: false)
-        if let weight = increment.newWeight[osd] { touch.values["reweight"] = weightText(weight) }
-        if let affinity = increment.newPrimaryAffinity[osd] {
+        var touch = BlameTouch(isFullState: false)
+        if let weight = incremental.newWeight[osd] { touch.values["reweight"] = weightText(weight) }
+        if let affinity = incremental.newPrimaryAffinity[osd] {
             touch.values["primary-affinity"] = weightText(affinity)
         }
-        if let state = increment.newState[osd] {
-            // An increment has the bits that turn over; only a new OSD comes with a disk.
+        if let state = incremental.newState[osd] {
+            // An incremental holds the state bits to toggle; only a new OSD has a uuid in it.
             if state.contains(.exists) {
-                if increment.newUUID.contains(osd) {
+                if incremental.newUUID.contains(osd) {
                     touch.values["exists"] = "yes"
                 } else {
                     touch.gone.insert("exists")

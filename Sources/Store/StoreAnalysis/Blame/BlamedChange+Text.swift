@@ -17,13 +17,13 @@ extension BlamedChange {
         return text.onOneLine
     }
 
-    /// `~2026-12-24T08:16:49, osdmap 12`
-    public var place: String {
+    /// The time and version of the change, such as `~2026-12-24T08:16:49, osdmap 12`.
+    public var timeAndVersion: String {
         let text = time.map { (isTimeEstimated ? "~" : "") + $0.toTheSecond } ?? "at an unknown time"
         return "\(text), \(service) \(version)"
     }
 
-    /// Who it was, a line each.
+    /// The commands that may have made the change, one per line.
     public var culprits: [String] {
         switch verdict {
         case nil: ["not changed since the oldest version that is kept"]
@@ -33,11 +33,12 @@ extension BlamedChange {
                 ? ["probably \(commands[0].line)"] : ["one of these:"] + commands.map { "  \($0.line)" }
         case .nobody(let near):
             [
-                "no command fits"
-                    + (near.isEmpty ? ", and none was finished near that time" : ". Finished near that time:")
+                "no command matches"
+                    + (near.isEmpty
+                        ? ", and none finished near that time" : ". Commands that finished near that time:")
             ]
                 + near.map { "  \($0.line)" }
-        case .logIsSilent: ["the log of that time is gone"]
+        case .notInLog: ["the audit log does not cover that time"]
         }
     }
 }
@@ -46,7 +47,7 @@ extension LoggedCommand {
     /// `client.admin (client.? 10.0.0.5:0/413): ceph osd pool set rbd size 2`
     fileprivate var line: String { "\(entity) (\(from)): \(text)".onOneLine }
 
-    /// Seconds between it and another time.
+    /// The seconds between the command's completion and another time.
     func distance(to other: UTime) -> Double {
         let seconds = Double(time.seconds) - Double(other.seconds)
         return abs(seconds + (Double(time.nanoseconds) - Double(other.nanoseconds)) / 1e9)
@@ -68,7 +69,7 @@ extension BlamedChange: CephDumpable {
             case .command(let command): ("certain", [command])
             case .oneOf(let commands): (commands.count == 1 ? "probable" : "one of these", commands)
             case .nobody(let near): ("unknown", near)
-            case .logIsSilent: ("log gone", [])
+            case .notInLog: ("log gone", [])
             }
         formatter.string("verdict", word)
         formatter.dump("commands", each: "command", commands)

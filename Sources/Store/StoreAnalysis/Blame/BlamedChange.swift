@@ -2,20 +2,20 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// The last change of one part of a thing, and who made it.
+/// The last change to one field of a subject, and the command that made it.
 public struct BlamedChange: Hashable, Sendable {
     public enum Verdict: Hashable, Sendable {
-        /// The command says that very thing, and was finished when it changed.
+        /// The command names this exact change, and finished at the time of the change.
         case command(LoggedCommand)
-        /// One of these: they could have done it, and do not say what they changed.
+        /// Any of these commands could have made the change, but their arguments do not show it.
         case oneOf([LoggedCommand])
-        /// No command fits. These were finished near that time.
+        /// No command matches. The associated commands finished near that time.
         case nobody(near: [LoggedCommand])
         /// The log begins later, or the change's time is unknown.
-        case logIsSilent
+        case notInLog
     }
 
-    /// `size`
+    /// The field's name, such as `size`.
     public let part: String
     /// Nil if there was none, or if ``isOldKnown`` is false.
     public let old: String?
@@ -29,7 +29,7 @@ public struct BlamedChange: Hashable, Sendable {
     public internal(set) var verdict: Verdict?
 }
 
-/// Finds who last changed a thing: from the versions in which it changed, and the commands that were finished at that time.
+/// Finds who last changed a subject, by matching the versions that changed it with the commands in the audit log.
 public struct Blame {
     private let subject: BlameSubject
     private let reader: any KeyValueReader
@@ -41,7 +41,7 @@ public struct Blame {
         try self.init(subject, in: reader, order: PaxosOrder(reader: reader))
     }
 
-    /// - Parameter order: when which version was committed.
+    /// - Parameter order: the commit order and times of the versions.
     package init(_ subject: BlameSubject, in reader: any KeyValueReader, order: PaxosOrder) throws {
         (self.subject, self.reader) = (subject, reader)
         versions = try BlameVersions(subject, reader)
@@ -49,30 +49,30 @@ public struct Blame {
         trail = try AuditTrail(reader)
     }
 
-    /// The last change of each part, the newest first. Nothing if no version knows the thing.
+    /// The last change of each field, newest first; empty if no version contains the subject.
     public func changes() throws -> [BlamedChange] {
         var search = ChangeSearch(wanted: subject.part)
         let numbers = try versions.versions()
         for version in numbers.reversed() where !search.isDone {
-            // A version that can't be read is no reason to tell nothing of the others.
+            // An unreadable version must not prevent reporting the others.
             guard let touch = try? versions.touch(version) else { continue }
             search.goBack(to: version, touch)
         }
         if let oldest = numbers.first, !search.isDone { search.end(at: oldest, try versions.base(oldest)) }
-        return search.found.filter(isWorthTelling).map(judged).sorted {
+        return search.found.filter(isWorthReporting).map(attributed).sorted {
             ($0.version, $1.part) > ($1.version, $0.part)
         }
     }
 
-    /// Of all the settings that a new pool has, those that somebody chose.
-    private func isWorthTelling(_ found: ChangeSearch.Found) -> Bool {
+    /// Hides the settings of a new pool that have their default values.
+    private func isWorthReporting(_ found: ChangeSearch.Found) -> Bool {
         guard subject.kind == .pool, subject.part == nil, found.old == nil || !found.isChange else {
             return true
         }
         return found.new.map { !PoolSetting(name: found.part, value: $0).isDefault } ?? true
     }
 
-    private func judged(_ found: ChangeSearch.Found) -> BlamedChange {
+    private func attributed(_ found: ChangeSearch.Found) -> BlamedChange {
         let position = order.position(of: subject.service, found.version)
         let estimate = position > 0 ? order.time(at: position) : nil
         var change = BlamedChange(
@@ -84,9 +84,9 @@ public struct Blame {
     }
 
     private func verdict(on change: BlamedChange) -> BlamedChange.Verdict {
-        guard let time = change.time, let begin = trail.begin, begin <= time else { return .logIsSilent }
-        // A command is finished once its change is committed. An estimated time may be off by some seconds; then the order of
-        // the commits tells which lines are later.
+        guard let time = change.time, let begin = trail.begin, begin <= time else { return .notInLog }
+        // A command is finished once its change is committed. An estimated time may be off by some seconds;
+        // then the commit order shows which entries are later.
         let (before, after): (UInt32, UInt32) = change.isTimeEstimated ? (60, 60) : (0, 30)
         let position = order.position(of: subject.service, change.version)
         let near = trail.commands(
@@ -96,17 +96,17 @@ public struct Blame {
             let line = order.position(of: "logm", command.version)
             return line == 0 || position == 0 || line > position
         }
-        let judge = CommandJudge(subject, change)
+        let matcher = CommandMatcher(subject, change)
         let nearest =
             change.isTimeEstimated ? near : near.sorted { $0.distance(to: time) < $1.distance(to: time) }
-        if let command = nearest.first(where: { judge.names($0) }) { return .command(command) }
+        if let command = nearest.first(where: { matcher.names($0) }) { return .command(command) }
         let all = nearest.filter {
-            judge.mayConcern($0) && $0.distance(to: time) <= (change.isTimeEstimated ? 60 : 5)
+            matcher.mayConcern($0) && $0.distance(to: time) <= (change.isTimeEstimated ? 60 : 5)
         }
-        // The line of the right one is among the first that were committed after the change.
+        // The responsible command is in the first log version that was committed after the change.
         let possible = all.filter { $0.version == all.map(\.version).min() }
         if let closest = possible.first {
-            // Several with one key from one host accuse nobody else.
+            // If all candidates have the same key and host, the closest one is enough.
             let senders = Set(possible.map(\.sender))
             return .oneOf(senders.count == 1 ? [closest] : possible)
         }
@@ -114,7 +114,7 @@ public struct Blame {
     }
 }
 
-/// Goes back through versions, and notes for each part where it last became what it is.
+/// Walks backwards through the versions, and finds where each field got its current value.
 private struct ChangeSearch {
     struct Found {
         let part: String
@@ -136,10 +136,10 @@ private struct ChangeSearch {
     private(set) var found: [Found] = []
     private var done: Set<String> = []
     private var seen: [String: Seen] = [:]
-    /// The earliest whole state so far: what it lacks was gone by then.
-    private var whole: Seen?
-    /// The same for parts of which some whole states say nothing.
-    private var wholeOfSilent: [String: Seen?] = [:]
+    /// The earliest full state so far. A field that it lacks was removed by then.
+    private var fullState: Seen?
+    /// The earliest full state for each field that some full states do not record.
+    private var fullStateOfUnrecorded: [String: Seen?] = [:]
 
     init(wanted: String?) { self.wanted = wanted }
 
@@ -147,15 +147,15 @@ private struct ChangeSearch {
 
     mutating func goBack(to version: UInt64, _ touch: BlameTouch) {
         var parts = Set(touch.values.keys).union(touch.gone)
-        if touch.isWhole { parts.formUnion(seen.keys) }
-        parts.subtract(touch.silent)
+        if touch.isFullState { parts.formUnion(seen.keys) }
+        parts.subtract(touch.unrecorded)
         for part in parts where !done.contains(part) && (wanted == nil || wanted == part) {
             let present = Seen(value: touch.values[part], version: version, time: touch.time)
             if touch.isChange {
                 add(part, old: nil, present, isOldKnown: false)
             } else if let before = touch.before {
                 add(part, old: before[part], seen[part] ?? present)
-            } else if let later = seen[part] ?? wholeAfter(part) {
+            } else if let later = seen[part] ?? fullStateAfter(part) {
                 if later.value != present.value {
                     add(part, old: present.value, later)
                 } else {
@@ -165,14 +165,16 @@ private struct ChangeSearch {
                 seen[part] = present
             }
         }
-        guard touch.isWhole else { return }
-        for part in touch.silent where wholeOfSilent[part] == nil { wholeOfSilent[part] = .some(whole) }
-        whole = Seen(value: nil, version: version, time: touch.time)
+        guard touch.isFullState else { return }
+        for part in touch.unrecorded where fullStateOfUnrecorded[part] == nil {
+            fullStateOfUnrecorded[part] = .some(fullState)
+        }
+        fullState = Seen(value: nil, version: version, time: touch.time)
     }
 
-    private func wholeAfter(_ part: String) -> Seen? {
-        if let known = wholeOfSilent[part] { return known }
-        return whole
+    private func fullStateAfter(_ part: String) -> Seen? {
+        if let known = fullStateOfUnrecorded[part] { return known }
+        return fullState
     }
 
     private mutating func add(_ part: String, old: String?, _ seen: Seen, isOldKnown: Bool = true) {
@@ -183,7 +185,7 @@ private struct ChangeSearch {
                 isOldKnown: isOldKnown))
     }
 
-    /// - Parameter base: what the oldest version has.
+    /// - Parameter base: the values in the oldest version.
     mutating func end(at oldest: UInt64, _ base: BlameTouch) {
         goBack(to: oldest, base)
         for (part, last) in seen where !done.contains(part) {

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// A command that somebody sent to the monitors, as their audit log tells it once it was carried out:
+/// A finished monitor command, parsed from its audit log entry:
 /// `from='client.? 10.0.0.5:0/413' entity='client.admin' cmd='[{"prefix": "osd set", "key": "noout"}]': finished`.
 public struct LoggedCommand: Hashable, Sendable {
     public let time: UTime
@@ -9,9 +9,10 @@ public struct LoggedCommand: Hashable, Sendable {
     let version: UInt64
     /// The connection: `client.? 10.0.0.5:0/413`.
     public let from: String
-    /// Whose key it was: `client.admin`.
+    /// The authenticated entity: `client.admin`.
     public let entity: String
-    /// In the order in which they were sent, the first one being `prefix`. Empty for commands whose text monitors never
+    /// The arguments in the order in which they were sent, starting with `prefix`. Empty for commands whose
+    /// text monitors never
     /// log, since it may have secrets: `config set` and `config-key set`.
     let arguments: [Argument]
 
@@ -45,7 +46,7 @@ public struct LoggedCommand: Hashable, Sendable {
         }
     }
 
-    /// Takes `name='…'` away.
+    /// Consumes `name='…'`, and returns its value.
     private static func quoted(_ name: String, _ rest: inout Substring) -> String? {
         let opening = "\(name)='"
         guard let start = rest.firstRange(of: opening),
@@ -55,7 +56,7 @@ public struct LoggedCommand: Hashable, Sendable {
         return String(rest[start.upperBound..<end])
     }
 
-    /// `10.0.0.5:0/413`; nil for a command that came by way of another monitor.
+    /// `10.0.0.5:0/413`; nil for a command that another monitor forwarded.
     package var address: String? {
         let text = from.drop { $0 != " " }.dropFirst()
         return text.isEmpty ? nil : String(text)
@@ -64,7 +65,7 @@ public struct LoggedCommand: Hashable, Sendable {
     /// Key and host, without the connection's number.
     var sender: String { "\(entity) \(from.replacing(/:\d+\/\d+/, with: ""))" }
 
-    /// Whether the log hides what it was.
+    /// Whether the log omits the command's text.
     public var isHidden: Bool { arguments.isEmpty }
 
     /// `osd pool set`
@@ -77,7 +78,7 @@ public struct LoggedCommand: Hashable, Sendable {
         arguments.contains { $0.name != "prefix" && $0.values.contains(text) }
     }
 
-    /// As it was typed, more or less: `ceph osd pool set rbd size 2`. Without secrets.
+    /// An approximation of the command line, such as `ceph osd pool set rbd size 2`, with secrets masked.
     public var text: String {
         guard !isHidden else { return "(config set or config-key set: the log hides which)" }
         let isSecret = prefix.hasPrefix("config-key")
@@ -107,7 +108,7 @@ extension LoggedCommand: CephDumpable {
 struct LoggedJSON {
     private var rest: Substring.UTF8View
 
-    /// - Returns: nil for anything but an object of texts, numbers, booleans and lists of them.
+    /// - Returns: nil for anything but an object of strings, numbers, booleans and lists of them.
     static func arguments(_ text: Substring) -> [LoggedCommand.Argument]? {
         var reader = LoggedJSON(rest: text.utf8)
         guard reader.take("{") else { return nil }
@@ -141,7 +142,7 @@ struct LoggedJSON {
         return values
     }
 
-    /// A text without its quotes, or a number or boolean as it is written.
+    /// A string without its quotes, or a number or boolean as it is written.
     private mutating func scalar() -> String? {
         guard take("\"") else {
             let word = rest.prefix { ![0x2C, 0x5D, 0x7D, 0x20, 0x7B, 0x5B].contains($0) }
@@ -170,7 +171,7 @@ struct LoggedJSON {
         case UInt8(ascii: "u"):
             guard var unit = codeUnit() else { return false }
             var units = [unit]
-            // Two of them make one character outside the first plane.
+            // A surrogate pair encodes one character outside the Basic Multilingual Plane.
             if 0xD800..<0xDC00 ~= unit, rest.starts(with: "\\u".utf8) {
                 rest = rest.dropFirst(2)
                 guard let low = codeUnit() else { return false }

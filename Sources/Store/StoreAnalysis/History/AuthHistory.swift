@@ -48,7 +48,7 @@ struct AuthHistory: ServiceHistory {
         isComplete = true
     }
 
-    /// - Returns: the time at which its newest key was made.
+    /// - Returns: the time at which its newest key was created.
     private mutating func apply(
         _ change: KeyServerData.Incremental, _ list: inout ChangeList
     ) throws -> UTime? {

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Events of a single commit, for who has seen the one before. They are what the history tells of it.
+/// Produces the history events of a single commit, given the state before it.
 extension HistoryEvent {
     package static func change(from old: OSDMap, to new: OSDMap, at time: UTime) -> HistoryEvent {
         HistoryEvent(

@@ -24,9 +24,9 @@ extension CrushMap {
     }
 
     /// The buckets of an item, with its weight in each. Class trees follow the main one and are left out.
-    private typealias Places = CephMap<Int32, CephMap<Int32, UInt32>>
+    private typealias Locations = CephMap<Int32, CephMap<Int32, UInt32>>
 
-    private func places() -> Places {
+    private func locations() -> Locations {
         var found: [Int32: CephMap<Int32, UInt32>] = [:]
         for bucket in existingBuckets where !isShadow(bucket.id) {
             for (position, item) in bucket.items.enumerated() {
@@ -37,7 +37,7 @@ extension CrushMap {
     }
 
     private func compareItems(_ old: CrushMap, _ list: inout ChangeList) {
-        let (before, after) = (old.places(), places())
+        let (before, after) = (old.locations(), locations())
         for bucket in existingBuckets where !isShadow(bucket.id) {
             guard let previous = old.bucket(bucket.id) else {
                 list.add("\(historyName(bucket.id)) added\(whereabouts(after[bucket.id]))")
@@ -48,7 +48,7 @@ extension CrushMap {
         for bucket in old.existingBuckets where !old.isShadow(bucket.id) && self.bucket(bucket.id) == nil {
             list.add("\(old.historyName(bucket.id)) removed")
         }
-        comparePlaces(before, after, old, &list)
+        compareLocations(before, after, old, &list)
     }
 
     private func compare(
@@ -59,14 +59,16 @@ extension CrushMap {
         list.compare("\(after) algorithm", previous.algorithm.name, bucket.algorithm.name)
     }
 
-    private func comparePlaces(_ before: Places, _ after: Places, _ old: CrushMap, _ list: inout ChangeList) {
+    private func compareLocations(
+        _ before: Locations, _ after: Locations, _ old: CrushMap, _ list: inout ChangeList
+    ) {
         let comparison = MapComparison(before, after)
-        // The place of a new bucket is mentioned together with it.
-        for (item, places) in comparison.added where item >= 0 || old.bucket(item) != nil {
-            list.add("\(historyName(item)) placed\(whereabouts(places))")
+        // A new bucket's location is reported with its creation.
+        for (item, locations) in comparison.added where item >= 0 || old.bucket(item) != nil {
+            list.add("\(historyName(item)) placed\(whereabouts(locations))")
         }
-        for (item, places) in comparison.removed where item >= 0 || bucket(item) != nil {
-            list.add("\(old.historyName(item)) taken\(old.whereabouts(places).replacingPreposition)")
+        for (item, locations) in comparison.removed where item >= 0 || bucket(item) != nil {
+            list.add("\(old.historyName(item)) taken\(old.whereabouts(locations).replacingPreposition)")
         }
         for (item, before, after) in comparison.changed {
             if before.keys != after.keys {
@@ -87,9 +89,10 @@ extension CrushMap {
     private func whereText(_ bucket: Int32) -> String { " in \(historyName(bucket))" }
 
     /// ` in host 'h1' with weight 1`
-    private func whereabouts(_ places: CephMap<Int32, UInt32>?) -> String {
-        guard let places, !places.isEmpty else { return "" }
-        let texts = places.map { bucket, weight in "\(historyName(bucket)) with weight \(weightText(weight))"
+    private func whereabouts(_ locations: CephMap<Int32, UInt32>?) -> String {
+        guard let locations, !locations.isEmpty else { return "" }
+        let texts = locations.map { bucket, weight in
+            "\(historyName(bucket)) with weight \(weightText(weight))"
         }
         return " in \(texts.joined(separator: " and "))"
     }

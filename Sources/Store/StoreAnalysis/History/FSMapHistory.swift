@@ -41,46 +41,47 @@ extension FSMap: HistoryMap {
         for (_, before, after) in comparison.changed { after.compare(with: before, &list) }
     }
 
-    /// A server with its state and its file system.
-    private struct Server {
+    /// An MDS with its state and its file system.
+    private struct Daemon {
         let info: MDSInfo
-        let place: String
+        let location: String
     }
 
-    private func servers() -> CephMap<UInt64, Server> {
+    private func servers() -> CephMap<UInt64, Daemon> {
         let all = allInfo
         return CephMap(
             all.map { gid, info in
                 let filesystem = roles[gid].flatMap { filesystems[$0] }?.mdsMap.fsName
                 let rank = info.rank == MDSInfo.none ? "" : "rank \(info.rank)"
-                let place = filesystem.map { rank.isEmpty ? " ('\($0)')" : " (\(rank) of '\($0)')" } ?? ""
-                return (gid, Server(info: info, place: place))
+                let location = filesystem.map { rank.isEmpty ? " ('\($0)')" : " (\(rank) of '\($0)')" } ?? ""
+                return (gid, Daemon(info: info, location: location))
             })
     }
 
     private func compareServers(_ old: FSMap, _ list: inout ChangeList) {
         let before = old.servers()
         let after = servers()
-        for (gid, server) in after where !before.contains(gid) {
-            list.add("mds.\(server.info.name) (gid \(gid)) joins as \(server.info.state)\(server.place)")
+        for (gid, daemon) in after where !before.contains(gid) {
+            list.add("mds.\(daemon.info.name) (gid \(gid)) joins as \(daemon.info.state)\(daemon.location)")
         }
-        for (gid, server) in before {
+        for (gid, daemon) in before {
             guard let now = after[gid] else {
                 list.add(
-                    "mds.\(server.info.name) (gid \(gid)) gone, was \(server.info.state)\(server.place)")
+                    "mds.\(daemon.info.name) (gid \(gid)) gone, was \(daemon.info.state)\(daemon.location)")
                 continue
             }
-            compare(server, now, &list)
+            compare(daemon, now, &list)
         }
     }
 
-    private func compare(_ old: Server, _ new: Server, _ list: inout ChangeList) {
+    private func compare(_ old: Daemon, _ new: Daemon, _ list: inout ChangeList) {
         let name = "mds.\(new.info.name)"
         if old.info.state != new.info.state {
-            list.add("\(name) \(old.info.state) → \(new.info.state)\(new.place)")
-        } else if old.place != new.place {
+            list.add("\(name) \(old.info.state) → \(new.info.state)\(new.location)")
+        } else if old.location != new.location {
             list.add(
-                "\(name) \(new.info.state)\(new.place), was\(old.place.isEmpty ? " nowhere" : old.place)")
+                "\(name) \(new.info.state)\(new.location), was\(old.location.isEmpty ? " nowhere" : old.location)"
+            )
         }
         if old.info.isLaggy != new.info.isLaggy {
             list.add("\(name) \(new.info.isLaggy ? "laggy" : "no longer laggy")")

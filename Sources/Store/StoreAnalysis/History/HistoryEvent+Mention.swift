@@ -1,11 +1,12 @@
 extension HistoryEvent {
-    /// The event with those changes alone that are about a pool; nil if there are none. Changes name it in quotes, and so do
-    /// the commands of the audit log.
+    /// The event with only the changes that concern a pool; nil if there are none. Changes and audited commands
+    /// both quote the pool's name.
     public func about(pool: String) -> HistoryEvent? {
         only { $0.contains("'\(pool)'") || $0.contains("\"\(pool)\"") }
     }
 
-    /// The event with those changes alone that somebody made, or that changed what he may do; nil if there are none.
+    /// The event with only the changes that an entity made, or that affect its key or capabilities; nil if
+    /// there are none.
     /// - Parameter entity: `client.nova`, `osd.1`
     public func about(entity: String) -> HistoryEvent? { only { Self.mentions(entity, in: $0) } }
 
@@ -16,7 +17,7 @@ extension HistoryEvent {
             time: time, isEstimated: isEstimated, service: service, version: version, changes: wanted)
     }
 
-    /// Whether a name stands in a text by itself: `osd.1` does not in `osd.12`.
+    /// Whether a text contains a name as a complete word: `osd.12` does not contain `osd.1`.
     private static func mentions(_ name: String, in text: String) -> Bool {
         var rest = text[...]
         var before: Character?

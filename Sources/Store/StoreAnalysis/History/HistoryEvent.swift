@@ -3,7 +3,7 @@ import CephTypes
 
 /// The changes of one version of a service, or one line of the cluster log.
 public struct HistoryEvent: Sendable, Hashable {
-    /// Nil if the store does not even allow an estimate.
+    /// The time of the change; nil if it cannot be estimated.
     public internal(set) var time: UTime?
     /// Whether the time is not the version's own, but that of values committed near it.
     public internal(set) var isEstimated: Bool
@@ -46,7 +46,7 @@ extension HistoryEvent {
         return ([time, isEstimated ? "~" : "", service, "\(version)"] + changes).joined(separator: "\t")
     }
 
-    /// - Returns: nil for a line in another form.
+    /// - Returns: nil for a line in another format.
     package init?(line: String) {
         let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
         guard fields.count >= 4, let version = UInt64(fields[3]) else { return nil }
@@ -66,7 +66,7 @@ extension HistoryEvent: CephDumpable {
     }
 }
 
-/// A version's changes in its service's history, before they are sorted in among the other services'.
+/// A version's changes in its service's history, before they are merged with those of other services.
 struct HistoryMoment {
     /// The time, if the version contains one.
     var time: UTime?
@@ -88,10 +88,10 @@ protocol ServiceHistory {
     /// The existing versions, in order.
     func versions() throws -> [UInt64]
     /// Prepares for the version after a known one.
-    /// - Returns: false if that one can only be told with all that come before it.
+    /// - Returns: false if that version can only be described after replaying all earlier ones.
     mutating func begin(after known: UInt64) -> Bool
     /// Moves on to a version.
-    /// - Throws: an error if it cannot be read. The next version can be requested all the same.
+    /// - Throws: an error if it cannot be read. The next version can still be requested.
     mutating func moments(of version: UInt64) throws -> [HistoryMoment]
 }
 

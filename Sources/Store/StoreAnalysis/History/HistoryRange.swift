@@ -1,12 +1,10 @@
 import CephEncoding
 import CephTypes
 import MonitorStore
+import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
-/// Where a history begins or ends: a ``TypedTime``, `yesterday 18:00`, or `1h30m`, so long before the store's newest change.
+/// The start or end of a history: a ``TypedTime``, `yesterday 18:00`, or an age such as `1h30m`, counted back
+/// from the store's newest change.
 public struct HistoryTime: Sendable {
     private enum Form {
         case time(TypedTime)
@@ -16,7 +14,7 @@ public struct HistoryTime: Sendable {
 
     /// - Returns: nil for any other text.
     public init?(_ text: String) {
-        self.init(text, today: UTime(seconds: UInt32(clamping: time(nil))))
+        self.init(text, today: UTime(seconds: UInt32(clamping: SystemClock.wall.seconds)))
     }
 
     /// - Parameter today: any time of the day that `today` means.
@@ -30,7 +28,7 @@ public struct HistoryTime: Sendable {
         }
     }
 
-    /// Puts a date in the place of a day's name.
+    /// Replaces `today` or `yesterday` with its date.
     private static func dated(_ text: String, _ today: UTime) -> String {
         for (name, age) in [("today", 0), ("yesterday", 86400)] as [(String, UInt32)]
         where text.lowercased().hasPrefix(name) {
@@ -40,11 +38,11 @@ public struct HistoryTime: Sendable {
         return text
     }
 
-    /// The first moment that is meant.
-    /// - Parameter last: from which an age counts.
+    /// The start of the period that the text denotes.
+    /// - Parameter last: the time from which an age counts back.
     package func moment(beforeLast last: UTime?) -> UTime { bounds(beforeLast: last).start }
 
-    /// The first moment that is meant, and the first one after it.
+    /// The period that the text denotes; `end` is excluded.
     fileprivate func bounds(beforeLast last: UTime?) -> (start: UTime, end: UTime) {
         switch form {
         case .time(let time): return (time.start, time.end)
@@ -56,7 +54,7 @@ public struct HistoryTime: Sendable {
     }
 }
 
-/// The time from which and up to which events are wanted.
+/// The time range of the events to show.
 public struct HistoryRange: Sendable {
     package let since: UTime?
     package let end: UTime?

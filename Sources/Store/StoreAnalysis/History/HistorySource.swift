@@ -26,7 +26,7 @@ final class HistorySource {
         if known > 0, self.history.begin(after: known) { versions = versions.drop { $0 <= known } }
     }
 
-    /// The next event, which stays the next until it is taken.
+    /// The next event, without consuming it.
     func peek() -> Keyed? {
         while waiting.isEmpty, let version = versions.popFirst() {
             // In reverse, so that the next one can be removed cheaply.
@@ -64,7 +64,7 @@ final class HistorySource {
 
 extension KeyValueReader {
     /// The versions of which a service has values, in order. They come from the keys, because
-    /// `first_committed` and `last_committed` may be damaged.
+    /// `first_committed` and `last_committed` may be corrupt.
     func storedVersions(of prefix: String) throws -> [UInt64] {
         var versions: [UInt64] = []
         try forEach(prefix: prefix) { _, key, _ in

@@ -25,14 +25,14 @@ struct LogHistory: ServiceHistory {
     }
 }
 
-/// The lines of the cluster log that are wanted.
+/// A filter for the entries of the cluster log.
 public struct LogChoice: Sendable {
     private let hasAudit: Bool
     private let level: ClogType
 
     /// - Parameters:
-    ///   - hasAudit: whether each command that somebody sent is a line.
-    ///   - level: of the lines that matter least.
+    ///   - hasAudit: whether to include the audit channel, which logs every command.
+    ///   - level: the lowest priority to include.
     public init(hasAudit: Bool = true, level: ClogType = .debug) {
         self.hasAudit = hasAudit
         self.level = level
@@ -42,7 +42,7 @@ public struct LogChoice: Sendable {
         entry.priority.isAtLeast(level) && (hasAudit || entry.channel != LogChannel.audit)
     }
 
-    /// The same for an event that was told before, `[INF] audit from=…`. Events of other services are always wanted.
+    /// Applies the filter to an already formatted event, `[INF] audit from=…`. Events of other services always pass.
     package func includes(_ event: HistoryEvent) -> Bool {
         guard event.service == "logm", let line = event.changes.first else { return true }
         let priorities: [ClogType] = [.debug, .info, .security, .warn, .error]
@@ -66,7 +66,7 @@ enum SecretText {
         .contains(where: words.contains) || isKey(words)
     }
 
-    /// The same for a configuration option, among which `key` holds a cephx key.
+    /// Whether a configuration option is secret. The option `key` holds a cephx key.
     static func isSecret(option name: String) -> Bool { name == "key" || isSecret(name) }
 
     /// Whether a name ends in the word "key", unless the option is a number or a switch.

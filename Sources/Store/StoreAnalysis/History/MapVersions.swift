@@ -8,7 +8,7 @@ public struct MapVersionError: Error, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-/// Whole maps of any version: as they are stored, or made from the nearest whole one before.
+/// Provides the full map of any version: the stored one, or one rebuilt from the nearest earlier full map.
 public struct MapVersions {
     private let reader: any KeyValueReader
 
@@ -27,7 +27,7 @@ public struct MapVersions {
         case "crushmap": try osdMap(version).crush
         case "auth": try auth(version)
         default:
-            throw MapVersionError("'\(name)' is none of \(Self.maps.joined(separator: ", "))")
+            throw MapVersionError("unknown map '\(name)'; choose from: \(Self.maps.joined(separator: ", "))")
         }
     }
 
@@ -47,7 +47,7 @@ public struct MapVersions {
             })
     }
 
-    /// The stored whole map of a version, if it can be read.
+    /// The stored full map of a version, if it can be read.
     private func full<Map: CephRecord>(_ service: String, _ version: UInt64) -> Map? {
         (try? reader.value(of: StoreKey(service, "full_\(version)"))).flatMap { try? Map.decode(from: $0) }
     }
@@ -70,15 +70,15 @@ public struct MapVersions {
         }
         guard var map else {
             throw MapVersionError(
-                "\(service) \(version) is not stored whole, and before it there is no whole one from which an "
-                    + "unbroken row of changes leads to it")
+                "cannot rebuild \(service) \(version): the store has no full map of it, and no earlier full map "
+                    + "with all incrementals since")
         }
         while start < version {
             start += 1
             do {
                 try apply(&map, start)
             } catch {
-                throw MapVersionError("\(service) \(version) cannot be made: version \(start): \(error)")
+                throw MapVersionError("cannot rebuild \(service) \(version): version \(start): \(error)")
             }
         }
         return map

@@ -91,7 +91,7 @@ extension MgrMap: HistoryMap {
 extension MgrStat: HistoryMap {
     func time(since old: MgrStat?) -> UTime? { nil }
 
-    /// The number of placement groups by state, if it has changed.
+    /// The number of PGs by state, if it has changed.
     func changes(since old: MgrStat?) -> [String] {
         let before = CephMap((old?.digest.numPGByState).map { $0.map { ($0.key, $0.value) } } ?? [])
         let after = CephMap(digest.numPGByState.map { ($0.key, $0.value) })

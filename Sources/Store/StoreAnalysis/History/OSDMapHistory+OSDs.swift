@@ -18,7 +18,7 @@ extension OSDMap {
     }
 
     private func compareUp(_ osd: Int32, _ old: OSDMap, _ list: inout ChangeList) {
-        // Most OSDs have not changed, and an address takes long to write.
+        // Most OSDs have not changed, and formatting an address is slow.
         var address: String {
             clientAddresses.indices.contains(Int(osd)) ? "\(clientAddresses[Int(osd)])" : "-"
         }

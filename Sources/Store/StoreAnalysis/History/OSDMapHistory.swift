@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// The OSD map, epoch by epoch. Epochs are made from increments; if one is missing, a whole map replaces it.
+/// The OSD map, epoch by epoch. Epochs are built from incrementals; if one is missing, the full map is used instead.
 struct OSDMapHistory: ServiceHistory {
     let service = "osdmap"
     let reader: any KeyValueReader
@@ -17,23 +17,23 @@ struct OSDMapHistory: ServiceHistory {
     mutating func begin(after known: UInt64) -> Bool { adoptFull(known) }
 
     mutating func moments(of version: UInt64) throws -> [HistoryMoment] {
-        // A trimmed store begins with an increment to a map that is gone. That is not damage.
+        // A trimmed store begins with an incremental for a trimmed map. That is not corruption.
         let isFirst = !hasMap && version > 1 && !adoptFull(version - 1)
         let previous = map
         var list = ChangeList()
         do {
-            let increment = try OSDMap.Incremental.decode(from: try reader.value(of: service, version))
-            try map.apply(increment)
+            let incremental = try OSDMap.Incremental.decode(from: try reader.value(of: service, version))
+            try map.apply(incremental)
             hasMap = true
-            list.add(increment.changesThatLeaveNoTrace(in: previous))
+            list.add(incremental.changesThatLeaveNoTrace(in: previous))
         } catch {
-            if !isFirst { list.add("increment unusable: \(Self.reason(error))") }
+            if !isFirst { list.add("unusable incremental: \(Self.reason(error))") }
             guard adoptFull(version) else { throw error }
         }
         if isFirst {
             list.add("the oldest epoch kept: \(map.historySummary)")
         } else {
-            list.add(map.changes(since: previous, isTold: !list.isEmpty))
+            list.add(map.changes(since: previous, hasOtherChange: !list.isEmpty))
         }
         return [HistoryMoment(time: map.modified.isZero ? nil : map.modified, list.lines)]
     }
@@ -51,9 +51,9 @@ struct OSDMapHistory: ServiceHistory {
     private static func reason(_ error: any Error) -> String {
         switch error {
         case OSDMapApplyError.notNext(let epoch, let after):
-            "it is for epoch \(epoch) and the map before is of \(after)"
-        case OSDMapApplyError.otherCluster(let fsid): "it is of another cluster, \(fsid)"
-        case OSDMapApplyError.noSuchOSD(let osd): "it speaks of osd.\(osd), which there is not"
+            "it is for epoch \(epoch) but the previous map has epoch \(after)"
+        case OSDMapApplyError.otherCluster(let fsid): "it belongs to another cluster, \(fsid)"
+        case OSDMapApplyError.noSuchOSD(let osd): "it refers to osd.\(osd), which does not exist"
         case OSDMapApplyError.badCrushMap(let error), OSDMapApplyError.badFullMap(let error): "\(error)"
         default: "\(error)"
         }
@@ -67,8 +67,8 @@ extension OSDMap {
     }
 
     /// The differences from an earlier map.
-    /// - Parameter isTold: whether there is another change of this epoch to mention already.
-    func changes(since old: OSDMap, isTold: Bool = false) -> [String] {
+    /// - Parameter hasOtherChange: whether another change of this epoch was already reported.
+    func changes(since old: OSDMap, hasOtherChange: Bool = false) -> [String] {
         var list = ChangeList()
         if old.epoch == 0 { list.add("cluster \(fsid)") }
         comparePools(old, &list)
@@ -78,7 +78,7 @@ extension OSDMap {
         comparePlacement(old, &list)
         compareBlocklists(old, &list)
         compareSnaps(old, &list)
-        if list.isEmpty && !isTold { list.add(quietChanges(since: old)) }
+        if list.isEmpty && !hasOtherChange { list.add(quietChanges(since: old)) }
         return list.lines
     }
 

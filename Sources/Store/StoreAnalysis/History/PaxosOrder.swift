@@ -46,7 +46,7 @@ public struct PaxosOrder: Sendable {
     private mutating func add(_ transaction: StoreTransaction, at position: UInt64) {
         for case .put(let key, _) in transaction.operations { add(key, at: position) }
         guard let latest = Self.latestStamp(in: transaction) else { return }
-        // Log lines are committed a moment after they were written; times must not go back for that.
+        // Log lines are committed a moment after they were written; that must not make the times go backwards.
         times.append((position, max(latest, times.last?.time ?? .zero)))
     }
 
@@ -59,13 +59,13 @@ public struct PaxosOrder: Sendable {
         }
     }
 
-    /// Adds a commit of which the time is known.
+    /// Adds a commit whose time is known.
     package mutating func add(keys: some Sequence<StoreKey>, at position: UInt64, time: UTime) {
         for key in keys { add(key, at: position) }
         times.append((position, time))
     }
 
-    /// The latest time that stands in what a commit brings.
+    /// The latest timestamp in a commit's values.
     package static func latestStamp(in transaction: StoreTransaction) -> UTime? {
         var latest: UTime?
         for case .put(let key, let value) in transaction.operations {

@@ -2,8 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 
-/// The history of a cluster, from the versions in its monitor's store, with all services in the order of
-/// time.
+/// The history of a cluster, from the versions in its monitor's store, with all services merged in time order.
 public struct StoreHistory {
     /// Services with a history, in the order in which events of the same time are shown.
     public static let services = [
@@ -16,8 +15,8 @@ public struct StoreHistory {
     private let sources: [HistorySource]
 
     /// - Parameters:
-    ///   - services: of ``services``; others are ignored.
-    ///   - log: the lines that are wanted of the service `logm`.
+    ///   - services: names from ``services``; others are ignored.
+    ///   - log: the filter for the service `logm`.
     public init(
         reader: any KeyValueReader, services: [String] = usualServices, log: LogChoice = LogChoice()
     ) throws {
@@ -26,8 +25,8 @@ public struct StoreHistory {
     }
 
     /// - Parameters:
-    ///   - order: when which version was committed.
-    ///   - known: the newest version of each service that need not be told again. Those before it may be.
+    ///   - order: the commit order and times of the versions.
+    ///   - known: the newest version of each service that the caller already knows. Events up to it may be skipped.
     package init(
         reader: any KeyValueReader, order: PaxosOrder, services: [String], log: LogChoice,
         after known: [String: UInt64] = [:]
@@ -76,11 +75,11 @@ public struct StoreHistory {
         of service: String, in reader: any KeyValueReader, _ log: LogChoice
     ) -> (any ServiceHistory)? {
         switch service {
-        case "monmap": WholeMapHistory<MonMap>(service: service, reader: reader)
-        case "mdsmap": WholeMapHistory<FSMap>(service: service, reader: reader)
-        case "mgr": WholeMapHistory<MgrMap>(service: service, reader: reader)
-        case "mgrstat": WholeMapHistory<MgrStat>(service: service, reader: reader)
-        case "nvmeofgw": WholeMapHistory<NVMeofMap>(service: service, reader: reader)
+        case "monmap": FullMapHistory<MonMap>(service: service, reader: reader)
+        case "mdsmap": FullMapHistory<FSMap>(service: service, reader: reader)
+        case "mgr": FullMapHistory<MgrMap>(service: service, reader: reader)
+        case "mgrstat": FullMapHistory<MgrStat>(service: service, reader: reader)
+        case "nvmeofgw": FullMapHistory<NVMeofMap>(service: service, reader: reader)
         case "osdmap": OSDMapHistory(reader: reader)
         case "auth": AuthHistory(reader: reader)
         case "config": ConfigHistory(reader: reader)
@@ -99,8 +98,8 @@ protocol HistoryMap: CephRecord {
     func time(since old: Self?) -> UTime?
 }
 
-/// The history of a service that keeps a whole map a version.
-struct WholeMapHistory<Map: HistoryMap>: ServiceHistory {
+/// The history of a service that stores a full map for each version.
+struct FullMapHistory<Map: HistoryMap>: ServiceHistory {
     let service: String
     let reader: any KeyValueReader
     /// The last readable map.

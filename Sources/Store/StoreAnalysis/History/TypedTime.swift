@@ -1,14 +1,14 @@
 import CephEncoding
 
 /// A time as people type it, or copy it from a log: `2026-11-21`, `2026-11-21 07:50`, `2026-11-21T08:50:03.123+0100`.
-/// Without an offset it is in UTC, as everything that a store shows.
+/// Without an offset it is in UTC, like all times that the tools print.
 public struct TypedTime: Hashable, Sendable {
-    /// The first moment that is meant.
+    /// The start of the period that the text denotes.
     public let start: UTime
-    /// The first moment after it: a day later for `2026-11-21`, a second later for `07:50:03`.
+    /// The end of that period, excluded: a day later for `2026-11-21`, a second later for `07:50:03`.
     public let end: UTime
 
-    /// - Returns: nil for a text in no such form, and for times that do not exist, such as 30 February.
+    /// - Returns: nil for a text in any other format, and for times that do not exist, such as 30 February.
     public init?(_ text: String) {
         var reader = Reader(rest: text.utf8[...])
         if let seconds = Self.secondsSince1970(text) {
@@ -60,7 +60,7 @@ public struct TypedTime: Hashable, Sendable {
         return seconds(next)
     }
 
-    /// - Returns: nil for a day or an hour that there is not.
+    /// - Returns: nil for a day or an hour that does not exist.
     private static func seconds(_ parts: [Int]) -> Int? {
         let (year, month, day) = (parts[0], parts[1], parts[2])
         guard (1...12).contains(month), day >= 1, parts[3] < 24, parts[4] < 60, parts[5] <= 60 else {
@@ -119,7 +119,7 @@ public struct TypedTime: Hashable, Sendable {
     }
 }
 
-/// A span as people type it: `90s`, `1h30m`, `5min`, `1 hour`, `2 days`.
+/// A duration as people type it: `90s`, `1h30m`, `5min`, `1 hour`, `2 days`.
 package enum TypedSpan {
     private static let units: [(names: [String], seconds: UInt32)] = [
         (["s", "sec", "secs", "second", "seconds"], 1), (["m", "min", "mins", "minute", "minutes"], 60),

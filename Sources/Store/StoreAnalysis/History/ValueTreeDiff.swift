@@ -47,7 +47,7 @@ extension ValueDifference {
         guard old != new else { return }
         switch (old, new) {
         case (.object(let left), .object(let right)):
-            // Two fields with the same name in one object cannot be told apart by name.
+            // Two fields with the same name in one object cannot be distinguished by name.
             let entries = (Entry.all(of: left), Entry.all(of: right))
             compare(entries.0, entries.1, &found) { path.isEmpty ? $0 : "\(path).\($0)" }
         case (.array(let left), .array(let right)):

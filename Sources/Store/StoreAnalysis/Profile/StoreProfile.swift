@@ -8,7 +8,7 @@ public struct StoreProfile: Sendable {
     /// The newest monmap, or nil if it is unreadable.
     public let monMap: MonMap?
     /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
-    public let isHalfCopied: Bool
+    public let hasUnfinishedSync: Bool
     public let lastCommitted: UInt64
     /// The Paxos version that this monitor accepted but did not commit. Other monitors may have committed it.
     public let uncommitted: UInt64?
@@ -30,7 +30,7 @@ public struct StoreProfile: Sendable {
         func record<R: CephCodable>(_ prefix: String, _ key: String, _ type: R.Type) -> R? {
             value(StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(type, from: $0) }
         }
-        isHalfCopied = value(StoreKey("mon_sync", "in_sync")) != nil
+        hasUnfinishedSync = value(StoreKey("mon_sync", "in_sync")) != nil
         monMap =
             number("monmap", "last_committed").flatMap { record("monmap", "\($0)", MonMap.self) }
             ?? record("mon_sync", "latest_monmap", MonMap.self) ?? record("mkfs", "monmap", MonMap.self)

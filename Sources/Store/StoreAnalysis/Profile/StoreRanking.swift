@@ -15,17 +15,17 @@ public struct StoreRanking {
         /// The reasons not to recover from this store, most serious first.
         public var faults: [String] {
             var faults: [String] = []
-            if profile.isHalfCopied { faults.append("an unfinished copy of another store") }
+            if profile.hasUnfinishedSync { faults.append("an unfinished sync from another monitor") }
             if profile.monMap == nil { faults.append("no readable monmap") }
             if profile.osdMap == nil { faults.append("no readable OSD map") }
             if profile.lastCommitted == 0 { faults.append("no Paxos log") }
-            if source.isDamaged { faults.append("\(source.gaps.count) damaged parts") }
+            if source.isCorrupt { faults.append("\(source.gaps.count) corrupt parts") }
             return faults
         }
 
         /// Whether a monitor cannot start from this store.
         var isUnusable: Bool {
-            profile.isHalfCopied || profile.monMap == nil || profile.osdMap == nil
+            profile.hasUnfinishedSync || profile.monMap == nil || profile.osdMap == nil
                 || profile.lastCommitted == 0
         }
     }
@@ -49,7 +49,7 @@ public struct StoreRanking {
         if left.profile.lastCommitted != right.profile.lastCommitted {
             return left.profile.lastCommitted > right.profile.lastCommitted
         }
-        if left.source.isDamaged != right.source.isDamaged { return right.source.isDamaged }
+        if left.source.isCorrupt != right.source.isCorrupt { return right.source.isCorrupt }
         return (left.profile.uncommitted ?? 0) > (right.profile.uncommitted ?? 0)
     }
 
@@ -116,16 +116,16 @@ public struct StoreRanking {
             reason =
                 "it has \(best.profile.lastCommitted > next ? best.profile.lastCommitted - next : 0) commits more than the next"
         } else {
-            reason = "no other store is newer" + (best.source.isDamaged ? "" : ", and it is intact")
+            reason = "no other store is newer" + (best.source.isCorrupt ? "" : ", and it is intact")
         }
         if let split = entries.compactMap(\.differsAt).min() {
             reason +=
                 "; but the stores have diverged at version \(split), and the commits of the "
                 + "other side will be lost"
         }
-        let mend =
-            best.source.isDamaged
+        let repairAdvice =
+            best.source.isCorrupt
             ? " Repair it first: monstore-tool \(ShellWord.quoted(best.source.name)) repair" : ""
-        return "start from \(best.source.name): \(reason).\(mend)"
+        return "start from \(best.source.name): \(reason).\(repairAdvice)"
     }
 }

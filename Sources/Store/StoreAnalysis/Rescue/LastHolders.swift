@@ -1,35 +1,36 @@
 import CephTypes
 
-/// Placement groups whose newest data only absent OSDs have, as far as OSD maps tell.
+/// Finds the PGs whose newest data is only on absent OSDs, as far as the OSD maps show.
 ///
-/// As long as the same OSDs act for a group, all of them get what is written. Those that acted when it could last be
-/// written have everything; of other copies nobody knows whether they are complete, so OSDs don't use them
+/// While a PG's acting set is unchanged, all its members receive every write. The acting set of the last writable
+/// interval therefore has all data. Other copies may be incomplete, so OSDs do not use them
 /// (`PastIntervals::check_new_interval` in src/osd/osd_types.cc).
 struct LastHolders {
-    /// The number of such groups, by pool.
+    /// The number of such PGs, by pool.
     private(set) var missing: [Int64: Int] = [:]
-    /// The OSDs that have them.
+    /// The absent OSDs that hold these PGs.
     private(set) var holders: Set<Int32> = []
     private let absent: Set<Int32>
 
-    /// The OSDs that act for a group, from an epoch on that is not known yet.
+    /// A PG's acting set during an interval whose first epoch is not known yet.
     private struct Interval {
-        let group: PGID
+        let pg: PGID
         var acting: [Int32]
         var primary: Int32
-        /// Of the primary, when the interval ended.
+        /// The primary's info at the end of the interval.
         var info = OSDInfo()
 
-        init(_ group: PGID, _ mapper: PGMapper, _ map: OSDMap) {
-            self.group = group
-            mapper.locate(group)
+        init(_ pg: PGID, _ mapper: PGMapper, _ map: OSDMap) {
+            self.pg = pg
+            mapper.locate(pg)
             (acting, primary) = (mapper.placement.acting, mapper.placement.actingPrimary)
             if map.osdInfos.indices.contains(Int(primary)) { info = map.osdInfos[Int(primary)] }
         }
 
         var members: [Int32] { acting.filter { $0 >= 0 && $0 != CrushMapper.none } }
 
-        /// Whether the group took writes, given an epoch of the interval; the earlier it is, the more are known to have.
+        /// Whether the PG could accept writes, given an epoch of the interval. An earlier epoch proves this for
+        /// more PGs.
         func wasWritable(since epoch: UInt32, _ pool: PGPool) -> Bool {
             !members.isEmpty && members.count >= Int(pool.minSize) && info.upThru >= epoch
         }
@@ -43,7 +44,7 @@ struct LastHolders {
         guard !absent.isEmpty else { return }
         let mapper = PGMapper(newest)
         var open: [Interval] = []
-        // With very many groups, the last epochs have to do.
+        // With very many PGs, only the most recent epochs are examined.
         var budget = 500_000
         for (number, pool) in newest.pools where pool.pgNum <= budget {
             open += (0..<pool.pgNum).map { Interval(PGID(pool: number, seed: $0), mapper, newest) }
@@ -51,7 +52,7 @@ struct LastHolders {
         var epoch = newest.epoch
         while !open.isEmpty {
             open.removeAll { interval in
-                guard let pool = newest.pools[interval.group.pool], interval.wasWritable(since: epoch, pool)
+                guard let pool = newest.pools[interval.pg.pool], interval.wasWritable(since: epoch, pool)
                 else { return false }
                 note(interval, pool, newest)
                 return true
@@ -61,15 +62,15 @@ struct LastHolders {
             epoch -= 1
             let mapper = PGMapper(map)
             open = open.compactMap { interval in
-                // Before its pool was made, a group had nothing.
-                guard map.pools.contains(interval.group.pool) else { return nil }
-                let before = Interval(interval.group, mapper, map)
+                // A PG had no data before its pool was created.
+                guard map.pools.contains(interval.pg.pool) else { return nil }
+                let before = Interval(interval.pg, mapper, map)
                 let isSame = before.acting == interval.acting && before.primary == interval.primary
                 return isSame ? interval : before
             }
         }
         for interval in open {
-            if let pool = newest.pools[interval.group.pool] { note(interval, pool, newest) }
+            if let pool = newest.pools[interval.pg.pool] { note(interval, pool, newest) }
         }
     }
 
@@ -79,7 +80,7 @@ struct LastHolders {
         let needed = pool.isErasure ? profile?["k"].flatMap { Int($0) } ?? Int(pool.minSize) : 1
         let gone = members.filter(absent.contains)
         guard !gone.isEmpty, members.count - gone.count < needed else { return }
-        missing[interval.group.pool, default: 0] += 1
+        missing[interval.pg.pool, default: 0] += 1
         holders.formUnion(gone)
     }
 }

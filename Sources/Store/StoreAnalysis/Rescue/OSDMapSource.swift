@@ -4,23 +4,22 @@ import MonitorStore
 import NIOCore
 
 /// The newest OSD maps of several stores: those that were collected from OSDs, and those of monitors.
-///
-/// The maps of one cluster are the same wherever they lie. After an earlier rescue two histories may exist. Then the store
-/// with the newest map counts, others add older epochs as far as they lead to its own, and ``PartedMaps`` brings back what
-/// only the other history has.
+/// A cluster's maps are normally the same in every store, but an earlier rescue may have created two histories. The
+/// store with the newest map then takes precedence, other stores add older epochs that lead up to its maps, and
+/// ``DivergedMaps`` restores the pools that only the other history has.
 struct OSDMapSource {
     let newest: StoreSource
     /// The last map, as OSDs will get it.
     let map: OSDMap
-    /// Epochs without a gap, and the store that each comes from; none where the map had to be made anew.
+    /// Epochs without a gap, and the store that each comes from; no store for a map that was newly built.
     private(set) var epochs: [(epoch: UInt64, source: StoreSource)] = []
-    /// What OSDs have seen, and the newest store has not.
-    let parted: PartedMaps?
+    /// The diverged history that OSDs have seen, but the newest store has not.
+    let diverged: DivergedMaps?
 
     var first: UInt64 { epochs.last?.epoch ?? last }
     var last: UInt64 { UInt64(map.epoch) }
 
-    /// Nil if no store has any whole map.
+    /// Nil if no store has an intact full map.
     /// - Parameter seen: the newest maps of OSDs.
     init?(_ sources: [StoreSource], seen: [SeenMap] = []) {
         let found = sources.compactMap { source in Self.newestMap(in: source).map { (source, $0) } }
@@ -28,12 +27,12 @@ struct OSDMapSource {
         newest = best.0
         let same = found.filter { $0.1.fsid == best.1.fsid }.map(\.0)
         let epochs = Self.epochs(endingWith: best.1, of: [best.0] + same)
-        parted = PartedMaps(best.1, seen.filter { $0.map.fsid == best.1.fsid }) { epoch in
+        diverged = DivergedMaps(best.1, seen.filter { $0.map.fsid == best.1.fsid }) { epoch in
             epochs.first { $0.epoch == epoch }
-                .flatMap { Self.wholeMap(epoch, $0.source) }
+                .flatMap { Self.fullMap(epoch, $0.source) }
         }
-        map = parted?.joined ?? best.1
-        if parted == nil { self.epochs = epochs }
+        map = diverged?.joined ?? best.1
+        if diverged == nil { self.epochs = epochs }
     }
 
     private static func epochs(
@@ -43,11 +42,12 @@ struct OSDMapSource {
         var epoch = UInt64(map.epoch)
         while epoch > 0 {
             let next = epochs.last
-            // One store as long as possible: where another goes on, its maps must lead to those that follow.
+            // Use one store for as long as possible. When switching to another, its maps must lead to the
+            // following ones.
             let source =
-                next.flatMap { hasWhole(epoch, $0.source) ? $0.source : nil }
+                next.flatMap { hasIntact(epoch, $0.source) ? $0.source : nil }
                 ?? sources.first { source in
-                    hasWhole(epoch, source) && (next.map { leads(epoch, source, to: $0.source) } ?? true)
+                    hasIntact(epoch, source) && (next.map { leads(epoch, source, to: $0.source) } ?? true)
                 }
             guard let source else { break }
             epochs.append((epoch, source))
@@ -56,9 +56,9 @@ struct OSDMapSource {
         return epochs
     }
 
-    /// Whether a store's map becomes the next one of another by that one's change.
+    /// Whether applying the next store's incremental to this store's map yields the next store's map.
     private static func leads(_ epoch: UInt64, _ source: StoreSource, to next: StoreSource) -> Bool {
-        guard let map = wholeMap(epoch, source),
+        guard let map = fullMap(epoch, source),
             let change = next.record("osdmap", "\(epoch + 1)", as: OSDMap.Incremental.self)
         else { return false }
         return OSDMapRebuild.apply(change, to: map) != nil
@@ -66,26 +66,26 @@ struct OSDMapSource {
 
     static func newestMap(in source: StoreSource) -> OSDMap? {
         for epoch in source.keys(of: "osdmap").compactMap(fullNumber).sorted(by: >)
-        where hasWhole(epoch, source) {
-            if let map = wholeMap(epoch, source) { return map }
+        where hasIntact(epoch, source) {
+            if let map = fullMap(epoch, source) { return map }
         }
         return nil
     }
 
-    private static func wholeMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
+    private static func fullMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
         guard let map = source.record("osdmap", "full_\(epoch)", as: OSDMap.self), UInt64(map.epoch) == epoch,
             map.verifiedCRC != false
         else { return nil }
         return map
     }
 
-    /// A monitor needs the full map and the change that made it.
-    private static func hasWhole(_ epoch: UInt64, _ source: StoreSource) -> Bool {
-        guard source.isDamaged else {
+    /// A monitor needs the full map and its incremental.
+    private static func hasIntact(_ epoch: UInt64, _ source: StoreSource) -> Bool {
+        guard source.isCorrupt else {
             return source.value(of: StoreKey("osdmap", "full_\(epoch)")) != nil
                 && source.value(of: StoreKey("osdmap", "\(epoch)")) != nil
         }
-        return wholeMap(epoch, source) != nil
+        return fullMap(epoch, source) != nil
             && source.record("osdmap", "\(epoch)", as: OSDMap.Incremental.self).map {
                 $0.verifiedCRC != false
             }
@@ -96,7 +96,7 @@ struct OSDMapSource {
     func map(_ epoch: UInt32) -> OSDMap? {
         guard let newest = epochs.first?.epoch, UInt64(epoch) <= newest else { return nil }
         let index = Int(newest - UInt64(epoch))
-        return epochs.indices.contains(index) ? Self.wholeMap(UInt64(epoch), epochs[index].source) : nil
+        return epochs.indices.contains(index) ? Self.fullMap(UInt64(epoch), epochs[index].source) : nil
     }
 
     func write(apply: (StoreTransaction) throws -> Void) throws {
@@ -108,7 +108,7 @@ struct OSDMapSource {
             }
             try apply(transaction)
         }
-        if epochs.isEmpty { try apply(map.wholeEpoch) }
+        if epochs.isEmpty { try apply(map.standaloneEpoch) }
         var counters = StoreTransaction()
         counters.put("osdmap", "first_committed", version: first)
         counters.put("osdmap", "last_committed", version: last)
@@ -118,8 +118,8 @@ struct OSDMapSource {
 }
 
 extension OSDMap {
-    /// An epoch that depends on none before it: OSDs that know older ones skip to it.
-    var wholeEpoch: StoreTransaction {
+    /// An epoch that does not depend on earlier ones. OSDs with older maps skip to it.
+    var standaloneEpoch: StoreTransaction {
         let features = encodingFeatures
         let (full, crc) = encodedWithCRC(features: features)
         var change = OSDMap.Incremental(epoch: epoch, fsid: fsid)

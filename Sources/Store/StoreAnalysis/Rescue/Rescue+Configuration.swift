@@ -11,18 +11,19 @@ extension Rescue {
         }
     }
 
-    /// Keys of `config-key` that lay in damaged parts of the newest store, and that an older one still has.
+    /// Keys of `config-key` that were in corrupt parts of the newest store, and that an older one still has.
     public var filledKeys: [String] { fillings.map(\.key) }
 
     private var fillings: [(key: String, value: ByteBuffer)] {
-        guard let newest = configuration, newest.isDamaged else { return [] }
+        guard let newest = configuration, newest.isCorrupt else { return [] }
         var found: [String: ByteBuffer] = [:]
         for older in inputs.old where older !== newest {
             for key in older.keys(of: "mon_config_key") where found[key] == nil {
-                let place = StoreKey("mon_config_key", key)
-                // A key outside of the damaged parts is absent because it was removed.
-                guard newest.gaps.contains(where: { $0.mayHide(place) }), newest.value(of: place) == nil,
-                    let value = older.value(of: place)
+                let storeKey = StoreKey("mon_config_key", key)
+                // A key outside the corrupt parts is absent because it was removed.
+                guard newest.gaps.contains(where: { $0.mayHide(storeKey) }),
+                    newest.value(of: storeKey) == nil,
+                    let value = older.value(of: storeKey)
                 else { continue }
                 found[key] = value
             }
@@ -34,7 +35,7 @@ extension Rescue {
         var transaction = StoreTransaction()
         for (key, value) in fillings { transaction.put("mon_config_key", key, value) }
         if let configuration, configuration.version("config", "last_committed") == nil {
-            // The history in the keys tells the version.
+            // Derive the version from the config-history keys.
             let versions = configuration.keys(of: "mon_config_key").compactMap { key in
                 key.hasPrefix("config-history/") ? UInt64(key.dropFirst(15).prefix { $0 != "/" }) : nil
             }
@@ -53,7 +54,7 @@ extension Rescue {
 }
 
 extension StoreSource.Gap {
-    /// Whether a key can have been in the part that is lost.
+    /// Whether a key may have been in the lost part.
     func mayHide(_ key: StoreKey) -> Bool {
         guard keys.isEmpty else { return keys.contains(key) }
         return after.map { StoreKey.precedes($0, key) } ?? true
@@ -61,7 +62,7 @@ extension StoreSource.Gap {
     }
 
     /// `between osdmap/7 and paxos/12`
-    public var place: String {
+    public var location: String {
         guard keys.isEmpty else {
             return keys.prefix(5).map(\.description).joined(separator: ", ") + (keys.count > 5 ? ", …" : "")
         }

@@ -1,23 +1,23 @@
 import CephTypes
 
-// What is known of the OSDs: which have been asked for their maps, and which need a key for their disk.
+// Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
 
 extension Rescue {
-    /// Whose own maps are among the material.
+    /// The OSDs whose own maps are among the inputs.
     private var readOSDs: Set<Int32> {
         Set(inputs.seen.map(\.osd)).union(
-            inputs.maps.compactMap { RescuedLogins.newest(in: $0)?.state.keys.secrets.keys }
+            inputs.maps.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }
                 .joined().compactMap { $0.type == .osd ? Int32($0.id) : nil })
     }
 
-    /// OSDs that ran at the time of the newest map, and whose own maps are not among the material. They may have seen later
+    /// OSDs that were up in the newest map, and whose own maps are not among the inputs. They may have seen later
     /// maps, with pools that this store does not know.
     public var unreadOSDs: [Int32] {
         let read = readOSDs
         return osdMap.osdNumbers.filter { osdMap.isUp($0) && !read.contains($0) }
     }
 
-    /// Where these OSDs are, as far as old stores tell.
+    /// The hosts of ``unreadOSDs``, as far as old stores record them.
     public var hostsOfUnreadOSDs: [String] {
         let names = unreadOSDs.compactMap { osd in
             inputs.old.lazy.compactMap {
@@ -27,8 +27,8 @@ extension Rescue {
         return Set(names).sorted()
     }
 
-    /// Whether later OSD maps than the newest are lost, or can be, with damaged parts of stores, and OSDs are missing that may
-    /// have them.
+    /// Whether newer OSD maps may have been lost in corrupt parts of the stores, and OSDs that may have them
+    /// were not read.
     public var mayLackMaps: Bool {
         let read = readOSDs
         let existing = osdMap.osdNumbers.filter(osdMap.exists)
@@ -43,7 +43,7 @@ extension Rescue {
     /// Whether OSDs may delete pools that nobody has removed.
     public var mayLosePools: Bool { mayLackMaps || !unreadOSDs.isEmpty }
 
-    /// What can't be read without the OSDs that are not here. Without any of them there is nothing to compare.
+    /// Finds the PGs that need the absent OSDs. If no OSD was read at all, none counts as absent.
     func findLastHolders() -> LastHolders {
         let read = readOSDs
         guard !read.isEmpty else { return LastHolders() }
@@ -51,9 +51,9 @@ extension Rescue {
         return LastHolders(osdMap, absent: Set(absent), earlier: osdMaps.map)
     }
 
-    /// The OSDs whose disks are encrypted, by their UUIDs: each has a login of its own for its disk's key.
+    /// The OSDs whose disks are encrypted, by their UUIDs: each has a lockbox entity for fetching its disk key.
     var encryptedOSDs: Set<String> {
-        let lists = inputs.old.compactMap { RescuedLogins.newest(in: $0)?.state.keys.secrets.keys }.joined()
+        let lists = inputs.old.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }.joined()
         let names = lists + inputs.keyrings.flatMap { $0.keys.keys }
         let existing = Set(osdMap.osdNumbers.filter(osdMap.exists).map { "\(osdMap.osdUUIDs[Int($0)])" })
         return Set(
@@ -62,7 +62,7 @@ extension Rescue {
         ).intersection(existing)
     }
 
-    /// Encrypted OSDs whose disk's key is nowhere, by name.
+    /// The names of the encrypted OSDs whose disk key was not found.
     public var lockedOSDs: [String] {
         let lost = encryptedOSDs.subtracting(diskKeys)
         return osdMap.osdNumbers.filter { osdMap.exists($0) && lost.contains("\(osdMap.osdUUIDs[Int($0)])") }
@@ -79,6 +79,6 @@ extension Rescue {
         }
         return count == 0
             ? "perhaps without disk keys of encrypted OSDs"
-            : "with disk keys of \(count) encrypted OSDs, perhaps not of all"
+            : "with disk keys of \(count) encrypted OSDs; others may be missing"
     }
 }

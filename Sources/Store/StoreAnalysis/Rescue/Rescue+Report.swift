@@ -5,9 +5,9 @@ import MonitorStore
 /// Something that a rescued cluster lacks.
 public struct RescueLoss: Sendable {
     public let what: String
-    /// What it means, and what to do.
+    /// The consequences of the loss, and the next step.
     public let meaning: String
-    /// To type once the monitor runs.
+    /// The commands to run once the monitor is up.
     public var commands: [String] = []
 }
 
@@ -22,12 +22,12 @@ extension Rescue {
                     + "\(map.osdCount) OSDs, \(map.pools.count) pools", osdMapsFrom
             )
         ]
-        if !logins.state.keys.secrets.isEmpty {
-            let extent = "\(logins.state.keys.secrets.count) keys"
+        if !authKeys.state.keys.secrets.isEmpty {
+            let extent = "\(authKeys.state.keys.secrets.count) keys"
             let added =
-                logins.added.isEmpty
-                ? "" : "\(logins.source == nil ? "" : ", ")\(logins.added.count) from keyrings"
-            lines.append(("logins", extent, (logins.source?.name ?? "") + added))
+                authKeys.added.isEmpty
+                ? "" : "\(authKeys.source == nil ? "" : ", ")\(authKeys.added.count) from keyrings"
+            lines.append(("auth keys", extent, (authKeys.source?.name ?? "") + added))
         }
         for service in services {
             var extent = "version \(service.version)"
@@ -39,11 +39,12 @@ extension Rescue {
         return lines
     }
 
-    /// What is missing, the worst first.
+    /// The losses, most serious first.
     public var losses: [RescueLoss] {
-        lostMaps + unseenMaps + missingGroups + partedMaps + lockedDisks + damagedConfiguration + damagedRest
+        lostMaps + unseenMaps + missingPGs + divergedMaps + lockedDisks + corruptConfiguration
+            + corruptServices
             + missingConfiguration
-            + missingFilesystems + missingLogins + staleParts + missingRest
+            + missingFilesystems + missingKeys + staleParts + missingRest
     }
 
     private var lostMaps: [RescueLoss] {
@@ -52,12 +53,12 @@ extension Rescue {
             RescueLoss(
                 what: "perhaps OSD maps after \(osdMap.epoch) (\(osdMap.modified.toTheSecond))",
                 meaning:
-                    "parts of a store are lost, and not all OSDs are here. OSDs delete all pools that the monitors don't know: "
-                    + "give the maps of all OSDs")
+                    "parts of a store are lost, and not all OSDs were read. OSDs delete every pool that the monitors do not "
+                    + "know: collect the maps of all OSDs")
         ]
     }
 
-    /// Nobody knows whether these OSDs have seen more.
+    /// Reports the OSDs that were not read, because they may have newer maps.
     private var unseenMaps: [RescueLoss] {
         let unread = unreadOSDs
         guard !unread.isEmpty else { return [] }
@@ -65,55 +66,56 @@ extension Rescue {
         return [
             RescueLoss(
                 what:
-                    "what \(names)\(unread.count > 20 ? ", …" : "") may have seen after \(osdMap.modified.toTheSecond)",
+                    "any maps that \(names)\(unread.count > 20 ? ", …" : "") may have seen after \(osdMap.modified.toTheSecond)",
                 meaning:
-                    "their maps are not here. OSDs delete all pools that the monitors don't know: give the maps of every "
-                    + "OSD that ran to the end, or be sure that no pool was made since")
+                    "their maps were not collected. OSDs delete every pool that the monitors do not know: collect the maps "
+                    + "of every OSD that was up until the failure, or make sure that no pool was created since"
+            )
         ]
     }
 
-    /// Data that no OSD has whose maps were read.
-    private var missingGroups: [RescueLoss] {
+    /// Reports the data that is only on OSDs that were not read.
+    private var missingPGs: [RescueLoss] {
         guard !lastHolders.missing.isEmpty else { return [] }
         let pools = lastHolders.missing.sorted { $0.key < $1.key }.map { number, count in
-            "\(osdMap.poolNames[number] ?? "\(number)") (\(count) of \(osdMap.pools[number]?.pgNum ?? 0) groups)"
+            "\(osdMap.poolNames[number] ?? "\(number)") (\(count) of \(osdMap.pools[number]?.pgNum ?? 0) PGs)"
         }
         let osds = lastHolders.holders.sorted().map { "osd.\($0)" }
         return [
             RescueLoss(
                 what:
-                    "objects of \(pools.joined(separator: ", ")): their newest copies are on \(osds.joined(separator: ", ")) alone",
+                    "objects of \(pools.joined(separator: ", ")): their newest copies are only on \(osds.joined(separator: ", "))",
                 meaning:
-                    "they can be read once these run; what a dead disk alone had is lost",
+                    "the objects are readable once these OSDs run; data that was only on a dead disk is lost",
                 commands: ["ceph pg ls down", "ceph pg ls stale"])
         ]
     }
 
-    /// After an earlier rescue from an old store.
-    private var partedMaps: [RescueLoss] {
-        guard let parted = osdMaps.parted else { return [] }
+    /// Reports histories that diverged after an earlier rescue from an old store.
+    private var divergedMaps: [RescueLoss] {
+        guard let diverged = osdMaps.diverged else { return [] }
         var losses = [
             RescueLoss(
-                what: "changes of OSDs and pools that monitors made on an old store",
+                what: "changes to OSDs and pools that monitors made while running on an old store",
                 meaning:
-                    "OSDs know other maps than these monitors, so theirs count"
-                    + (parted.returned.isEmpty
-                        ? "" : "; pools that come back: \(parted.returned.joined(separator: ", "))"))
+                    "the OSDs' maps have diverged from those of these monitors, and take precedence"
+                    + (diverged.returned.isEmpty
+                        ? "" : "; restored pools: \(diverged.returned.joined(separator: ", "))"))
         ]
-        if !parted.clashing.isEmpty {
+        if !diverged.clashing.isEmpty {
             losses.append(
                 RescueLoss(
-                    what: "perhaps objects of \(parted.clashing.joined(separator: ", "))",
+                    what: "perhaps objects of \(diverged.clashing.joined(separator: ", "))",
                     meaning:
-                        "two pools had the same number, one on the old store: look through these before you write"
+                        "two pools had the same id, one of them on the old store: check their objects before you write"
                 ))
         }
         return losses
     }
 
     private static let adviceOnOpenDisks =
-        "Don't reboot their hosts: an OSD whose disk is open runs without the key. When the cluster is healthy, replace these "
-        + "OSDs one by one"
+        "Do not reboot their hosts: an OSD whose disk is already unlocked runs without the key. When the cluster is "
+        + "healthy, replace these OSDs one by one"
 
     private var lockedDisks: [RescueLoss] {
         let locked = lockedOSDs
@@ -122,7 +124,7 @@ extension Rescue {
             RescueLoss(
                 what: "the disk keys of \(locked.joined(separator: ", ")) (config-key dm-crypt/…)",
                 meaning:
-                    "once closed, these disks stay closed. \(Self.adviceOnOpenDisks)")
+                    "once closed, these disks cannot be unlocked again. \(Self.adviceOnOpenDisks)")
         ]
     }
 
@@ -134,17 +136,17 @@ extension Rescue {
             RescueLoss(
                 what: "the disk keys of encrypted OSDs (config-key dm-crypt/…)",
                 meaning:
-                    "without encryption, nothing is lost. Else disks stay closed once they are. \(Self.adviceOnOpenDisks)"
+                    "without encryption, nothing is lost. Encrypted disks cannot be unlocked again once closed. \(Self.adviceOnOpenDisks)"
             ),
             RescueLoss(
                 what: "the configuration (`ceph config`) and all other config-keys",
                 meaning:
-                    "every option has its default again; managers' modules have lost their settings: the dashboard its "
-                    + "users, cephadm its hosts and services"),
+                    "every option is back at its default, and manager modules have lost their settings, such as the "
+                    + "dashboard's users and cephadm's hosts and services"),
         ]
     }
 
-    /// The parts that can't be read of the store that the configuration comes from, and that can have had some of it.
+    /// The unreadable parts of the configuration's source store that may have held config-keys.
     private var configurationGaps: (source: StoreSource, gaps: [StoreSource.Gap])? {
         guard let service = services.first(where: { $0.kind.service == "kv" }),
             let source = inputs.old.first(where: { $0.name == service.source })
@@ -159,27 +161,27 @@ extension Rescue {
 
     var mayLackConfiguration: Bool { configurationGaps != nil }
 
-    private var damagedConfiguration: [RescueLoss] {
+    private var corruptConfiguration: [RescueLoss] {
         guard let (source, gaps) = configurationGaps else { return [] }
         let filled = filledKeys
         let isAnywhere = gaps.contains { $0.keys.isEmpty && $0.after == nil && $0.before == nil }
-        let places = isAnywhere ? "" : " \(gaps.map(\.place).joined(separator: ", "))"
+        let locations = isAnywhere ? "" : " \(gaps.map(\.location).joined(separator: ", "))"
         return [
             RescueLoss(
-                what: "perhaps some config-keys\(places), keys of encrypted disks among them",
+                what: "perhaps some config-keys\(locations), including keys of encrypted disks",
                 meaning:
-                    "\(isAnywhere ? "parts" : "that part") of \(source.name) can't be read: don't reboot hosts with encrypted "
+                    "\(isAnywhere ? "parts" : "that part") of \(source.name) cannot be read: do not reboot hosts with encrypted "
                     + "OSDs before `ceph config-key ls` shows dm-crypt/osd/…/luks for each"
                     + (filled.isEmpty ? "" : "; from older stores: \(filled.joined(separator: ", "))"),
                 commands: ["ceph config dump", "ceph config-key ls"])
         ]
     }
 
-    /// Where the version after the newest that was found can lie in a part that can't be read.
-    private var damagedRest: [RescueLoss] {
+    /// Reports the services whose next version may be in an unreadable part.
+    private var corruptServices: [RescueLoss] {
         var lacking: [(title: String, source: String, command: String)] = []
-        if let source = logins.source, source.mayHide("auth", "\(logins.version &+ 1)") {
-            lacking.append(("logins", source.name, "ceph auth ls"))
+        if let source = authKeys.source, source.mayHide("auth", "\(authKeys.version &+ 1)") {
+            lacking.append(("auth keys", source.name, "ceph auth ls"))
         }
         for (service, command) in [("mdsmap", "ceph fs ls"), ("mgr", "ceph mgr module ls")] {
             guard let found = services.first(where: { $0.kind.service == service }),
@@ -191,15 +193,15 @@ extension Rescue {
         guard !lacking.isEmpty else { return [] }
         return [
             RescueLoss(
-                what: "perhaps the last changes of \(lacking.map(\.title).joined(separator: ", "))",
+                what: "perhaps the latest changes to \(lacking.map(\.title).joined(separator: ", "))",
                 meaning:
-                    "parts of \(Set(lacking.map(\.source)).sorted().joined(separator: ", ")) can't be read: look "
-                    + "whether something new is missing",
+                    "parts of \(Set(lacking.map(\.source)).sorted().joined(separator: ", ")) cannot be read: check "
+                    + "whether recent changes are missing",
                 commands: lacking.map(\.command))
         ]
     }
 
-    /// The pools say which file systems there were. Ceph makes one again from its pools.
+    /// Reports lost file systems. The pools' metadata names them, and Ceph can re-create each from its pools.
     private var missingFilesystems: [RescueLoss] {
         guard !has("mdsmap") else { return [] }
         var pools: [String: (metadata: [String], data: [String])] = [:]
@@ -222,18 +224,18 @@ extension Rescue {
             return RescueLoss(
                 what: "the map of file system '\(name)'",
                 meaning:
-                    "its files are all there, in its pools; these commands re-create it from them, with one active MDS"
+                    "all its files are still in its pools; these commands re-create it from them, with one active MDS"
                     + (pools.data.count > 1
-                        ? " (the first data pool must be the one that it was made with)" : ""),
+                        ? " (the first data pool must be the one that it was created with)" : ""),
                 commands: commands)
         }
     }
 
-    private var missingLogins: [RescueLoss] {
+    private var missingKeys: [RescueLoss] {
         var losses: [RescueLoss] = []
         let osds = osdMap.osdNumbers.filter { osd in
             osdMap.exists(osd) && !osdMap.state(of: osd).contains(.destroyed)
-                && logins.state.keys.secrets[AuthEntityName(.osd, "\(osd)")] == nil
+                && authKeys.state.keys.secrets[AuthEntityName(.osd, "\(osd)")] == nil
         }
         if !osds.isEmpty {
             let names =
@@ -245,37 +247,38 @@ extension Rescue {
                         "these OSDs cannot authenticate: pass their data directories with --keyrings, or import each key",
                     commands: ["ceph auth import -i /var/lib/ceph/osd/ceph-N/keyring"]))
         }
-        if logins.source == nil {
+        if authKeys.source == nil {
             losses.append(
                 RescueLoss(
-                    what: "the logins of clients whose keyrings were not given",
-                    meaning: "import each client's keyring (with its capabilities), or make new ones",
+                    what: "the keys of clients whose keyrings were not given",
+                    meaning: "import each client's keyring (with its capabilities), or create new keys",
                     commands: ["ceph auth import -i /etc/ceph/ceph.client.NAME.keyring"]))
         }
-        if !logins.guessed.isEmpty {
+        if !authKeys.guessed.isEmpty {
             losses.append(
                 RescueLoss(
-                    what: "the capabilities of \(logins.guessed.map(\.description).joined(separator: ", "))",
-                    meaning: "they have the usual ones of their kind"))
+                    what:
+                        "the capabilities of \(authKeys.guessed.map(\.description).joined(separator: ", "))",
+                    meaning: "they were given the default capabilities for their type"))
         }
-        if !logins.leftOut.isEmpty {
+        if !authKeys.leftOut.isEmpty {
             losses.append(
                 RescueLoss(
-                    what: "\(logins.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
+                    what: "\(authKeys.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
                     meaning:
-                        "the newest list doesn't have them, or nothing says what they may do. If they are wanted: "
+                        "they are not in the newest auth database, or their capabilities are unknown. To add them, run "
                         + "ceph auth import"))
         }
-        if !logins.replaced.isEmpty {
+        if !authKeys.replaced.isEmpty {
             losses.append(
                 RescueLoss(
-                    what: "the old keys of \(logins.replaced.map(\.description).joined(separator: ", "))",
+                    what: "the old keys of \(authKeys.replaced.map(\.description).joined(separator: ", "))",
                     meaning: "their data directories have newer keys, which take precedence"))
         }
         return losses
     }
 
-    /// Changes since an old store was left behind.
+    /// Reports the parts that come from outdated stores.
     private var staleParts: [RescueLoss] {
         let stale = Set(services.map(\.source)).sorted().compactMap { name in
             inputs.old.first { $0.name == name }.flatMap { isOld($0) ? $0 : nil }
@@ -284,10 +287,10 @@ extension Rescue {
             let map = OSDMapSource.newestMap(in: source)
             return RescueLoss(
                 what:
-                    "changes after \(map?.modified.toTheSecond ?? "its last map") to what comes from \(source.name)",
+                    "changes after \(map?.modified.toTheSecond ?? "its last map") to the state taken from \(source.name)",
                 meaning:
-                    "OSDs have seen \(UInt64(osdMap.epoch) - UInt64(map?.epoch ?? 0)) newer maps than it: look through "
-                    + "logins, configuration and file systems for what was changed since")
+                    "OSDs have seen \(UInt64(osdMap.epoch) - UInt64(map?.epoch ?? 0)) newer maps than that store: check "
+                    + "auth keys, configuration and file systems for later changes")
         }
     }
 
@@ -297,34 +300,34 @@ extension Rescue {
             losses.append(
                 RescueLoss(
                     what: "the list of enabled manager modules",
-                    meaning: "the usual ones are on; enable others again",
+                    meaning: "the default modules are enabled; enable the others again",
                     commands: ["ceph mgr module ls", "ceph mgr module enable NAME"]))
         }
         losses += deducedCiphers
         if !has("logm") {
             losses.append(
-                RescueLoss(what: "the cluster's log", meaning: "it starts empty; no data depends on it"))
+                RescueLoss(what: "the cluster log", meaning: "it starts empty; no data depends on it"))
         }
         return losses
     }
 
-    /// Since 20.2 the monmap has them.
+    /// Reports the cipher settings that had to be guessed. Since 20.2 they are stored in the monmap.
     private var deducedCiphers: [RescueLoss] {
         guard monMapSource == nil, monMap.minMonRelease >= .tentacle else { return [] }
         guard monMap.ciphers.service.isSecure else {
             return [
                 RescueLoss(
-                    what: "which cipher tickets have",
+                    what: "the cipher for service tickets",
                     meaning:
-                        "AES-128, like the daemons' keys. Where all daemons know AES-256 (20.2.4 and later), end it",
+                        "set to AES-128, like the daemons' keys. Switch once all daemons support AES-256 (20.2.4 and later)",
                     commands: ["ceph mon set auth_service_cipher aes256k"])
             ]
         }
-        let weak = logins.state.keys.secrets.filter { !$0.value.key.kind.isSecure }.keys.map(\.description)
+        let weak = authKeys.state.keys.secrets.filter { !$0.value.key.kind.isSecure }.keys.map(\.description)
         guard weak.isEmpty else {
             return [
                 RescueLoss(
-                    what: "which ciphers clients may use",
+                    what: "the list of allowed client ciphers",
                     meaning:
                         "AES-128 is allowed too: \(weak.sorted().joined(separator: ", ")) \(weak.count == 1 ? "has such a key" : "have such keys")"
                 )
@@ -332,9 +335,9 @@ extension Rescue {
         }
         return [
             RescueLoss(
-                what: "which ciphers clients may use",
+                what: "the list of allowed client ciphers",
                 meaning:
-                    "AES-128 is allowed too, so that older clients' keys work; without such clients, end it",
+                    "AES-128 is allowed too, so that older clients' keys work; disallow it if there are no such clients",
                 commands: ["ceph mon set auth_allowed_ciphers aes256k"])
         ]
     }

@@ -3,24 +3,23 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Makes a store on which a monitor starts, when all monitors of a cluster are lost: the newest OSD maps from wherever they
-/// are, and everything that only monitors kept from whatever is left of old stores and backups, each part by its newest
-/// whole version.
+/// Builds a store on which a monitor can start, after all monitors of a cluster were lost. It takes the newest OSD
+/// maps from any source, and the newest intact version of each other service from old stores and backups.
 public struct Rescue {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
     }
 
-    /// The material.
+    /// The sources from which the store is built.
     public struct Inputs {
-        /// What `ceph-objectstore-tool --op update-mon-db` collected.
+        /// The stores that `ceph-objectstore-tool --op update-mon-db` collected.
         public var maps: [StoreSource] = []
-        /// The newest map of each OSD that was asked.
+        /// The newest map of each OSD that was read.
         public var seen: [SeenMap] = []
-        /// Stores of monitors and backups, however old or damaged.
+        /// Stores of monitors and backups, however old or corrupt.
         public var old: [StoreSource] = []
         public var keyrings: [KeyRing] = []
-        /// The members that will be: names, with addresses where they are new or change.
+        /// The monitors of the new cluster: names, with addresses where they are new or change.
         public var members: [(name: String, address: String?)] = []
 
         public init() {}
@@ -28,21 +27,21 @@ public struct Rescue {
 
     let inputs: Inputs
     let osdMaps: OSDMapSource
-    public internal(set) var logins: RescuedLogins
+    public internal(set) var authKeys: RescuedAuth
     public let services: [RescuedService]
     public private(set) var monMap: MonMap
-    /// Whether a member is where no daemon of the cluster looks for one.
+    /// Whether a monitor has an address that the cluster's daemons do not know.
     public let hasNewAddress: Bool
     /// The store with the newest monmap; nil if there is none.
     let monMapSource: StoreSource?
     private(set) var lastHolders = LastHolders()
-    /// Members of the lost cluster that won't be in the new one.
+    /// Members of the lost cluster that will not be in the new one.
     public let formerMonitors: [String]
     public var osdMap: OSDMap { osdMaps.map }
     public var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
     public var osdMapsFrom: String { osdMaps.newest.name }
 
-    /// The release in whose forms the records are written.
+    /// The release whose encodings are written.
     public var level: CephRelease { max(monMap.minMonRelease, osdMap.requireOSDRelease, .pacific) }
 
     public init(_ inputs: Inputs) throws {
@@ -51,7 +50,7 @@ public struct Rescue {
         guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: inputs.seen + collectedMaps) else {
             throw Failure(
                 description:
-                    "none of these has a whole OSD map: collect them from the OSDs first, which must be stopped "
+                    "no input has an intact OSD map: stop the OSDs and collect their maps first "
                     + "(ceph-objectstore-tool --data-path OSD --op update-mon-db --mon-store-path DIR)")
         }
         self.osdMaps = osdMaps
@@ -61,11 +60,11 @@ public struct Rescue {
             throw Failure(description: "\(source.name) belongs to another cluster (\(other), not \(fsid))")
         }
         let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists))
-        // ceph-objectstore-tool takes the OSDs' keys along.
-        let collected = inputs.maps.compactMap { RescuedLogins.newest(in: $0).map { KeyRing($0.state.keys) } }
-        logins = RescuedLogins(old, collected + inputs.keyrings, osds: osds)
+        // ceph-objectstore-tool also collects the OSDs' keys.
+        let collected = inputs.maps.compactMap { RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) } }
+        authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
         services = RescuedService.kinds.compactMap { RescuedService($0, in: old) }
-        monMapSource = old.filter { $0.wholeVersions(of: "monmap") != nil }
+        monMapSource = old.filter { $0.intactVersions(of: "monmap") != nil }
             .max { ($0.versions(of: "monmap").first ?? 0) < ($1.versions(of: "monmap").first ?? 0) }
         let known = Self.knownMembers(monMapSource)
         let new = try Self.members(inputs.members, known, fsid: fsid)
@@ -78,15 +77,15 @@ public struct Rescue {
         lastHolders = findLastHolders()
     }
 
-    /// The kind of keys that the cluster's monitors let in.
+    /// The key type that the cluster's monitors accept.
     public var kindOfNewKeys: CryptoKey.Kind { monMap.ciphers.preferred }
 
     /// Gives the administrator a key, if none was found.
-    /// - Returns: whether that was so.
-    public mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { logins.ensureAdministrator(key) }
+    /// - Returns: whether a key was created.
+    public mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { authKeys.ensureAdministrator(key) }
 
     private static func knownMembers(_ source: StoreSource?) -> MonMap {
-        guard let source, let version = source.wholeVersions(of: "monmap")?.upperBound else {
+        guard let source, let version = source.intactVersions(of: "monmap")?.upperBound else {
             return MonMap()
         }
         return source.record("monmap", "\(version)", as: MonMap.self) ?? MonMap()
@@ -98,7 +97,7 @@ public struct Rescue {
         var known = known
         known.fsid = fsid
         guard !wanted.isEmpty else {
-            throw Failure(description: "which monitor will it be? --members NAME=ADDRESS")
+            throw Failure(description: "no monitor is named: pass --members NAME=ADDRESS")
         }
         var change = MonMapChange()
         change.only = wanted.map(\.name).filter(known.contains)
@@ -112,13 +111,13 @@ public struct Rescue {
             } else if !known.contains(name) {
                 throw Failure(
                     description:
-                        "no old store knows the address of monitor '\(name)': --members \(name)=ADDRESS")
+                        "no old store knows the address of monitor '\(name)': pass --members \(name)=ADDRESS")
             }
         }
         return try change.apply(to: known)
     }
 
-    /// Above everything that a member of the old cluster can have: one that comes back copies this store.
+    /// A Paxos version above any that an old monitor can have, so that a returning monitor syncs from this store.
     private var paxosVersion: UInt64 {
         let seen = (inputs.old + inputs.maps).map { source in
             max(source.version("paxos", "last_committed") ?? 0, source.versions(of: "paxos").first ?? 0)
@@ -129,7 +128,7 @@ public struct Rescue {
     /// Writes everything into an empty store.
     public func write(apply: (StoreTransaction) throws -> Void) throws {
         try osdMaps.write(apply: apply)
-        try apply(logins.transaction(level: level))
+        try apply(authKeys.transaction(level: level))
         for service in services {
             guard let source = source(service.source) else { continue }
             try service.write(from: source, isOld: isOld(source), level: level, apply: apply)
@@ -153,7 +152,7 @@ public struct Rescue {
         (OSDMapSource.newestMap(in: source)?.epoch ?? 0) < osdMap.epoch
     }
 
-    /// What OSDs said of themselves, removed snapshots, and the placement groups that are still to be created.
+    /// The OSDs' metadata, removed snapshots, and the PGs that are still to be created.
     private func writeOSDState(_ apply: (StoreTransaction) throws -> Void) throws {
         let source = inputs.old.max { left, right in
             (OSDMapSource.newestMap(in: left)?.epoch ?? 0) < (OSDMapSource.newestMap(in: right)?.epoch ?? 0)
@@ -164,7 +163,7 @@ public struct Rescue {
         }
         var creating = source?.record("osd_pg_creating", "creating", as: CreatingPGs.self) ?? CreatingPGs()
         if source.map(isOld) ?? true {
-            // A pool that exists is never made again: that could put empty groups beside full ones.
+            // A pool that exists is never created again: that could add empty copies of PGs that have data.
             creating.lastScanEpoch = osdMap.epoch
             for (pool, _) in osdMap.pools { creating.createdPools.insert(pool) }
         }
@@ -173,17 +172,18 @@ public struct Rescue {
         try apply(transaction)
     }
 
-    /// Without an old monmap, other records tell what the monitors had agreed on: what the OSD map requires of OSDs, all
-    /// monitors had before. And daemons' keys have the cluster's ciphers; clients may still have older keys.
+    /// Derives the monmap's release and ciphers if no old monmap exists. The monitors had at least the release
+    /// that the OSD map requires. The daemons' keys use the cluster's ciphers; clients may still have older
+    /// keys.
     private mutating func deduceSettings() {
         monMap.created = osdMap.created
         monMap.minMonRelease = osdMap.requireOSDRelease
-        let daemons = logins.state.keys.secrets.filter { [.osd, .mds, .mgr].contains($0.key.type) }
+        let daemons = authKeys.state.keys.secrets.filter { [.osd, .mds, .mgr].contains($0.key.type) }
         let isSecure = !daemons.isEmpty && daemons.allSatisfy { $0.value.key.kind.isSecure }
         if isSecure { (monMap.ciphers.service, monMap.ciphers.preferred) = (.aes256k, .aes256k) }
         guard monMap.minMonRelease >= .pacific else { return }
         monMap.persistentFeatures = .supported(by: monMap.minMonRelease)
-        // The first 20.2 lacks them. Later ones add them by themselves.
+        // The first 20.2 release lacks these features, and later releases add them automatically.
         if !isSecure { monMap.persistentFeatures.subtract([.cephxAES256K, .nvmeofBeaconDiff]) }
     }
 
@@ -196,7 +196,7 @@ public struct Rescue {
         transaction.put("monitor", "feature_set", (features ?? .monitorInitial).encoded())
         var map = monMap
         // Running daemons may know later ones.
-        let next = (monMapSource?.wholeVersions(of: "monmap")?.upperBound ?? 0) &+ 1000
+        let next = (monMapSource?.intactVersions(of: "monmap")?.upperBound ?? 0) &+ 1000
         map.epoch = UInt32(clamping: next)
         transaction.put("monmap", next, map.encoded(level: level))
         RescuedService.put(next...next, "monmap", in: &transaction)

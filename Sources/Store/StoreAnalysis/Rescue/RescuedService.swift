@@ -3,13 +3,13 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A part of a cluster's state that only monitors keep, and the old store that has the newest whole version of it.
+/// A part of a cluster's state that only monitors keep, and the old store that has the newest intact version of it.
 public struct RescuedService: Sendable {
-    /// What belongs together, and is taken from one store.
+    /// A group of prefixes that must come from the same store.
     struct Kind: Sendable {
-        /// What a person calls it.
+        /// The name shown in reports.
         let title: String
-        /// The service whose versions tell which store is the newest.
+        /// The service whose versions determine which store is the newest.
         let service: String
         /// Prefixes without versions of their own.
         var others: [String] = []
@@ -35,7 +35,7 @@ public struct RescuedService: Sendable {
     /// Nil if no old store has it.
     init?(_ kind: Kind, in sources: [StoreSource]) {
         let found = sources.compactMap { source in Self.version(of: kind, in: source).map { (source, $0) } }
-        // Of two with the same version, one without damage.
+        // Of two stores with the same version, prefer an intact one.
         guard let best = found.max(by: { ($0.1, $1.0.gaps.count) < ($1.1, $0.0.gaps.count) }) else {
             return nil
         }
@@ -51,26 +51,26 @@ public struct RescuedService: Sendable {
                 &+ (source.version("config", "last_committed") ?? 0)
         case "health": return source.version("health", "last_committed")
         case "logm": return logRange(in: source)?.upperBound
-        default: return source.wholeVersions(of: kind.service)?.upperBound
+        default: return source.intactVersions(of: kind.service)?.upperBound
         }
     }
 
     /// The versions of the log that lead from a summary to the newest; a monitor reads these when it starts.
     private static func logRange(in source: StoreSource) -> ClosedRange<UInt64>? {
-        guard let whole = source.wholeVersions(of: "logm"), let latest = latestSummary(whole, source),
-            latest >= whole.lowerBound || latest == whole.lowerBound &- 1
+        guard let intact = source.intactVersions(of: "logm"), let latest = latestSummary(intact, source),
+            latest >= intact.lowerBound || latest == intact.lowerBound &- 1
         else { return nil }
-        return whole
+        return intact
     }
 
     private static func latestSummary(_ range: ClosedRange<UInt64>, _ source: StoreSource) -> UInt64? {
         source.keys(of: "logm").compactMap { fullNumber($0) }
-            .filter { $0 <= range.upperBound && source.isWhole("logm", "full_\($0)") }.max()
+            .filter { $0 <= range.upperBound && source.isIntact("logm", "full_\($0)") }.max()
     }
 
-    /// Copies everything whole.
-    /// - Parameter isOld: whether the cluster went on after this store. Its daemons then know newer versions, and would
-    ///   ignore the next ones from here; so these begin far above.
+    /// Copies all intact values.
+    /// - Parameter isOld: whether the cluster kept running after this store. Its daemons then know newer
+    ///   versions and would ignore lower ones, so the new versions start far above.
     func write(
         from source: StoreSource, isOld: Bool, level: CephRelease, apply: (StoreTransaction) throws -> Void
     ) throws {
@@ -94,7 +94,7 @@ public struct RescuedService: Sendable {
             Self.put(range, "logm", in: &counters)
             try apply(counters)
         default:
-            guard let range = source.wholeVersions(of: kind.service) else { return }
+            guard let range = source.intactVersions(of: kind.service) else { return }
             try Self.copy(kind.service, from: source, apply: apply) {
                 UInt64($0).map(range.contains) ?? !Self.counters.contains($0)
             }
@@ -104,7 +104,7 @@ public struct RescuedService: Sendable {
         }
     }
 
-    /// The newest map alone, with a version that no daemon has seen.
+    /// Copies only the newest map, with a version that no daemon has seen.
     private func raised(_ source: StoreSource, _ level: CephRelease) -> StoreTransaction {
         let next = version &+ 100_000
         var transaction = StoreTransaction()
@@ -130,14 +130,14 @@ public struct RescuedService: Sendable {
         transaction.put(prefix, "last_committed", version: range.upperBound)
     }
 
-    /// Copies the whole values of a prefix, in transactions of bounded size.
+    /// Copies the intact values of a prefix, in transactions of bounded size.
     static func copy(
         _ prefix: String, from source: StoreSource, apply: (StoreTransaction) throws -> Void,
         where isWanted: (String) -> Bool
     ) throws {
         var transaction = StoreTransaction()
         for key in source.keys(of: prefix) where isWanted(key) {
-            guard source.isWhole(prefix, key), let value = source.value(of: StoreKey(prefix, key)) else {
+            guard source.isIntact(prefix, key), let value = source.value(of: StoreKey(prefix, key)) else {
                 continue
             }
             transaction.put(prefix, key, value)

@@ -1,8 +1,8 @@
 import MonitorStore
 
 extension StoreSource {
-    /// The store in a data folder. If its files are damaged, everything that can be read is copied first.
-    /// - Parameter scratch: where that copy goes: nothing is there yet. It must stay as long as the source.
+    /// Opens the store in a data directory. If its files are corrupt, everything that can be read is copied first.
+    /// - Parameter scratch: an unused path for that copy, which must outlive the source.
     public static func open(
         name: String, _ directory: MonitorDirectory, scratch: String
     ) throws -> StoreSource {
@@ -19,13 +19,13 @@ extension StoreSource {
     }
 }
 
-/// Everything that can be read of a damaged database.
+/// A copy of the readable contents of a corrupt database.
 public struct SalvagedCopy {
     public let store: SnapshotStore
     public let gaps: [StoreSource.Gap]
     let mayBeOld: (StoreKey) -> Bool
 
-    /// - Parameter scratch: where the copy goes: nothing is there yet. It must stay as long as this.
+    /// - Parameter scratch: an unused path for the copy, which must outlive this value.
     public init(of database: String, at scratch: String) throws {
         let salvaged = try SalvagedStore(path: database)
         let cursor = salvaged.makeCursor()
@@ -36,7 +36,7 @@ public struct SalvagedCopy {
             return gap
         }
         var last: StoreKey?
-        /// Damaged blocks are found while the cursor passes them.
+        /// Corrupt blocks are found while the cursor passes them.
         func note(before next: StoreKey?) {
             for part in salvaged.lostParts.dropFirst(gaps.count) {
                 gaps.append(StoreSource.Gap(reason: part.description, after: last, before: next))

@@ -3,15 +3,14 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A store that may be damaged, and whatever of it can be read: its values, and for those that are lost the changes in its
-/// Paxos log.
+/// The readable contents of a store that may be corrupt. Lost values are recovered from its Paxos log if possible.
 public final class StoreSource {
-    /// A part of the files that can't be read, and the keys between which it lies.
+    /// A part of the files that cannot be read, and the keys between which it lies.
     public struct Gap: Sendable {
         public let reason: String
         public let after: StoreKey?
         public let before: StoreKey?
-        /// Of a part of a log: the keys that were written there, as far as they can be read.
+        /// For a part of a write-ahead log, the keys that were written there, as far as they can be read.
         var keys: [StoreKey] = []
 
         public init(reason: String, after: StoreKey?, before: StoreKey?) {
@@ -19,21 +18,21 @@ public final class StoreSource {
         }
     }
 
-    /// What a person calls it: its path.
+    /// The store's path, as shown in reports.
     public let name: String
     public let gaps: [Gap]
     private let reader: any KeyValueReader
-    /// In the order of the database.
+    /// The unreadable parts, in database order.
     private var keysByPrefix: [String: [String]] = [:]
-    /// Of a damaged store.
+    /// Whether parts of the store are unreadable.
     private var log: PaxosReplay?
     /// Whether a newer value of a key may be lost.
     private let mayBeOld: (StoreKey) -> Bool
 
     /// Reads every key once.
     /// - Parameters:
-    ///   - reader: has everything of the store that can be read.
-    ///   - gaps: what can't be.
+    ///   - reader: the readable contents of the store.
+    ///   - gaps: the unreadable parts.
     public init(
         name: String, _ reader: any KeyValueReader, gaps: [Gap] = [],
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
@@ -52,9 +51,9 @@ public final class StoreSource {
             && keys(of: "mkfs").isEmpty
     }
 
-    public var isDamaged: Bool { !gaps.isEmpty }
+    public var isCorrupt: Bool { !gaps.isEmpty }
 
-    /// Whether a key can have been in a part that is lost.
+    /// Whether a key may have been in a lost part.
     func mayHide(_ prefix: String, _ key: String) -> Bool {
         gaps.contains { $0.mayHide(StoreKey(prefix, key)) }
     }
@@ -83,7 +82,8 @@ public final class StoreSource {
         let stored = (try? reader.value(of: key)) ?? nil
         guard let log else { return stored }
         if stored != nil, !mayBeOld(key) { return stored }
-        // A damaged file can let an older value show through. The log tells, unless a part of it is lost too.
+        // A corrupt file can expose an older value. The Paxos log has the newest one, unless part of the log is
+        // lost too.
         guard let outcome = log.outcomes[key] else { return stored }
         let isCertain = outcome.paxosVersion >= log.unbrokenFrom
         guard outcome.value != nil else { return isCertain ? nil : stored }
@@ -101,14 +101,14 @@ public final class StoreSource {
         value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
     }
 
-    /// The record at a key, if it is there and whole.
+    /// The record at a key, if it exists and is intact.
     public func record<Record: CephCodable>(_ prefix: String, _ key: String, as type: Record.Type) -> Record?
     {
         value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(type, from: $0) }
     }
 
-    /// Whether a value is there and decodes as what its key says.
-    func isWhole(_ prefix: String, _ key: String) -> Bool {
+    /// Whether a value exists and decodes as the type that its key implies.
+    func isIntact(_ prefix: String, _ key: String) -> Bool {
         guard let value = value(of: StoreKey(prefix, key)) else { return false }
         do {
             _ = try StoredValues.decode(value, prefix: prefix, key: key)
@@ -123,12 +123,12 @@ public final class StoreSource {
         keys(of: prefix).compactMap { versionNumber($0) }.sorted(by: >)
     }
 
-    /// The newest versions of a service without a gap between them, all of them whole.
-    func wholeVersions(of prefix: String) -> ClosedRange<UInt64>? {
+    /// The newest versions of a service without a gap between them, all of them intact.
+    func intactVersions(of prefix: String) -> ClosedRange<UInt64>? {
         var range: ClosedRange<UInt64>?
         for version in versions(of: prefix) {
             if let range, version != range.lowerBound &- 1 { break }
-            guard isWhole(prefix, "\(version)") else {
+            guard isIntact(prefix, "\(version)") else {
                 if range == nil { continue }
                 break
             }

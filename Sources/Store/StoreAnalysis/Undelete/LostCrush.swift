@@ -1,16 +1,16 @@
 import CephEncoding
 import CephTypes
 
-/// The CRUSH map as a whole, and single rules.
+/// Finds changes to the entire CRUSH map, and to single rules.
 enum LostCrush {
     static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         guard before.epoch > 0, before.crush != now.crush else { return [] }
         var changes = ChangeList()
         now.crush.compare(with: before.crush, &changes)
         let lines = changes.lines.map { $0.hasPrefix("crush: ") ? String($0.dropFirst(7)) : $0 }
-        let told = lines.prefix(3).joined(separator: "; ") + (lines.count > 3 ? "; …" : "")
+        let firstChanges = lines.prefix(3).joined(separator: "; ") + (lines.count > 3 ? "; …" : "")
         let map = LostThing(
-            .crush, isChanged: true, summary: "\(counted(lines.count, "change")) since: \(told)",
+            .crush, isChanged: true, summary: "\(counted(lines.count, "change")) since: \(firstChanges)",
             script: mapScript(before, now, lines))
         return [map] + before.crush.ruleNames.compactMap { _, name in rule(name, before, now) }
     }
@@ -39,22 +39,22 @@ enum LostCrush {
             "osd", "setcrushmap", "\(now.crushVersion)",
             input: .bytes(.init(name: "crushmap-of-e\(before.epoch)", bytes: bytes)))
         for osd in now.osdNumbers where now.exists(osd) && !before.crush.itemExists(osd) {
-            place(osd, now.crush, &script)
+            addToCrush(osd, now.crush, &script)
         }
         return script
     }
 
-    /// Puts an OSD where it is in a map.
-    static func place(_ osd: Int32, _ crush: CrushMap, _ script: inout RestoreScript) {
-        let places = crush.location(of: osd).map { "\($0.type)=\($0.name)" }
-        guard !places.isEmpty, let weight = crush.weight(of: osd) else { return }
-        script.ceph(["osd", "crush", "add", "osd.\(osd)", exactText(weight)] + places)
+    /// Adds the commands that give an OSD its CRUSH location in a map.
+    static func addToCrush(_ osd: Int32, _ crush: CrushMap, _ script: inout RestoreScript) {
+        let locations = crush.location(of: osd).map { "\($0.type)=\($0.name)" }
+        guard !locations.isEmpty, let weight = crush.weight(of: osd) else { return }
+        script.ceph(["osd", "crush", "add", "osd.\(osd)", exactText(weight)] + locations)
         if let name = crush.className(of: osd) {
             script.ceph("osd", "crush", "set-device-class", name, "osd.\(osd)")
         }
     }
 
-    /// A rule that is gone, or does something else now.
+    /// Returns the rule if it was removed or changed.
     static func rule(_ name: String, _ before: OSDMap, _ now: OSDMap) -> LostThing? {
         guard let number = before.crush.rule(named: name), let rule = before.crush.rule(number) else {
             return nil
@@ -88,11 +88,13 @@ enum LostCrush {
             try crush.adopt(ruleNamed: name, number, from: old)
         } catch {
             script.remark(
-                "Rule '\(name)' can't come back alone: \(error). 'undelete crush' brings the whole map back.")
+                "Rule '\(name)' cannot be restored alone: \(error). 'undelete crush' restores the entire map."
+            )
             return script
         }
         script.remark(
-            "No command makes such a rule, so this is the map of now with it. The monitors refuse it if the")
+            "No command creates such a rule, so this is the current map plus the rule. The monitors refuse it if the"
+        )
         script.remark("map has changed again meanwhile.")
         let file = RestoreScript.File(
             name: "crushmap-with-\(name)", bytes: crush.encoded(features: now.encodingFeatures))
@@ -163,12 +165,12 @@ extension CrushMap {
             != nil
     }
 
-    /// Takes over a rule of another map, in which items and types may have other numbers.
+    /// Imports a rule from another map, in which items and types may have other numbers.
     fileprivate mutating func adopt(ruleNamed name: String, _ number: Int, from other: CrushMap) throws {
         guard let rule = other.rule(number) else { throw CrushAdoptionError("there is no rule \(number)") }
         guard let steps = other.steps(of: rule, in: self) else {
             throw CrushAdoptionError(
-                "it starts from '\(other.summary(of: rule))', which the map doesn't have")
+                "it starts from '\(other.summary(of: rule))', which the map does not have")
         }
         if let present = self.rule(named: name) {
             rules[present]?.steps = steps

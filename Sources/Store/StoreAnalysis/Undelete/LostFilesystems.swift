@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// File systems that are gone, and settings of those that are still there.
+/// Finds removed file systems, and changed settings of the remaining ones.
 enum LostFilesystems {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         let (old, new) = (try before.fsMap, try now.fsMap)
@@ -33,7 +33,7 @@ enum LostFilesystems {
         return things
     }
 
-    /// Under the names that `ceph fs set` has.
+    /// The settings, by their names in `ceph fs set`.
     static func settings(of map: MDSMap) -> [(name: String, value: String)] {
         [
             ("max_mds", "\(map.maxMDS)"), ("max_file_size", "\(map.maxFileSize)"),
@@ -61,7 +61,7 @@ enum LostFilesystems {
         let lost = pools.filter { !newPools.pools.contains($0) }
         if !lost.isEmpty {
             script.remark(
-                "It can't come back: \(lost.map(name).joined(separator: ", ")) is gone, with the files. 'undelete pool' tells more."
+                "Cannot restore the file system: \(lost.map(name).joined(separator: ", ")) was removed, with the files. See 'undelete pool'."
             )
         } else if map.ranks.count > 1 {
             script.remark(

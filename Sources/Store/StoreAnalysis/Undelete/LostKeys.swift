@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Entities with their secrets and capabilities.
+/// Finds auth entities that were removed, or whose key or capabilities changed.
 enum LostKeys {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         let (present, release) = (try now.keys, try now.reader.minMonRelease())
@@ -23,14 +23,14 @@ enum LostKeys {
         }
     }
 
-    /// - Parameter release: of the monitors that will read it.
+    /// - Parameter release: the release of the monitors that will import the keyring.
     static func script(_ keyring: KeyRing, name: String, release: CephRelease = .pacific) -> RestoreScript {
         var script = RestoreScript()
         var plain = keyring
         for (entity, _) in keyring.keys { plain.keys[entity]?.pendingKey = CryptoKey() }
         let text = text(of: plain)
-        // Names and capabilities may have characters for which the text form has no place. Monitors before reef end when text has
-        // others than ASCII's, and take bytes; later ones take text alone.
+        // Names and capabilities may contain characters that the text format cannot represent. Monitors before
+        // reef abort on non-ASCII text, but accept a binary keyring; later monitors accept only text.
         let isSafe = release >= .reef || text.utf8.allSatisfy { $0 < 0x80 }
         if (try? KeyRing(text: text)) == plain, isSafe, !text.contains("\t") {
             script.ceph("auth", "import", input: .document(text))

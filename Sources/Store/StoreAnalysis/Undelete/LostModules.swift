@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Modules of the managers that were enabled.
+/// Finds manager modules that are no longer enabled.
 enum LostModules {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         let present = try now.mgrMap
@@ -13,12 +13,12 @@ enum LostModules {
     }
 }
 
-/// Health checks that somebody did not want to hear of.
+/// Finds health checks that are no longer muted.
 enum LostMutes {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         let (present, time) = (try now.mutes, StoreProfile(now.reader).lastChange ?? .zero)
         return try before.mutes.compactMap { code, mute -> LostThing? in
-            // One that has run out since is no loss.
+            // A mute that has expired since is not a loss.
             guard present[code] == nil, mute.expires.isZero || mute.expires > time else { return nil }
             let rest = mute.expires.isZero ? [] : ["\(mute.expires.seconds - time.seconds + 1)s"]
             var script = RestoreScript()

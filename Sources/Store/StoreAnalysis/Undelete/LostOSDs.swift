@@ -3,19 +3,20 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// OSDs that were purged or destroyed while their disks still have everything.
+/// Finds OSDs that were purged or destroyed, and whose disks may still have their data.
 enum LostOSDs {
-    /// - Parameter secrets: has the keys of that time.
+    /// - Parameter secrets: the earlier state, which has the OSDs' keys.
     static func find(_ before: OSDMap, _ now: OSDMap, secrets: ClusterState) -> [LostThing] {
         before.osdNumbers.compactMap { osd -> LostThing? in
             guard before.exists(osd), !before.isDestroyed(osd) else { return nil }
             let isGone = !now.exists(osd)
             let isReplaced = !isGone && now.uuid(of: osd) != before.uuid(of: osd)
             guard isGone || isReplaced || now.isDestroyed(osd) else { return nil }
-            let state = isReplaced ? "another disk has its number now" : isGone ? "removed" : "destroyed"
-            let place = before.crush.location(of: osd).first.map { ", in \($0.type) '\($0.name)'" } ?? ""
+            let state = isReplaced ? "its id now belongs to another disk" : isGone ? "removed" : "destroyed"
+            let location = before.crush.location(of: osd).first.map { ", in \($0.type) '\($0.name)'" } ?? ""
             return LostThing(
-                .osd, "\(osd)", isChanged: !isGone, summary: "\(state); disk \(before.uuid(of: osd))\(place)",
+                .osd, "\(osd)", isChanged: !isGone,
+                summary: "\(state); disk \(before.uuid(of: osd))\(location)",
                 script: isReplaced ? taken(osd) : script(osd, before, now, secrets))
         }
     }
@@ -23,7 +24,7 @@ enum LostOSDs {
     private static func taken(_ osd: Int32) -> RestoreScript {
         var script = RestoreScript()
         script.remark(
-            "The number \(osd) belongs to another disk now. The old one can only come back after 'ceph osd purge \(osd)'."
+            "The id \(osd) now belongs to another disk. The old OSD can only be restored after 'ceph osd purge \(osd)'."
         )
         return script
     }
@@ -43,13 +44,13 @@ enum LostOSDs {
                 "Its key is not in the old state: ceph auth import -i \(uuid)/keyring from the OSD's data directory."
             )
         }
-        // Without this one the disk stays encrypted for ever.
+        // Without this key, the disk can never be unlocked.
         let luks = "dm-crypt/osd/\(uuid)/luks"
         if let secret = try? secrets.reader.value(of: StoreKey(ConfigHistory.prefix, luks)) {
             script.ceph(
                 "config-key", "set", luks, input: .bytes(.init(name: "luks-of-osd.\(osd)", bytes: secret)))
         }
-        if !now.crush.itemExists(osd) { LostCrush.place(osd, before.crush, &script) }
+        if !now.crush.itemExists(osd) { LostCrush.addToCrush(osd, before.crush, &script) }
         return script
     }
 }
@@ -60,7 +61,7 @@ extension OSDMap {
     }
 }
 
-/// Flags, ratios, weights and exceptions from CRUSH.
+/// Finds changed flags, ratios, weights and upmaps.
 enum LostOSDSettings {
     static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         flags(before, now) + groupFlags(before, now) + weights(before, now) + ratios(before, now)
@@ -127,7 +128,7 @@ enum LostOSDSettings {
                         .osd, "\(osd)", name, isChanged: true,
                         summary: "was \(weightText(was)), is \(weightText(`is`))", script: script))
             }
-            // Weight 0 is an OSD that is out, and monitors take OSDs out and in.
+            // Weight 0 means that the OSD is out, and monitors mark OSDs out and in automatically.
             if before.isIn(osd), now.isIn(osd) {
                 add("reweight", "reweight", before.weight(of: osd), now.weight(of: osd))
             }
@@ -149,7 +150,7 @@ enum LostOSDSettings {
         }
     }
 
-    /// Where groups were to be other than CRUSH puts them. The balancer makes and removes hundreds of these, so they are one.
+    /// Finds changed upmaps. The balancer adds and removes hundreds of them, so they are reported as one item.
     private static func upmaps(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         var script = RestoreScript()
         var count = 0
@@ -168,10 +169,10 @@ enum LostOSDSettings {
         guard count > 0 else { return [] }
         return [
             LostThing(
-                .upmap, isChanged: true, summary: "\(counted(count, "exception")) from CRUSH", script: script)
+                .upmap, isChanged: true, summary: counted(count, "upmap"), script: script)
         ]
     }
 }
 
-/// A 16.16 fixed point weight with all its digits: monitors cut off what is less than one unit.
+/// A 16.16 fixed point weight with all its digits: monitors truncate it to a multiple of 1/65536.
 func exactText(_ weight: UInt32) -> String { "\(Double(weight) / 65536)" }

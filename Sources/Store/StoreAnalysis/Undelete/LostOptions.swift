@@ -3,7 +3,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// Options of the central configuration.
+/// Finds changed or removed options of the central configuration.
 enum LostOptions {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         let modules = try now.mgrMap.availableModules
@@ -15,7 +15,7 @@ enum LostOptions {
             )
             let isSecret = SecretText.isSecret(option: name)
             let shown = { (value: String) in isSecret ? SecretText.mask : "'\(value)'" }
-            // `config set` refuses a name that the release doesn't know, and takes it with this word.
+            // `config set` refuses a name that the release does not know, unless it is forced.
             let isKnown = ConfigOptionTable.option(named: name) != nil || isOption(name, of: modules)
             var script = RestoreScript()
             if old.utf8.allSatisfy({ $0 < 0x80 }) {
@@ -26,7 +26,7 @@ enum LostOptions {
                         + (isKnown ? [] : ["--force"]))
             } else {
                 script.remark(
-                    "'config set' takes ASCII alone. This way, daemons hear of it with the next change of any option."
+                    "'config set' accepts only ASCII. With this command, daemons get the value at the next change of any option."
                 )
                 script.ceph(
                     "config-key", "set", change.key, input: .bytes(.init(name: name, bytes: change.old)))
@@ -47,7 +47,7 @@ enum LostOptions {
     }
 }
 
-/// What people and modules keep with `config-key`.
+/// Finds changed or removed config-keys.
 enum LostConfigKeys {
     static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
         try StoredKeyChange.all(before, now).compactMap { change -> LostThing? in
@@ -68,7 +68,7 @@ enum LostConfigKeys {
     }
 }
 
-/// A stored key whose value is gone or another.
+/// A stored key that was removed or changed.
 private struct StoredKeyChange {
     let key: String
     let old: ByteBuffer

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Pools that are gone, and settings of those that are still there.
+/// Finds removed pools, and changed settings of the remaining ones.
 enum LostPools {
     static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         before.pools.flatMap { number, pool -> [LostThing] in
@@ -28,7 +28,7 @@ enum LostPools {
         let scales = old.autoscaleMode == PGPool.AutoscaleMode.on.rawValue
         for setting in PoolSetting.all(of: old, in: before) {
             guard let value = present[setting.name], value != setting.value else { continue }
-            // The managers choose these by themselves.
+            // The autoscaler sets these.
             if scales, ["pg_num", "pgp_num"].contains(setting.name) { continue }
             add(setting.name, setting.value, value, setting.commands(pool: name, flags: new.flags))
         }

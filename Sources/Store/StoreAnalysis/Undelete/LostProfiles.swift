@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// Erasure code profiles.
+/// Finds changed or removed erasure code profiles.
 enum LostProfiles {
     static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         before.erasureCodeProfiles.compactMap { name, profile -> LostThing? in
@@ -14,7 +14,7 @@ enum LostProfiles {
                 }
                 if !users.isEmpty {
                     script.remark(
-                        "These pools use what the profile is now, and it must fit them: \(users.joined(separator: ", "))"
+                        "These pools use the current profile, so the restored profile must suit them: \(users.joined(separator: ", "))"
                     )
                 }
             }

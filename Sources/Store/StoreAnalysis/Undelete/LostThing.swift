@@ -1,9 +1,9 @@
 import CephEncoding
 import CephTypes
 
-/// Something that a cluster had and that is gone, or is not any more what it was.
+/// Something that was removed from a cluster or changed.
 public struct LostThing: Hashable, Sendable {
-    /// The first word by which people ask for it.
+    /// The first argument of `undelete`.
     public enum Kind: String, Sendable, CaseIterable {
         case auth, config
         case configKey = "config-key"
@@ -13,11 +13,11 @@ public struct LostThing: Hashable, Sendable {
     public let kind: Kind
     /// The words after the kind: `client.nova`; `osd.1`, `debug_ms`.
     public let name: [String]
-    /// Whether there still is one of that name, but another.
+    /// Whether the item was changed or replaced, rather than removed.
     public let isChanged: Bool
-    /// What it was, in one line without secrets.
+    /// A one-line description of the old state, without secrets.
     public let summary: String
-    /// What brings it back. It may have secrets.
+    /// The commands that restore the item. They may contain secrets.
     public let script: RestoreScript
 
     init(
@@ -30,13 +30,13 @@ public struct LostThing: Hashable, Sendable {
         self.script = script
     }
 
-    /// The words by which people ask for it: `config`, `osd.1`, `debug_ms`.
+    /// The arguments of `undelete` that select the item: `config`, `osd.1`, `debug_ms`.
     public var words: [String] { [kind.rawValue] + name }
 
     /// The words as a command line takes them.
     public var title: String { words.map(ShellWord.quoted).joined(separator: " ").onOneLine }
 
-    /// Whether it has this name, or is a part of what has it: all options of `config osd.1`.
+    /// Whether it has this name, or belongs to an item that has it: all options of `config osd.1`.
     func isNamed(_ words: [String]) -> Bool { self.words.starts(with: words) }
 }
 

@@ -4,28 +4,28 @@ import MonitorStore
 
 /// Compares two states of a cluster, and finds what the later one lacks.
 public struct LostThings {
-    /// In the order of ``LostThing/Kind``.
+    /// The removed and changed items, in the order of ``LostThing/Kind``.
     public let all: [LostThing]
-    /// What could not be compared, and why.
+    /// The parts that could not be compared, with the reasons.
     public let problems: [String]
     /// The cluster that both states belong to; nil if neither has a readable monmap.
     package let fsid: CephUUID?
 
-    /// Why two states can't be compared at all.
+    /// The reason why two states cannot be compared at all.
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
     }
 
     /// - Parameters:
-    ///   - before: a store or backup of the cluster from when all was there.
+    ///   - before: a store or backup of the cluster from before the loss.
     ///   - now: the state in which something is missing.
-    /// - Throws: ``Failure`` if they are of two clusters.
+    /// - Throws: ``Failure`` if they belong to different clusters.
     public init(before: any KeyValueReader, now: any KeyValueReader) throws {
         let (before, now) = (ClusterState(before), ClusterState(now))
         if let was = before.fsid, let present = now.fsid, was != present {
             throw Failure(
                 description:
-                    "these are two clusters: then \(was), now \(present). Keys of one are of no use in another"
+                    "the stores belong to different clusters: the earlier has fsid \(was), the current has \(present)"
             )
         }
         var things: [LostThing] = []
@@ -34,7 +34,7 @@ public struct LostThings {
             do {
                 things += try search()
             } catch {
-                problems.append("\(what) can't be compared: \(error)")
+                problems.append("cannot compare \(what): \(error)")
             }
         }
         find("keys") { try LostKeys.find(before, now) }
@@ -56,14 +56,14 @@ public struct LostThings {
         fsid = now.fsid ?? before.fsid
     }
 
-    /// The things of a name, or those that are parts of it.
+    /// The items with this name, or the items that belong to it.
     public func named(_ words: [String]) -> [LostThing] {
         let exact = all.filter { $0.words == words }
         return exact.isEmpty ? all.filter { $0.isNamed(words) } : exact
     }
 }
 
-/// The newest maps of a store. Each is read when it is asked for.
+/// The newest maps of a store. Each is read on demand.
 struct ClusterState {
     let reader: any KeyValueReader
     private let versions: MapVersions

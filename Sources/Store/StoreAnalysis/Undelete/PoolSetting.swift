@@ -6,7 +6,7 @@ struct PoolSetting {
     enum Way { case set, quota }
 
     let name: String
-    /// As the command takes it.
+    /// The value, in the command's syntax.
     let value: String
     var way = Way.set
 
@@ -33,7 +33,7 @@ struct PoolSetting {
             .map { $0.words(pool: pool) }
     }
 
-    /// All settings of a pool in the order in which they can be made: the number of copies sets the least number too, and
+    /// All settings of a pool in the order in which they can be applied: `size` also sets `min_size`, and some
     /// flags forbid later changes.
     static func all(of pool: PGPool, in map: OSDMap) -> [PoolSetting] {
         var list: [PoolSetting] = []
@@ -58,7 +58,7 @@ struct PoolSetting {
         return list
     }
 
-    /// A new pool has these, or the monitors choose them.
+    /// Whether a new pool has this value by default.
     var isDefault: Bool {
         switch name {
         case "crush_rule", "size", "min_size", "pg_autoscale_mode", "pg_num", "pgp_num": false
@@ -93,7 +93,7 @@ struct PoolSetting {
             if name == "csum_type", number > 0, number < checksums.count { return checksums[Int(number)] }
             if name == "dedup_tier" { return map.poolNames[number] ?? "\(number)" }
             return "\(number)"
-        // A zero takes a number away, and this word a text.
+        // 0 clears a numeric option, and "unset" clears a string option.
         case nil: return key.kind == .string || name == "csum_type" ? "unset" : "0"
         }
     }

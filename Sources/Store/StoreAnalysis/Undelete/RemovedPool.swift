@@ -8,29 +8,29 @@ extension LostPools {
     ) -> LostThing {
         let applications = pool.applicationMetadata.keys
         let isReplaced = now.pool(named: name) != nil
-        var summary = "\(pool.typeName), size \(pool.size), \(counted(Int(pool.pgNum), "placement group"))"
+        var summary = "\(pool.typeName), size \(pool.size), \(counted(Int(pool.pgNum), "PG"))"
         if !applications.isEmpty { summary += ", for \(applications.joined(separator: ", "))" }
         var script = RestoreScript()
-        tellOfData(number, name, pool, &script)
+        adviseOnObjects(number, name, pool, &script)
         needs(pool, before, now, &script)
         create(name, pool, before, &script)
         summary += isReplaced ? "; the pool of that name is a new one" : "; its objects are being deleted"
         return LostThing(.pool, name, isChanged: isReplaced, summary: summary, script: script)
     }
 
-    /// What can be saved while OSDs still delete.
-    private static func tellOfData(
+    /// Adds advice on saving objects while the OSDs are still deleting them.
+    private static func adviseOnObjects(
         _ number: Int64, _ name: String, _ pool: PGPool, _ script: inout RestoreScript
     ) {
         script.remark(
             """
-            THE OBJECTS. The commands below make an empty pool with the same settings. The monitors can't bring back objects:
-            OSDs have been deleting them from the moment when the pool went.
+            THE OBJECTS. The commands below create an empty pool with the same settings. The monitors cannot restore objects:
+            OSDs have been deleting them since the pool was removed.
             """)
         guard pool.isReplicated else {
             return script.remark(
                 """
-                The pool was erasure-coded: 'rados import' refuses the pieces of objects that OSDs still have, so these commands are all
+                The pool was erasure-coded: 'rados import' refuses the shards that OSDs still have, so these commands are all
                 that can be done here. Stopped OSDs keep what is left, if you have other means.
                 """)
         }
@@ -38,7 +38,7 @@ extension LostPools {
             """
             To save what is left of them, be quick:
               1. On every host with OSDs, immediately, although this stops all I/O: systemctl stop ceph-osd.target
-              2. On each of them, with room for the data in /safe. One OSD may still have what another has deleted:
+              2. On each of them, with free space for the data in /safe. One OSD may still have what another has deleted:
                  for osd in /var/lib/ceph/osd/ceph-*; do
                    for pg in $(ceph-objectstore-tool --data-path $osd --op list-pgs | grep '^\(number)\\.'); do
                      ceph-objectstore-tool --data-path $osd --pgid $pg --op export --file /safe/${osd##*-}.$pg
@@ -46,8 +46,8 @@ extension LostPools {
                  done
               3. When all are exported: systemctl start ceph-osd.target, and run the commands below.
               4. for file in /safe/*; do rados -p \(ShellWord.quoted(name)) import $file; done
-            Snapshots don't come back. What was deleted already is missing, and in an RBD image it reads as zeros: check the
-            file systems in it. CephFS does not find the objects, since the new pool has another number.
+            Snapshots are not restored. Objects that were already deleted read as zeros in an RBD image: check the
+            file systems in it. CephFS does not find the objects, since the new pool has a different id.
             """)
     }
 
@@ -61,7 +61,7 @@ extension LostPools {
             if present == nil {
                 script.ceph(LostProfiles.words(profile, pairs, before.requireOSDRelease))
             } else if present != pairs {
-                script.remark("Profile '\(profile)' has changed since: 'undelete profile' tells how.")
+                script.remark("Profile '\(profile)' has changed since: see 'undelete profile'.")
             }
         }
         let rule = before.ruleName(pool.crushRule)
@@ -73,11 +73,11 @@ extension LostPools {
         _ name: String, _ pool: PGPool, _ map: OSDMap, _ script: inout RestoreScript
     ) {
         let rule = map.ruleName(pool.crushRule)
-        let groups = ["\(pool.pgNumTarget)", "\(pool.pgpNumTarget)"]
+        let pgCounts = ["\(pool.pgNumTarget)", "\(pool.pgpNumTarget)"]
         script.ceph(
-            ["osd", "pool", "create", name] + groups + [pool.typeName]
+            ["osd", "pool", "create", name] + pgCounts + [pool.typeName]
                 + (pool.isErasure ? [pool.erasureCodeProfile, rule] : [rule])
-                // Such names are for pools of Ceph's own.
+                // Names that start with a dot are reserved for Ceph's own pools.
                 + (name.hasPrefix(".") ? ["--yes-i-really-mean-it"] : []))
         for setting in PoolSetting.all(of: pool, in: map) where !setting.isDefault {
             if ["crush_rule", "pg_num", "pgp_num"].contains(setting.name) { continue }
@@ -89,7 +89,7 @@ extension LostPools {
             }
         }
         if pool.isTier || !pool.tiers.isEmpty {
-            script.remark("The pool was part of a cache tier, which 'ceph osd tier' makes again.")
+            script.remark("The pool was part of a cache tier, which you can re-create with 'ceph osd tier'.")
         }
     }
 

@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Commands that bring something back, as people paste them into a shell.
+/// The commands that restore an item, for pasting into a shell.
 public struct RestoreScript: Hashable, Sendable {
-    /// Bytes that are no text, and so need a file.
+    /// Binary input, which must be passed in a file.
     public struct File: Hashable, Sendable {
-        /// What it is called if the name is free.
+        /// The preferred file name.
         public let name: String
         public let bytes: ByteBuffer
     }
@@ -22,7 +22,7 @@ public struct RestoreScript: Hashable, Sendable {
         case remark(String)
         /// The words after `ceph`.
         case ceph([String], Input?)
-        /// Saves what is there now, in a file of that name.
+        /// Saves the current state in a file of that name.
         case save([String], as: String)
     }
 
@@ -69,7 +69,7 @@ public struct RestoreScript: Hashable, Sendable {
                 text += "\(Self.end(of: document))\n"
             case .ceph(let words, .bytes(let file)?):
                 if let value = Self.pasteable(file.bytes) {
-                    // Neither the audit log nor a list of processes shows what comes this way.
+                    // Input on stdin appears neither in the audit log nor in the process list.
                     text += "printf %s \(ShellWord.quoted(value)) | \(Self.command(words, input: "-"))\n"
                 } else {
                     text += "\(Self.command(words, input: try write(file)))\n"
@@ -94,7 +94,7 @@ public struct RestoreScript: Hashable, Sendable {
         text.split(separator: "\n").map { "# \(String($0).onOneLine)\n" }.joined()
     }
 
-    /// A word that no line of the text is.
+    /// A here-document delimiter that does not occur as a line of the text.
     private static func end(of document: String) -> String {
         let lines = Set(document.split(separator: "\n").map(String.init))
         var word = "END"
@@ -102,7 +102,7 @@ public struct RestoreScript: Hashable, Sendable {
         return word
     }
 
-    /// A short text without characters that a terminal takes for commands.
+    /// A short text without terminal control characters.
     private static func pasteable(_ bytes: ByteBuffer) -> String? {
         guard bytes.readableBytes <= 4000,
             let text = String(validating: bytes.readableBytesView, as: UTF8.self)

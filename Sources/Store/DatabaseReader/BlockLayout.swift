@@ -1,8 +1,8 @@
 /// The end of a block: the offsets of the entries ("restarts") that share nothing with the one before, then their
 /// count. RocksDB can put a hash table between the two, and marks that in the count's highest bit
 /// (table/block_based/data_block_hash_index.h).
-struct BlockForm {
-    struct Damage: Error {
+struct BlockLayout {
+    struct Malformed: Error {
         var kind = DatabaseReaderError.Kind.corruption
         let reason: String
     }
@@ -18,7 +18,7 @@ struct BlockForm {
 
     init(_ block: UnsafeBufferPointer<UInt8>) throws {
         guard let start = block.baseAddress, block.count >= 4 else {
-            throw Damage(reason: "block of \(block.count) bytes, too short for its restart count")
+            throw Malformed(reason: "block of \(block.count) bytes, too short for its restart count")
         }
         var end = block.count - 4
         var count = loadFixed32(start + end)
@@ -27,22 +27,22 @@ struct BlockForm {
             // The hash table is one byte per bucket, followed by the number of buckets.
             let buckets = Int(start[end - 2]) | Int(start[end - 1]) << 8
             guard buckets <= end - 2 else {
-                throw Damage(reason: "block of \(block.count) bytes with \(buckets) buckets")
+                throw Malformed(reason: "block of \(block.count) bytes with \(buckets) buckets")
             }
             end -= 2 + buckets
         }
         if count > UInt32(clamping: end / 4), count & Self.separateValues != 0 {
-            throw Damage(
-                kind: .unsupported, reason: "block with keys and values apart, a form that is not read here")
+            throw Malformed(
+                kind: .unsupported, reason: "block with separated keys and values, which is not supported")
         }
         // This flag is only a hint for searching, so it can be ignored.
         if count > UInt32(clamping: end / 4) { count &= ~Self.evenKeys }
         guard Int(count) <= end / 4 else {
-            throw Damage(reason: "block with \(count) restarts in \(block.count) bytes")
+            throw Malformed(reason: "block with \(count) restarts in \(block.count) bytes")
         }
         restartCount = Int(count)
         entriesEnd = end - restartCount * 4
-        guard restartCount > 0 || entriesEnd == 0 else { throw Damage(reason: "block without restarts") }
+        guard restartCount > 0 || entriesEnd == 0 else { throw Malformed(reason: "block without restarts") }
     }
 }
 

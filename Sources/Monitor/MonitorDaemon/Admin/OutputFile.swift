@@ -3,11 +3,12 @@ import FoundationEssentials
 import Glibc
 import Monitor
 import NIOCore
+import SystemSupport
 
 /// A file on this host that receives a command's output (`ceph tell --daemon-output-file`), so that large
 /// output does not block the connection. The file must not exist yet, for any caller, because this process
 /// could otherwise be made to overwrite its own store.
-struct AnswerFile {
+struct OutputFile {
     private let path: String
 
     /// - Parameter path: `:tmp:` for a name of the monitor's choice (`tmp_file_template`).
@@ -21,7 +22,7 @@ struct AnswerFile {
             path == ":tmp:" ? mkstemp(&name) : open(name, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0o600)
         self.path = String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self)
         guard descriptor >= 0 else {
-            let reason = String(cString: strerror(errno))
+            let reason = Errno.last
             throw CommandError(.input, "cannot create output file \(self.path): \(reason)")
         }
         close(descriptor)
@@ -33,12 +34,12 @@ struct AnswerFile {
 
     /// Writes the command's output to the file.
     /// - Returns: the reply to send instead, which gives the file's path.
-    func take(_ answer: CommandReply) -> CommandReply {
+    func write(_ answer: CommandReply) -> CommandReply {
         let bytes = answer.output
         do {
             try Data(bytes.readableBytesView).write(to: URL(filePath: path))
         } catch {
-            unlink(path)
+            try? FileSystem.remove(path)
             return CommandReply(code: -ErrorNumber.input.rawValue, status: "output file \(path): \(error)")
         }
         var formatter = CephFormatter(.jsonPretty)

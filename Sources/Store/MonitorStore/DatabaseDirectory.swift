@@ -1,11 +1,8 @@
 import DatabaseReader
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The files in a database directory.
-package enum FolderContents {
+package enum DatabaseDirectory {
     /// Lists the file names; empty if the directory cannot be read.
     static func names(_ path: String) -> [String] { (try? namesOfFiles(in: path)) ?? [] }
 
@@ -23,15 +20,19 @@ package enum FolderContents {
         guard let found = self.engine(of: path), found != engine else { return }
         throw StoreError(
             .unsupported,
-            "\(path) holds a \(found.name) database, not a \(engine.name) one: kv_backend beside it must say "
-                + found.rawValue)
+            "\(path) holds a \(found.name) database, not a \(engine.name) database: the kv_backend "
+                + "file next to it must contain \(found.rawValue)")
     }
 
     /// Removes a directory with its files and subdirectories, such as `lost`.
     package static func remove(_ path: String) {
-        for name in names(path) where unlink("\(path)/\(name)") != 0 && errno == EISDIR {
-            remove("\(path)/\(name)")
+        for name in names(path) {
+            do {
+                try FileSystem.remove("\(path)/\(name)")
+            } catch {
+                if error.code == .isDirectory { remove("\(path)/\(name)") }
+            }
         }
-        rmdir(path)
+        try? FileSystem.removeDirectory(path)
     }
 }

@@ -8,15 +8,16 @@ public struct SeenMap: Sendable {
     public init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
 }
 
-/// Two histories of one cluster: monitors went on from an old store, and OSDs know maps that these monitors never had.
+/// Two histories of one cluster: monitors were restarted from an old store, and OSDs know maps that these
+/// monitors never had.
 ///
-/// An OSD deletes the groups of every pool that the next map lacks. So the next one is made of the OSDs' newest, with the
-/// pools of both sides, and stands above all that anybody has seen.
-struct PartedMaps {
+/// An OSD deletes the PGs of every pool that the next map lacks. The next map is therefore built from the OSDs'
+/// newest map, with the pools of both histories, and with an epoch above all known ones.
+struct DivergedMaps {
     let joined: OSDMap
     /// The pools that the newest store does not know.
     let returned: [String]
-    /// Pools that got numbers in one history which the other had given as well: their objects can't be told apart.
+    /// Pools whose id was also assigned in the other history. Their objects cannot be distinguished.
     let clashing: [String]
 
     /// Nil if the OSDs' maps are of the same history.
@@ -35,7 +36,7 @@ struct PartedMaps {
                 if let mine = joined.pools[number] {
                     if mine.createTime != pool.createTime { clashing.insert(name) }
                 } else {
-                    // One that a side has removed comes back: the other side's OSDs may have its only data.
+                    // A pool that one history removed is restored, because OSDs of the other may have its only data.
                     joined.pools[number] = pool
                     joined.poolNames[number] = Self.free(name, number, in: joined)
                 }
@@ -62,7 +63,7 @@ struct PartedMaps {
         if seen.epoch == newest.epoch { return seen.modified == newest.modified }
         guard seen.epoch < newest.epoch else { return false }
         if let same = stored(UInt64(seen.epoch)) { return same.modified == seen.modified }
-        // The store has forgotten that epoch: the OSD was away for long.
+        // The store has trimmed that epoch, because the OSD was down for a long time.
         return seen.poolMax <= newest.poolMax && seen.modified <= newest.modified
             && seen.pools.allSatisfy { number, pool in
                 newest.pools[number].map { $0.createTime == pool.createTime } ?? true

@@ -3,25 +3,25 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// The logins of a lost cluster: the newest list of an old store, and keys from keyrings for what that lacks.
-public struct RescuedLogins {
-    /// All keys, as they will be.
+/// The auth database of a lost cluster: the newest one from an old store, completed with keys from keyrings.
+public struct RescuedAuth {
+    /// The auth database of the new store.
     public private(set) var state: AuthFull
     public private(set) var version: UInt64
-    /// The old store with the list; nil if no store has one.
+    /// The old store that provided the auth database; nil if no store has one.
     let source: StoreSource?
     /// Entities whose keys come from keyrings.
     public private(set) var added: [AuthEntityName] = []
-    /// Entities whose own keyring has another key than the old list.
+    /// Entities whose own keyring has a different key from the old auth database.
     public private(set) var replaced: [AuthEntityName] = []
-    /// Entities of keyrings that the newest list does not have. They may have been removed on purpose.
+    /// Entities that are in keyrings, but not in the newest auth database. They may have been removed on purpose.
     public private(set) var leftOut: [AuthEntityName] = []
-    /// Entities from keyrings without capabilities, which have the usual ones of their kind now.
+    /// Entities from keyrings without capabilities, which were given the defaults for their type.
     public private(set) var guessed: [AuthEntityName] = []
 
     /// - Parameters:
     ///   - old: stores of monitors.
-    ///   - rings: of daemons and clients, and those that were collected from OSDs.
+    ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
     ///   - osds: the numbers of the OSDs that exist.
     init(_ old: [StoreSource], _ rings: [KeyRing], osds: Set<Int32>) {
         let lists = old.compactMap { source in Self.newest(in: source).map { (source, $0.state, $0.version) }
@@ -31,22 +31,22 @@ public struct RescuedLogins {
         for ring in rings {
             for (name, auth) in ring.keys where name.description != "mon." { add(name, auth, osds) }
         }
-        // Ids that monitors gave out since are in use. An OSD would take the requests of a second client with the same
-        // id for repeated ones of the first.
+        // Global ids issued since that store are still in use. An OSD would mistake the requests of a second
+        // client with the same id for retries by the first.
         state.maxGlobalID = max(state.maxGlobalID, AuthFull.firstGlobalID) &+ 100_000_000
     }
 
     private mutating func add(_ name: AuthEntityName, _ found: EntityAuth, _ osds: Set<Int32>) {
         if let known = state.keys.secrets[name] {
             guard known.key.secret != found.key.secret, source != nil, Self.isDaemon(name) else { return }
-            // The daemon logs in with the key in its own folder.
+            // The daemon authenticates with the key in its own data directory.
             var auth = known
             auth.key = found.key
             state.keys.secrets[name] = auth
             if !added.contains(name), !replaced.contains(name) { replaced.append(name) }
             return
         }
-        // Without an administrator's key nobody could do anything: his own is better than a new one.
+        // An admin key is always needed, and the existing one is better than a new one.
         let isNeeded =
             name.type == .osd && Int32(name.id).map(osds.contains) == true || name == Self.administrator
         guard source == nil || isNeeded else {
@@ -55,7 +55,7 @@ public struct RescuedLogins {
         }
         var auth = found
         if name.type == .osd, auth.caps["mgr"] == nil, let caps = Self.usualCaps(of: name) {
-            // ceph-objectstore-tool gives them those of old releases.
+            // ceph-objectstore-tool gives OSDs the capabilities of old releases.
             auth = EntityAuth(key: found.key, capTexts: caps)
         }
         if auth.caps.isEmpty {
@@ -100,7 +100,7 @@ public struct RescuedLogins {
         }
     }
 
-    /// The newest list of a store: a whole one with the changes after it, up to the first that is lost.
+    /// A store's newest auth database: a full version plus the later incrementals, up to the first that is lost.
     static func newest(in source: StoreSource) -> (state: AuthFull, version: UInt64)? {
         let fulls = source.keys(of: "auth").compactMap { key in
             key.hasPrefix("full_") ? UInt64(key.dropFirst(5)) : nil
@@ -131,7 +131,7 @@ public struct RescuedLogins {
         return true
     }
 
-    /// One new version with everything.
+    /// Returns a transaction that stores the database as one new full version.
     func transaction(level: CephRelease) -> StoreTransaction {
         let next = version &+ 1
         var full = state

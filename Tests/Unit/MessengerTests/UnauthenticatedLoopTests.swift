@@ -7,14 +7,14 @@ import Testing
 
 @testable import Messenger
 
-/// Strangers have an event loop of their own.
-@Suite(.serialized) struct StrangersLoopTests {
+/// Unauthenticated peers have an event loop of their own.
+@Suite(.serialized) struct UnauthenticatedLoopTests {
     @Test(arguments: [false, true])
-    func `a peer leaves the strangers' loop with its proof, and no message is lost`(isV1: Bool) async throws {
-        let strangers = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    func `a socket changes loops when its peer authenticates, and loses no message`(isV1: Bool) async throws {
+        let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let served = Recorder(echoes: true)
         let network = TestNetwork()
-        let monitor = try await network.monitor(0, served, strangersGroup: strangers)
+        let monitor = try await network.monitor(0, served, unauthenticatedGroup: unauthenticated)
         let heard = Recorder()
         let client = network.client(heard)
         let addresses = TestAddress.only(isV1, of: monitor.ownAddresses)
@@ -31,7 +31,7 @@ import Testing
         #expect(theirs.count == 20)
         func isAmongPeers(_ connection: Connection) -> Bool {
             let loop = connection.state.withLockedValue { $0.transport }?.channel.eventLoop
-            return loop != nil && loop !== strangers.next()
+            return loop != nil && loop !== unauthenticated.next()
         }
         for _ in 0..<2000 where !theirs.allSatisfy(isAmongPeers) {
             try await Task.sleep(for: .milliseconds(5))
@@ -39,7 +39,7 @@ import Testing
         // Nothing of theirs needs that loop any more.
         let mayGoOn = NIOLockedValueBox(false)
         let hasGoneOn = NIOLockedValueBox(false)
-        strangers.next().execute {
+        unauthenticated.next().execute {
             for _ in 0..<6000 where !mayGoOn.withLockedValue({ $0 }) { usleep(10_000) }
             hasGoneOn.withLockedValue { $0 = true }
         }
@@ -49,15 +49,15 @@ import Testing
         mayGoOn.withLockedValue { $0 = true }
         await client.shutdown()
         await monitor.shutdown()
-        try await strangers.shutdownGracefully()
+        try await unauthenticated.shutdownGracefully()
     }
 
     @Test(arguments: [false, true])
-    func `a socket keeps ms_tcp_nodelay when it leaves the strangers' loop`(sendsAtOnce: Bool) async throws {
-        let strangers = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    func `a socket keeps ms_tcp_nodelay when it changes loops`(noDelay: Bool) async throws {
+        let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let (served, heard, network) = (Recorder(echoes: true), Recorder(), TestNetwork())
-        let monitor = try await network.monitor(0, served, strangersGroup: strangers) {
-            $0.socketOptions.sendsAtOnce = sendsAtOnce
+        let monitor = try await network.monitor(0, served, unauthenticatedGroup: unauthenticated) {
+            $0.socketOptions.noDelay = noDelay
         }
         let client = network.client(heard)
         client.connect(to: monitor.ownAddresses, type: .mon).send(ping(1))
@@ -66,15 +66,15 @@ import Testing
         func channel() throws -> any Channel {
             try #require(connection.state.withLockedValue { $0.transport }).channel
         }
-        for _ in 0..<2000 where try channel().eventLoop === strangers.next() {
+        for _ in 0..<2000 where try channel().eventLoop === unauthenticated.next() {
             try await Task.sleep(for: .milliseconds(5))
         }
-        #expect(try channel().eventLoop !== strangers.next())
+        #expect(try channel().eventLoop !== unauthenticated.next())
         let isSet = try await channel().getOption(.tcpOption(.tcp_nodelay)).get() != 0
-        #expect(isSet == sendsAtOnce)
+        #expect(isSet == noDelay)
         await client.shutdown()
         await monitor.shutdown()
-        try await strangers.shutdownGracefully()
+        try await unauthenticated.shutdownGracefully()
     }
 
     @Test func `monitors and a few others share the dispatcher's loop, and many do not`() async throws {
@@ -83,9 +83,9 @@ import Testing
         let messenger = Messenger(
             group: group,
             configuration: MessengerConfiguration(name: EntityName(.mon, 0), nonce: 0, policies: .client),
-            dispatcher: Recorder(), dispatchersLoop: own)
+            dispatcher: Recorder(), dispatcherLoop: own)
         #expect((0..<4).allSatisfy { _ in messenger.loop(for: .client) === own })
-        messenger.counters(of: own).activeConnections.add(Int(Messenger.mostBesideDispatcher))
+        messenger.counters(of: own).activeConnections.add(Int(Messenger.dispatcherLoopLimit))
         #expect((0..<4).allSatisfy { _ in messenger.loop(for: .client) !== own })
         #expect((0..<4).allSatisfy { _ in messenger.loop(for: .mon) === own })
         await messenger.shutdown()

@@ -1,39 +1,40 @@
 /// The location of the newest write to every key in an intact store. Tests corrupt these locations, and
 /// derive from them what a salvage must find.
-package struct EntryPlaces {
+package struct EntryLocations {
     /// The log record or table block that holds a write.
-    package struct Place: Sendable {
+    package struct Location: Sendable {
         package let file: String
         package let bytes: Range<Int>
     }
 
-    package private(set) var places: [[UInt8]: Place] = [:]
+    package private(set) var locations: [[UInt8]: Location] = [:]
     private var trailers: [[UInt8]: UInt64] = [:]
 
     /// - Parameter path: the database's directory.
     package init(path: String) throws {
-        let folder = try Folder(path: path)
-        let names = try folder.names()
-        let manifest = try ManifestSalvage(folder, names: names)
+        let directory = try OpenDirectory(path: path)
+        let names = try directory.names()
+        let manifest = try ManifestSalvage(directory, names: names)
         for name in names.sorted() {
             if let number = FileNames.logNumber(name), manifest.needsLog(number) {
-                try addLog(folder, name, number)
+                try addLog(directory, name, number)
             } else if let number = FileNames.tableNumber(name), let table = manifest.tables[number] {
                 try addTable(
-                    TableFile(table.meta, level: table.level, name: name, folder: folder, held: nil), folder)
+                    TableFile(table.meta, level: table.level, name: name, directory: directory, held: nil),
+                    directory)
             }
         }
     }
 
-    private mutating func note(_ key: InternalKeyView, _ place: Place) {
+    private mutating func note(_ key: InternalKeyView, _ location: Location) {
         let bytes = Array(key.userBytes)
         guard trailers[bytes] ?? 0 <= key.trailer else { return }
         trailers[bytes] = key.trailer
-        places[bytes] = place
+        locations[bytes] = location
     }
 
-    private mutating func addLog(_ folder: Folder, _ name: String, _ number: UInt64) throws {
-        let contents = try FileContents(folder, name)
+    private mutating func addLog(_ directory: OpenDirectory, _ name: String, _ number: UInt64) throws {
+        let contents = try FileContents(directory, name)
         guard var salvage = LogSalvage(contents.bytes, number: number, file: name) else { return }
         var records: [(start: Int, changes: MemTable)] = []
         try salvage.forEachPart { part, offset in
@@ -45,19 +46,19 @@ package struct EntryPlaces {
         }
         for (index, record) in records.enumerated() {
             let end = index + 1 < records.count ? records[index + 1].start : contents.bytes.count
-            let place = Place(file: name, bytes: record.start..<end)
-            for entry in record.changes.entries.indices { note(record.changes.key(at: entry), place) }
+            let location = Location(file: name, bytes: record.start..<end)
+            for entry in record.changes.entries.indices { note(record.changes.key(at: entry), location) }
         }
     }
 
-    private mutating func addTable(_ file: TableFile, _ folder: Folder) throws {
-        let table = try SalvagedTable(file, in: folder)
+    private mutating func addTable(_ file: TableFile, _ directory: OpenDirectory) throws {
+        let table = try SalvagedTable(file, in: directory)
         let ends = Dictionary(uniqueKeysWithValues: table.blocks.map { ($0.offset, $0.end) })
         let cursor = SalvagedTableCursor(table) { _ in }
         cursor.seekToFirst()
         while cursor.isValid {
             let start = cursor.location.offset ?? 0
-            note(cursor.key, Place(file: file.name, bytes: start..<(ends[start] ?? start)))
+            note(cursor.key, Location(file: file.name, bytes: start..<(ends[start] ?? start)))
             cursor.next()
         }
     }

@@ -1,9 +1,7 @@
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The directory of a new database, which has a temporary name until the database is complete.
-final class UnfinishedFolder {
+final class UnfinishedDirectory {
     /// The temporary path.
     let path: String
     private let wanted: String
@@ -13,34 +11,32 @@ final class UnfinishedFolder {
     init(for wanted: String) throws {
         self.wanted = wanted
         path = Self.path(for: wanted)
-        guard FolderContents.names(wanted).isEmpty else {
+        guard DatabaseDirectory.names(wanted).isEmpty else {
             throw StoreError(
-                .inputOutput, "\(wanted) holds a store already: give a path that does not exist yet")
+                .inputOutput, "\(wanted) already contains a store: give a path that does not exist yet")
         }
-        guard mkdir(path, 0o755) == 0 else {
+        do {
+            try FileSystem.makeDirectory(path, mode: 0o755)
+        } catch {
+            guard error.code == .fileExists else { throw StoreError(error) }
             throw StoreError(
-                .inputOutput,
-                errno == EEXIST
-                    ? "\(path) is there already: remove it, unless another copy is being made"
-                    : "\(path): \(String(cString: strerror(errno)))")
+                .inputOutput, "\(path) already exists: remove it, unless another copy is in progress")
         }
         isBegun = true
     }
 
     static func path(for wanted: String) -> String { "\(wanted).unfinished" }
 
-    deinit { if isBegun { FolderContents.remove(path) } }
+    deinit { if isBegun { DatabaseDirectory.remove(path) } }
 
     func refuseAfterEnd() throws {
         guard !isBegun else { return }
-        throw StoreError(.inputOutput, "\(wanted): the new store is complete")
+        throw StoreError(.inputOutput, "\(wanted): the new store is already finished")
     }
 
     /// Renames the directory to its final path, replacing an empty directory there.
     func finish() throws {
-        guard rename(path, wanted) == 0 else {
-            throw StoreError(.inputOutput, "\(wanted): \(String(cString: strerror(errno)))")
-        }
+        try translated { try FileSystem.rename(path, to: wanted) }
         isBegun = false
     }
 }

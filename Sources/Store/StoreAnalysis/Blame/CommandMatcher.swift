@@ -1,13 +1,13 @@
 import CephTypes
 
-/// Decides by what a command says whether it made a change.
-struct CommandJudge {
+/// Decides from a command's arguments whether it made a change.
+struct CommandMatcher {
     private let subject: BlameSubject
     private let change: BlamedChange
 
     init(_ subject: BlameSubject, _ change: BlamedChange) { (self.subject, self.change) = (subject, change) }
 
-    /// Whether the command says the very thing, and the value that it has since.
+    /// Whether the command names the changed field and its new value.
     func names(_ command: LoggedCommand) -> Bool {
         let prefix = command.prefix
         guard !command.isHidden, isOfKind(prefix), isAboutSubject(command) else { return false }
@@ -31,7 +31,7 @@ struct CommandJudge {
         }
     }
 
-    /// Whether the command can have made the change without saying so.
+    /// Whether the command could have made the change as a side effect.
     func mayConcern(_ command: LoggedCommand) -> Bool {
         let prefix = command.prefix
         switch subject.kind {
@@ -45,7 +45,7 @@ struct CommandJudge {
         }
     }
 
-    /// By kind, how commands begin that change such things.
+    /// The prefixes of the commands that change subjects of this kind.
     private func isOfKind(_ prefix: String) -> Bool {
         let beginnings: [String] =
             switch subject.kind {
@@ -69,7 +69,7 @@ struct CommandJudge {
         switch subject.kind {
         case .crush: return command.prefix != "osd pool create" || command["pool_type"] == ["erasure"]
         case .auth:
-            // `osd purge 3` takes the key of osd.3.
+            // `osd purge 3` removes the key of osd.3.
             let number = name.hasPrefix("osd.") ? String(name.dropFirst(4)) : name
             return command.mentions(name) || command.prefix.hasPrefix("osd ") && command.mentions(number)
                 || command.prefix.hasPrefix("fs ")
@@ -88,7 +88,7 @@ struct CommandJudge {
         case "osd pool set":
             let names = Self.settingNames[change.part] ?? [change.part]
             let variable = command["var"]?.first ?? ""
-            // The number of copies changes the least number too.
+            // Setting `size` also changes `min_size`.
             if change.part == "min_size", variable == "size" { return true }
             return names.contains(variable) && says(command, "val")
         case "osd pool set-quota": return command["field"] == [change.part]
@@ -101,13 +101,13 @@ struct CommandJudge {
         }
     }
 
-    /// Parts that commands call by other names.
+    /// Fields that have other names in commands.
     private static let settingNames = [
         "pg_num": ["pg_num", "pg_num_actual"], "pgp_num": ["pgp_num", "pgp_num_actual", "pg_num"],
         "joinable": ["joinable", "cluster_down", "down"], "max_mds": ["max_mds", "down"],
     ]
 
-    /// Whether a number that the command says is the one that came of it.
+    /// Whether the command's argument equals the new value.
     private func says(_ command: LoggedCommand, _ name: String) -> Bool {
         guard let said = command[name]?.first.flatMap(Int.init), let new = change.new.flatMap(Int.init) else {
             return true

@@ -1,46 +1,43 @@
 import DatabaseReader
 import Glibc
 import Synchronization
+import SystemSupport
 
 /// The lock that every writer of a LevelDB directory holds. It is released when this object is destroyed.
-package final class FolderLock {
+package final class DatabaseLock {
     /// The LOCK files that this process holds, tracked because a POSIX lock excludes only other processes.
     /// LevelDB keeps a similar list.
-    private static let held = Mutex<Set<FileIdentity>>([])
-
-    private struct FileIdentity: Hashable {
-        let device: UInt64
-        let inode: UInt64
-    }
+    private static let held = Mutex<Set<FileStatus.Identity>>([])
 
     private let descriptor: Int32
-    private let identity: FileIdentity
+    private let identity: FileStatus.Identity
 
-    private init(descriptor: Int32, identity: FileIdentity) {
+    private init(descriptor: Int32, identity: FileStatus.Identity) {
         self.descriptor = descriptor
         self.identity = identity
     }
 
     /// Takes the lock, or returns nil if any process, including this one, holds it.
-    package static func take(_ folder: String) throws -> FolderLock? {
+    package static func take(_ directory: String) throws -> DatabaseLock? {
         // Check first, because this also detects a LevelDB that this process has open. Closing the LOCK file,
         // as the code below may, would release that database's lock.
-        guard try StoreLock.holder(of: folder) == nil else { return nil }
-        let path = "\(folder)/LOCK"
+        guard try StoreLock.holder(of: directory) == nil else { return nil }
+        let path = "\(directory)/LOCK"
         let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
-        guard file >= 0 else { throw LevelDBWriterError(path) }
-        var status = stat()
-        guard fstat(file, &status) == 0 else {
-            defer { close(file) }
-            throw LevelDBWriterError(path)
+        guard file >= 0 else { throw LevelDBWriterError(SystemError("open", path, .last)) }
+        let identity: FileStatus.Identity
+        do {
+            identity = try FileStatus(of: file, named: path).identity
+        } catch {
+            close(file)
+            throw LevelDBWriterError(error)
         }
-        let identity = FileIdentity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino))
         return try held.withLock { held in
             // The descriptor is deliberately left open here: closing it would release the existing lock.
             guard !held.contains(identity) else { return nil }
             guard try lock(file, path) else { return nil }
             held.insert(identity)
-            return FolderLock(descriptor: file, identity: identity)
+            return DatabaseLock(descriptor: file, identity: identity)
         }
     }
 
@@ -50,10 +47,10 @@ package final class FolderLock {
         lock.l_type = Int16(F_WRLCK)
         lock.l_whence = Int16(SEEK_SET)
         guard fcntl(file, F_SETLK, &lock) != 0 else { return true }
-        let code = errno
+        let code = Errno.last
         close(file)
-        if code == EACCES || code == EAGAIN { return false }
-        throw LevelDBWriterError(path, code)
+        if code == .permissionDenied || code == .resourceTemporarilyUnavailable { return false }
+        throw LevelDBWriterError(SystemError("lock", path, code))
     }
 
     deinit {
