@@ -99,7 +99,7 @@ let package = Package(
             name: "ClusterArchive",
             dependencies: [
                 "COpenSSLCMS", "CZstandard", "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis",
-                nio,
+                "SystemSupport", nio,
             ], path: "Sources/Archive/ClusterArchive"),
         .target(
             name: "CephMessages", dependencies: ["CephEncoding", "CephTypes", nio],
@@ -124,7 +124,7 @@ let package = Package(
             dependencies: [
                 "CTLS", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
                 "StatusPage",
-                "StoreAnalysis", "WebPort", nio, nioConcurrency, nioPosix,
+                "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Archive/ClusterWatch"),
         .target(
             name: "MonitorSimulation",
@@ -166,8 +166,8 @@ let package = Package(
             name: "monctl",
             dependencies: [
                 "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
-                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "WebPort", argumentParser, nio,
-                nioPosix, system,
+                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
+                argumentParser, nio, nioPosix, system,
             ],
             path: "tools/monctl"),
         .executableTarget(
@@ -178,7 +178,7 @@ let package = Package(
             dependencies: [
                 "CLinux", "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterWatch",
                 "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreAnalysis", "WebPort", argumentParser, nio, nioPosix,
+                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio, nioPosix,
             ],
             path: "tools/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),

@@ -5,6 +5,7 @@ import ClusterWatch
 import FoundationEssentials
 import Glibc
 import MonitorStore
+import SystemSupport
 
 /// Dates fetched commits, appends them to the archive in batches of bounded size, and passes them on for alerts.
 ///
@@ -49,8 +50,8 @@ final class CommitRecorder {
     private var uptime: Double { (ContinuousClock.now - start) / .seconds(1) }
 
     private static var wall: UTime {
-        let time = min(max(0, Date().timeIntervalSince1970), Double(UInt32.max))
-        return UTime(seconds: UInt32(time), nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
+        let time = SystemClock.wall
+        return UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
     }
 
     /// - Returns: the Paxos version after which commits are wanted; nil before the first full copy.

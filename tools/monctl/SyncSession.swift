@@ -7,6 +7,7 @@ import FoundationEssentials
 import Messenger
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// A connection on which a monitor provides its store as it does for a joining monitor (`MMonSync`), authenticated with the
 /// `mon.` key. This causes no election, and clients do not notice it.
@@ -90,8 +91,7 @@ final class SyncSession {
         let settled = policy
         let environment = MonitorAuthServer.Environment(
             now: {
-                let time = max(0, Date().timeIntervalSince1970)
-                return UTime(seconds: UInt32(truncatingIfNeeded: UInt64(time)), nanoseconds: 0)
+                UTime(seconds: UInt32(truncatingIfNeeded: SystemClock.wall.seconds), nanoseconds: 0)
             }, random: .system, policy: { settled }, keys: { keys }, allocateGlobalID: { $0(nil) })
         // A lossless client announces a new session, so the monitor discards its replies to an earlier process.
         var settings = MessengerConfiguration(

@@ -1,9 +1,6 @@
 import CephEncoding
 import MonitorStore
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The files of a segment: `000012-2026-12-24T081452Z.zst` and others beside it.
 package struct SegmentName: Equatable, Sendable {
@@ -45,9 +42,6 @@ package struct SegmentName: Equatable, Sendable {
 
     /// Makes names in the folder durable.
     func syncFolder() throws {
-        let file = open(folder, O_RDONLY | O_CLOEXEC | O_DIRECTORY)
-        guard file >= 0 else { throw ArchiveError.system(folder) }
-        defer { close(file) }
-        guard fsync(file) == 0 else { throw ArchiveError.system(folder) }
+        try translated { try FileSystem.syncDirectory(folder) }
     }
 }

@@ -3,6 +3,7 @@ import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
 import StatusPage
+import SystemSupport
 
 /// How the following goes.
 final class Pulse: Sendable {
@@ -56,9 +57,7 @@ final class Pulse: Sendable {
 
 extension UTime {
     static var now: UTime {
-        let time = max(0, Date().timeIntervalSince1970)
-        return UTime(
-            seconds: UInt32(truncatingIfNeeded: UInt64(time)),
-            nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
+        let time = SystemClock.wall
+        return UTime(seconds: UInt32(truncatingIfNeeded: time.seconds), nanoseconds: UInt32(time.nanoseconds))
     }
 }

@@ -7,6 +7,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 /// `ask`
 struct Ask: ParsableCommand {
@@ -95,8 +96,8 @@ struct AskRequest {
     var isAboutLastChange = false
 
     init(_ arguments: [String]) throws {
-        let seconds = Date().timeIntervalSince1970
-        now = UTime(seconds: UInt32(seconds), nanoseconds: UInt32((seconds - seconds.rounded(.down)) * 1e9))
+        let time = SystemClock.wall
+        now = UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
         var rest = arguments[...]
         func value(_ option: String) throws -> String {
             guard let value = rest.popFirst() else { throw ValidationError("\(option) needs a value") }

@@ -1,4 +1,5 @@
 import Glibc
+import SystemSupport
 
 /// Runs programs that never ask: their remarks go to standard error, beside this tool's own.
 enum ChildProcess {
@@ -7,18 +8,10 @@ enum ChildProcess {
     ///   - output: a descriptor of this process.
     /// - Returns: its exit status; 127 if it is not installed.
     static func run(_ words: [String], input: String = "/dev/null", output: Int32 = 2) throws -> Int32 {
-        var actions = posix_spawn_file_actions_t()
-        posix_spawn_file_actions_init(&actions)
-        defer { posix_spawn_file_actions_destroy(&actions) }
-        posix_spawn_file_actions_addopen(&actions, 0, input, O_RDONLY, 0)
-        posix_spawn_file_actions_adddup2(&actions, output, 1)
-        var arguments = words.map { strdup($0) } + [nil]
-        defer { for argument in arguments { free(argument) } }
-        var process: pid_t = 0
-        guard posix_spawnp(&process, words[0], &actions, nil, &arguments, environ) == 0 else { return 127 }
-        var status: Int32 = 0
-        while waitpid(process, &status, 0) < 0 { guard errno == EINTR else { return 127 } }
-        return status & 0x7f == 0 ? (status >> 8) & 0xff : 128 + (status & 0x7f)
+        var child = Spawn(words)
+        child.redirections = [.read(0, from: input), .duplicate(1, of: output)]
+        child.searchesPath = true
+        return (try? Spawn.wait(for: child.start())) ?? 127
     }
 
     /// The same with the output in a new file that only its owner may read.
