@@ -1,7 +1,8 @@
 /// The cipher of `aes256k` keys: AES256-CTS-HMAC-SHA384-192 (RFC 8009, src/auth/Crypto.cc of 20.2.4).
 ///
-/// A message is 16 random bytes and the plain text, encrypted as in CBC with a vector of zeros. The last two blocks
-/// change places, so that the last may be cut to the length of the text. 24 bytes of an HMAC follow.
+/// A message is a 16-byte random confounder and the plaintext, encrypted in CBC mode with a zero IV and
+/// ciphertext stealing: the last two blocks are swapped, and the final one is truncated to the length of the
+/// plaintext. 24 bytes of an HMAC follow.
 struct AES256K: Sendable {
     static let secretSize = 32
     static let blockSize = AESCBC.blockSize
@@ -13,7 +14,8 @@ struct AES256K: Sendable {
     private let cipher: AESCBC
     private let integrityKey: [UInt8]
 
-    /// Derives the keys of one usage. All of the secret counts, also what is longer than ``secretSize``.
+    /// Derives the keys for one key usage. The entire secret is used, even if it is longer than
+    /// ``secretSize``.
     init(secret: [UInt8], usage: UInt32) throws(OpenSSLError) {
         cipher = AESCBC(
             key: try Self.derive(from: secret, usage: usage, purpose: 0xaa, size: Self.secretSize),
@@ -32,7 +34,7 @@ struct AES256K: Sendable {
         return Array(try OpenSSL.hmac(.sha384, of: label, key: secret).prefix(size))
     }
 
-    /// - Parameter confounder: 16 random bytes, so that the same text never becomes the same message.
+    /// - Parameter confounder: 16 random bytes, so that equal plaintexts produce different ciphertexts.
     func encrypt(_ plain: [UInt8], confounder: [UInt8]) throws(OpenSSLError) -> [UInt8] {
         var text = confounder + plain
         let count = text.count
@@ -44,14 +46,15 @@ struct AES256K: Sendable {
         return message + (try code(of: message))
     }
 
-    /// - Returns: nil where the message is corrupt, or was made with another key or for another usage.
+    /// - Returns: nil if the message is corrupt, or was encrypted with another key or for another usage.
     func decrypt(_ sealed: [UInt8]) throws(OpenSSLError) -> [UInt8]? {
         guard sealed.count >= Self.shortestMessage else { return nil }
         var message = Array(sealed.dropLast(Self.codeSize))
         guard OpenSSL.areEqual(try code(of: message), sealed.suffix(Self.codeSize)) else { return nil }
         let count = message.count
         if count > Self.blockSize {
-            // The end of the second to last block is only in the last one, which comes first.
+            // Ciphertext stealing: the tail of the second-to-last block must be recovered from the last
+            // block, which is stored first.
             let rest = Self.sizeOfLastBlock(of: count)
             let last = try cipher.decrypt(Array(message[(count - rest - Self.blockSize)..<(count - rest)]))
             message.append(contentsOf: last.suffix(Self.blockSize - rest))

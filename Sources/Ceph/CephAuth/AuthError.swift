@@ -19,7 +19,7 @@ public struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
 }
 
 extension AuthError {
-    // The numbers go over the wire, so they are Linux's wherever this runs.
+    // These numbers are sent to peers, so they are the Linux values on every platform.
     public static let notPermitted: Int32 = 1
     public static let noEntity: Int32 = 2
     public static let inputOutput: Int32 = 5

@@ -8,16 +8,16 @@ public struct AuthResult: Hashable, Sendable {
     public var entityName: AuthEntityName
     /// The entity type that the peer claimed, if the exchange carries one.
     public var peerType: EntityType?
-    /// The client's global id, which a monitor gives and a ticket carries. 0 between monitors.
+    /// The client's global id, assigned by a monitor and carried in tickets. It is 0 between monitors.
     public var globalID: UInt64
-    /// The key of this connection; signs messages of msgr v1, and frames' handshakes of msgr2. nil with
+    /// The connection's session key, which signs msgr v1 messages and the msgr2 handshake. Nil with
     /// ``AuthMethod/none``.
     public var sessionKey: CryptoKey?
     /// The secret from which msgr2 takes its secure mode keys; empty for crc mode and for msgr v1.
     public var connectionSecret: [UInt8]
     /// The peer's capabilities for this service, as the encoded text that a ticket carries.
     public var capabilities: ByteBuffer
-    /// Whether the peer may do everything, whatever ``capabilities`` say.
+    /// Whether the peer is allowed everything, regardless of ``capabilities``.
     public var allowAll: Bool
     /// The expiry time of the ticket that was presented or issued; nil if there is none.
     public var ticketExpires: UTime?
@@ -51,16 +51,17 @@ public struct AuthResult: Hashable, Sendable {
 
 /// A server's reply to one request of an authentication exchange.
 public enum AuthServerReply: Sendable {
-    /// The exchange goes on: the payload of `AUTH_REPLY_MORE`; for a v1 authorizer, that of
+    /// The exchange continues. The payload is sent in `AUTH_REPLY_MORE` or, for a v1 authorizer, with
     /// `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER`.
     case more(ByteBuffer)
-    /// The peer is authenticated: the payload of `AUTH_DONE`; for a v1 authorizer, the reply of `CEPH_MSGR_TAG_READY`.
+    /// The peer is authenticated. The reply is sent in `AUTH_DONE` or, for a v1 authorizer, with
+    /// `CEPH_MSGR_TAG_READY`.
     case done(AuthResult, reply: ByteBuffer)
     /// `AUTH_BAD_METHOD`; the result is a negative errno.
     case badMethod(result: Int32, allowedMethods: [AuthMethod], allowedModes: [ConnectionMode])
-    /// The peer is refused: the errno is positive. With msgr2 this too goes out as `AUTH_BAD_METHOD`, with what is
-    /// allowed for the peer's type; with msgr v1 as `CEPH_MSGR_TAG_BADAUTHORIZER`. Only ``AuthError/busy`` is never
-    /// sent: the connection closes, and the client retries later.
+    /// The peer is rejected with a positive errno. msgr2 sends this as `AUTH_BAD_METHOD`, listing the methods
+    /// and modes allowed for the peer's type; msgr v1 sends `CEPH_MSGR_TAG_BADAUTHORIZER`. ``AuthError/busy``
+    /// is never sent: the connection closes, and the client retries later.
     case refused(errno: Int32, reason: String)
 }
 
@@ -74,11 +75,11 @@ public struct AuthServerRequest: Sendable {
     /// The mode that the messenger picked with ``AuthServer/pickMode(for:method:preferred:)``.
     public var mode: ConnectionMode
     public var payload: ByteBuffer
-    /// The peer's type, where the messenger knows it: from msgr2's HELLO, from v1's connect message.
+    /// The peer's type, from msgr2's HELLO or v1's connect message; nil if the messenger does not know it.
     public var peerType: EntityType?
     public var peerAddress: EntityAddress
-    /// The payload is the authorizer of a v1 connect message, without an auth mode in front. A peer without
-    /// `CephFeatures.cephxV2` is not asked to answer a challenge.
+    /// Whether the payload is the authorizer of a v1 connect message, which has no leading auth mode byte. A
+    /// peer without `CephFeatures.cephxV2` is not challenged.
     public var isV1Authorizer: Bool
     /// For a v1 authorizer: whether the peer can answer a challenge (`CephFeatures.cephxV2`).
     public var canAnswerChallenge: Bool
@@ -102,12 +103,12 @@ public struct AuthServerRequest: Sendable {
 
 /// The accepting side of authentication.
 ///
-/// With msgr v1 a client authenticates by `MAuth` messages on an open connection, so its connect message has no
-/// authorizer: a server answers the empty payload of any peer but a monitor with ``AuthServerReply/done(_:reply:)`` and
-/// a result without a name.
+/// A msgr v1 client authenticates with `MAuth` messages after it has connected, so its connect message has no
+/// authorizer. For an empty payload from any peer except a monitor, a server therefore replies with
+/// ``AuthServerReply/done(_:reply:)`` and a result that has no name.
 public protocol AuthServer: Sendable {
-    /// Answers one request, once. The answer may come later and on any thread: allocating a global id can
-    /// need a commit.
+    /// Replies to one request, exactly once. The reply may come later and on any thread, because allocating a
+    /// global id can need a commit.
     func authenticate(
         _ request: AuthServerRequest, reply: @escaping @Sendable (AuthServerReply) -> Void)
     /// Discards the state of a connection's exchange.
@@ -119,8 +120,8 @@ public protocol AuthServer: Sendable {
 }
 
 extension AuthServer {
-    /// The first of the peer's preferred modes that is allowed; nil is answered with `AUTH_BAD_METHOD` and
-    /// ``AuthError/notSupported``.
+    /// Returns the first of the peer's preferred modes that is allowed. If the result is nil, the peer
+    /// receives `AUTH_BAD_METHOD` with ``AuthError/notSupported``.
     public func pickMode(
         for peer: EntityType, method: AuthMethod, preferred: [ConnectionMode]
     ) -> ConnectionMode? {
@@ -129,7 +130,7 @@ extension AuthServer {
     }
 }
 
-/// How an exchange begins: the contents of `AUTH_REQUEST`.
+/// The contents of `AUTH_REQUEST`, which starts an exchange.
 public struct AuthOpening: Hashable, Sendable {
     public var method: AuthMethod
     public var preferredModes: [ConnectionMode]
@@ -142,13 +143,13 @@ public struct AuthOpening: Hashable, Sendable {
     }
 }
 
-/// One msgr2 connection's client side of the exchange.
+/// The client side of the exchange on one msgr2 connection.
 public protocol AuthClientSession: Sendable {
     /// Returns the contents of `AUTH_REQUEST`.
     /// - Throws: ``AuthError`` if there is no key or ticket to present.
     mutating func begin() throws -> AuthOpening
     /// Handles `AUTH_BAD_METHOD` and returns the next request to try.
-    /// - Throws: ``AuthError`` where nothing is left to try.
+    /// - Throws: ``AuthError`` if no method is left to try.
     mutating func handleBadMethod(
         _ method: AuthMethod, result: Int32, allowedMethods: [AuthMethod], allowedModes: [ConnectionMode]
     ) throws -> AuthOpening
@@ -159,15 +160,15 @@ public protocol AuthClientSession: Sendable {
         -> AuthResult
 }
 
-/// One msgr v1 connection's client side: what the connect message carries.
+/// The client side of the exchange on one msgr v1 connection, which takes place in the connect messages.
 public protocol AuthV1ClientSession: Sendable {
-    /// The method and the authorizer of the connect message; ``AuthMethod/unknown`` and nothing where there is
-    /// no authorizer, as between a client and a monitor.
+    /// Returns the method and authorizer for the connect message. If there is no authorizer, as between a
+    /// client and a monitor, returns ``AuthMethod/unknown`` and an empty payload.
     mutating func authorizer() throws -> (method: AuthMethod, payload: ByteBuffer)
     /// Handles `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER` and returns the authorizer for the next connect message.
     mutating func handleChallenge(_ payload: ByteBuffer) throws -> ByteBuffer
-    /// The server's reply to the authorizer, which comes with `CEPH_MSGR_TAG_READY`.
-    /// - Throws: ``AuthError`` where the server does not prove that it knows the service's key.
+    /// Verifies the server's reply to the authorizer, which arrives with `CEPH_MSGR_TAG_READY`.
+    /// - Throws: ``AuthError`` if the reply does not show that the server has the service key.
     mutating func handleReply(_ payload: ByteBuffer) throws -> AuthResult
 }
 

@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A monitor's handler for the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the whole exchange of a
-/// v1 client, and renewals of any.
+/// A monitor's handler for the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the entire
+/// authentication of a v1 client, and the ticket renewals of all clients.
 public struct AuthMessageExchange: Hashable, Sendable {
     /// The session; nil until the client has sent its name.
     public private(set) var session: AuthServerSession?
@@ -20,7 +20,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
         public var payload: ByteBuffer
         /// The result, if this message completed the client's authentication.
         public var authenticated: AuthResult?
-        /// Why the client is refused: for the log.
+        /// The reason for rejecting the client, for the log.
         public var reason: String?
     }
 
@@ -48,7 +48,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
         }
     }
 
-    /// Answers one message.
+    /// Handles one message.
     /// - Parameters:
     ///   - method: the message's protocol.
     ///   - newGlobalID: a global id for this client, if an earlier call asked for one.

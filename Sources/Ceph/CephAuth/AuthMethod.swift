@@ -38,15 +38,15 @@ public struct ConnectionMode: RawRepresentable, Hashable, Sendable {
         }
     }
 
-    /// Bytes of connection secret that the mode takes its keys and nonces from.
+    /// The length in bytes of the connection secret from which the mode takes its keys and nonces.
     public var secretLength: Int { self == .secure ? 64 : 0 }
 }
 
 /// The first byte of an `AUTH_REQUEST`'s payload: the kind of credential that follows (`AUTH_MODE_*`, src/auth/Auth.h).
 enum AuthMode {
-    /// A service's ticket, in an authorizer.
+    /// The modes for an authorizer, which presents a service ticket.
     static let authorizers: ClosedRange<UInt8> = 1...9
-    /// A key, to a monitor.
+    /// The modes for authenticating to a monitor with a key.
     static let monitors: ClosedRange<UInt8> = 10...19
 
     static let authorizer: UInt8 = 1

@@ -39,7 +39,7 @@ extension AuthPolicy {
         return all.isEmpty ? options.string(name) : all
     }
 
-    /// Log warnings for unknown methods and modes in the authentication options.
+    /// Returns the warnings to log for unknown methods and modes in the authentication options.
     public static func warnings(of options: MonitorOptions) -> [String] {
         let methods = ["auth_cluster_required", "auth_service_required", "auth_client_required"]
             .flatMap { Self.methods(parsing: methodsText($0, options)).unknown }

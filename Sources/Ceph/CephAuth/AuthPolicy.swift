@@ -7,12 +7,12 @@ public struct AuthPolicy: Hashable, Sendable {
     /// This program's entity type, which determines the options that apply to each peer.
     public var ownType: EntityType
 
-    /// `auth_cluster_required`, `auth_service_required`, `auth_client_required`, best first.
+    /// `auth_cluster_required`, `auth_service_required`, `auth_client_required`, in order of preference.
     public var clusterMethods: [AuthMethod] = [.cephx]
     public var serviceMethods: [AuthMethod] = [.cephx]
     public var clientMethods: [AuthMethod] = [.cephx, .none]
 
-    /// `ms_mon_cluster_mode` and its neighbours, best first.
+    /// `ms_mon_cluster_mode` and the related mode options, in order of preference.
     public var monClusterModes: [ConnectionMode] = [.secure, .crc]
     public var monServiceModes: [ConnectionMode] = [.secure, .crc]
     public var monClientModes: [ConnectionMode] = [.secure, .crc]
@@ -41,7 +41,7 @@ public struct AuthPolicy: Hashable, Sendable {
     /// which exposes them. See ``GlobalIDStatus/mustReconnect(under:)``.
     public var exposesInsecureReclaim = true
 
-    /// 16.2's defaults.
+    /// Creates a policy with the defaults of Ceph 16.2.
     public init(ownType: EntityType = .mon) { self.ownType = ownType }
 
     /// The methods that a peer of this type may use, in order of preference.
@@ -112,8 +112,8 @@ extension AuthPolicy {
         return [.osd, .mds, .mgr].contains(peer) ? clusterRequirements.features : serviceRequirements.features
     }
 
-    /// The best of the methods that a v1 client offers in its first `MAuth`; nil where none is allowed
-    /// (src/mon/AuthMonitor.cc).
+    /// Returns the most preferred of the methods that a v1 client offers in its first `MAuth`, or nil if none
+    /// is allowed (src/mon/AuthMonitor.cc).
     /// - Parameter features: the features of the connection.
     public func pickMethod(for name: AuthEntityName, offered: [AuthMethod], features: CephFeatures)
         -> AuthMethod?
@@ -131,14 +131,14 @@ extension AuthPolicy {
 }
 
 extension AuthPolicy {
-    /// Reads an option's list, as `cephx, none`. Unknown words are skipped; an empty list means cephx.
-    /// - Returns: the methods, and the words that name none, for a warning.
+    /// Parses an option value such as `cephx, none`. Unknown words are skipped; an empty list means cephx.
+    /// - Returns: the methods, and the unknown words for a warning.
     public static func methods(parsing text: String) -> (methods: [AuthMethod], unknown: [String]) {
         let (methods, unknown) = parse(text, [AuthMethod.cephx, .none], \.name)
         return (methods.isEmpty ? [.cephx] : methods, unknown)
     }
 
-    /// Reads an option's list, as `secure crc`. Unknown words are skipped.
+    /// Parses an option value such as `secure crc`. Unknown words are skipped.
     public static func modes(parsing text: String) -> (modes: [ConnectionMode], unknown: [String]) {
         let (modes, unknown) = parse(text, [ConnectionMode.crc, .secure], \.name)
         return (modes, unknown)

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A monitor's side of an exchange with one client, by whatever method (`AuthServiceHandler`).
+/// The monitor side of an exchange with one client, for any authentication method (`AuthServiceHandler`).
 public enum AuthServerSession: Hashable, Sendable {
     /// No authentication: the client's claimed name is accepted.
     case none(name: AuthEntityName, globalID: UInt64)
@@ -12,7 +12,7 @@ public enum AuthServerSession: Hashable, Sendable {
     public enum Beginning: Sendable {
         /// The first reply.
         case challenge(ByteBuffer)
-        /// The method asks for nothing more.
+        /// The method needs no further steps.
         case authenticated(AuthResult)
     }
 
@@ -64,8 +64,8 @@ public enum AuthServerSession: Hashable, Sendable {
         }
     }
 
-    /// Answers one request: an `AUTH_REQUEST_MORE`, or the payload of an `MAuth` message.
-    /// - Parameter secretLength: of the connection's secret in bytes; nil for an `MAuth` message.
+    /// Handles one request: an `AUTH_REQUEST_MORE`, or the payload of an `MAuth` message.
+    /// - Parameter secretLength: the length of the connection secret in bytes; nil for an `MAuth` message.
     public mutating func handle(
         _ request: ByteBuffer, secretLength: Int?, keys: KeyServer, policy: AuthPolicy, now: UTime,
         using random: inout some RandomNumberGenerator
@@ -80,7 +80,7 @@ public enum AuthServerSession: Hashable, Sendable {
     }
 }
 
-/// How a client introduces itself to a monitor.
+/// The name, global id and methods that a client sends to a monitor in its first request.
 public struct AuthIntroduction: Hashable, Sendable {
     /// The methods that the client offers in its first `MAuth` message. msgr2 negotiates them in frames.
     public var methods: [AuthMethod]

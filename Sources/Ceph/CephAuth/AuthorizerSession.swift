@@ -45,14 +45,14 @@ enum Authorizer: Sendable {
     }
 }
 
-/// One connection that begins with an authorizer, of either messenger.
+/// The client side of a msgr v1 or msgr2 connection that authenticates with an authorizer.
 struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     private let peer: EntityType
     private let policy: AuthPolicy
     private let random: RandomSource
     private let make: @Sendable () throws(AuthError) -> Authorizer
     private var shown: Authorizer?
-    /// Called when the peer has accepted the authorizer and proved that it could open it.
+    /// Called when the peer has accepted the authorizer and shown that it could decrypt the ticket.
     var onAccepted: @Sendable () -> Void = {}
 
     init(

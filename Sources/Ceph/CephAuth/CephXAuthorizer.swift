@@ -55,7 +55,7 @@ public struct CephXAuthorizer: Hashable, Sendable {
     }
 
     /// Verifies the service's reply, which proves that the service could decrypt the ticket.
-    /// - Returns: the connection's secret, empty where it needs none.
+    /// - Returns: the connection secret; empty if the connection needs none.
     public func verify(reply: ByteBuffer) throws(AuthError) -> [UInt8] {
         var decoder = CephDecoder(reply)
         let reply = try decoder.open(
@@ -67,7 +67,7 @@ public struct CephXAuthorizer: Hashable, Sendable {
     }
 }
 
-/// A service's side: verifies one client's authorizers (`cephx_verify_authorizer`).
+/// Verifies one client's authorizers on the service side (`cephx_verify_authorizer`).
 public struct CephXAuthorizerCheck: Hashable, Sendable {
     /// The challenge sent to the client; nil until one is sent.
     private var challenge: UInt64?
@@ -81,9 +81,9 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
     }
 
     /// - Parameters:
-    ///   - secretLength: of the connection's secret, in bytes.
+    ///   - secretLength: the length of the connection secret in bytes.
     ///   - asksChallenge: whether an authorizer must answer a challenge, which prevents replay attacks.
-    /// - Throws: ``AuthError/accessDenied`` with the reason, which the client is not told.
+    /// - Throws: ``AuthError/accessDenied`` with the reason, which is not sent to the client.
     public mutating func check(
         _ authorizer: ByteBuffer, keys: some KeyStore, secretLength: Int, asksChallenge: Bool,
         using random: inout some RandomNumberGenerator
@@ -113,7 +113,7 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
         return .accepted(ticket, connectionSecret: secret, reply: encoder.buffer)
     }
 
-    /// Opens the authorizer at the decoder's position, which moves past it.
+    /// Decodes and decrypts the authorizer at the decoder's position, and advances past it.
     static func open(
         _ decoder: inout CephDecoder, keys: some KeyStore
     ) throws(AuthError) -> (CephXServiceTicketInfo, CephXAuthorize) {

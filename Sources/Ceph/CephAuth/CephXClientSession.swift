@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A client's side of cephx with a monitor (src/auth/cephx/CephxClientHandler.cc of 16.2).
+/// The client side of cephx with a monitor (src/auth/cephx/CephxClientHandler.cc of 16.2).
 public struct CephXClientSession: Hashable, Sendable {
     public let name: AuthEntityName
     private let key: CryptoKey
-    /// A mask of the services that tickets are wanted for, with the monitors' own always among them.
+    /// A mask of the services to request tickets for. It always includes the auth service.
     private let wanted: UInt32
     /// The global id assigned by the monitor, kept so that the next connection can reclaim it.
     public var globalID: UInt64
@@ -15,8 +15,8 @@ public struct CephXClientSession: Hashable, Sendable {
 
     /// - Parameters:
     ///   - wanted: a mask of `CEPH_ENTITY_TYPE_*`.
-    ///   - globalID: of an earlier session, or 0.
-    ///   - tickets: of an earlier session.
+    ///   - globalID: the global id from an earlier session, or 0.
+    ///   - tickets: the tickets from an earlier session.
     public init(
         name: AuthEntityName, key: CryptoKey, wanted: UInt32, globalID: UInt64 = 0,
         tickets: TicketHolder = TicketHolder()
@@ -35,12 +35,12 @@ public struct CephXClientSession: Hashable, Sendable {
         public var connectionSecret: [UInt8] = []
         /// The rotating keys of the daemon's own service, which arrive sealed with its key.
         public var rotatingSecrets: RotatingSecrets?
-        /// Whether ``CephXClientSession/request(now:using:)`` has something to ask for.
+        /// Whether the client must send another request, built by ``CephXClientSession/request(now:using:)``.
         public var hasMoreToAsk: Bool
     }
 
-    /// Reads one response: `AUTH_REPLY_MORE`, `AUTH_DONE`, or that of an `MAuthReply`.
-    /// - Throws: ``AuthError`` where the monitor refuses, or does not know the client's key itself.
+    /// Handles the payload of an `AUTH_REPLY_MORE`, `AUTH_DONE` or `MAuthReply`.
+    /// - Throws: ``AuthError`` if the monitor rejects the client, or does not have the client's key.
     public mutating func handle(_ response: ByteBuffer, now: UTime) throws(AuthError) -> Progress {
         var decoder = CephDecoder(response)
         guard serverChallenge != nil else {
@@ -71,8 +71,8 @@ public struct CephXClientSession: Hashable, Sendable {
         return progress
     }
 
-    /// Whether tickets are missing or should be renewed. One for a manager alone can wait: there may be none to
-    /// have while a cluster is upgraded.
+    /// Whether tickets are missing or due for renewal. A missing manager ticket alone does not count, because
+    /// the monitors may be unable to issue one during an upgrade.
     public func needsTickets(now: UTime) -> Bool {
         ![0, EntityType.mgr.rawValue].contains(tickets.needed(of: wanted, now: now))
     }
@@ -83,7 +83,7 @@ public struct CephXClientSession: Hashable, Sendable {
         try tickets.receive(&decoder, secret: key, now: now)
         guard let sessionKey = tickets[.auth]?.sessionKey else { throw .denied("no ticket for the monitors") }
         progress.sessionKey = sessionKey
-        // Monitors since 14.2 add these.
+        // Only monitors of 14.2 and later send the connection secret and the extra tickets.
         guard decoder.remaining > 0 else { return }
         let sealed: ByteBuffer = try decoder.read("connection secret")
         let extra: ByteBuffer = try decoder.read("extra tickets")
@@ -101,7 +101,7 @@ public struct CephXClientSession: Hashable, Sendable {
 }
 
 extension CephXClientSession {
-    /// The next request: the answer to the challenge, or one for tickets.
+    /// Builds the next request: the response to the challenge, or a request for tickets.
     public func request(now: UTime, using random: inout some RandomNumberGenerator) throws(AuthError)
         -> ByteBuffer
     {

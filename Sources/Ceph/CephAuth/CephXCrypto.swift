@@ -4,8 +4,8 @@ import NIOCore
 
 // Encryption and signing with cephx keys (src/auth/Crypto.cc, src/auth/cephx/CephxProtocol.h).
 
-/// The purpose of an encrypted message (`CEPHX_KEY_USAGE_*`). With `aes256k` each usage has keys of its own, so that no
-/// message is taken for one of another kind; with `aes` there is one key for all.
+/// The purpose of an encrypted message (`CEPHX_KEY_USAGE_*`). With `aes256k` each usage has its own derived
+/// keys, so a message of one kind cannot be passed off as another. With `aes` all usages share one key.
 public enum KeyUsage: UInt32, Sendable {
     case connectionSecret = 0x03
     case ticketSessionKey = 0x04
@@ -18,12 +18,12 @@ public enum KeyUsage: UInt32, Sendable {
 }
 
 extension CryptoKey {
-    /// `CEPH_AES_IV`: the same for every message, so the first block of what is encrypted must differ.
+    /// `CEPH_AES_IV`. Every message uses this IV, so the first plaintext block must differ between messages.
     private static let initialVector = Array("cephsageyudagreg".utf8)
 
     /// The cipher that a key uses.
     private enum Cipher {
-        /// Nothing: bytes stay as they are.
+        /// No encryption.
         case none
         case aes(AESCBC)
         case aes256k
@@ -61,8 +61,8 @@ extension CryptoKey {
         }
     }
 
-    /// Encrypts with AES-128-CBC and PKCS #7 padding, or gives the bytes back where the kind is none: the same bytes
-    /// for the same text, which is what proofs and signatures are made of.
+    /// Encrypts with AES-128-CBC and PKCS #7 padding, or returns the input if the key type is none. The
+    /// result is deterministic, as challenge responses and signatures require.
     func encryptAES(_ plain: ByteBuffer) throws(AuthError) -> ByteBuffer {
         let cipher: AESCBC
         switch try self.cipher() {
@@ -79,9 +79,10 @@ extension CryptoKey {
         }
     }
 
-    /// Decrypts the output of ``encrypt(_:for:using:)``. As in Ceph, wrong padding of `aes` is not an error of its own,
-    /// so that the kind of failure gives nothing away: the magic after it decides.
-    /// - Throws: ``AuthError`` for a bad key, and for bytes that this key has not made.
+    /// Decrypts the output of ``encrypt(_:for:using:)``. As in Ceph, bad `aes` padding is not reported as a
+    /// separate error, which would create a padding oracle; the caller's check of the magic number decides
+    /// instead.
+    /// - Throws: ``AuthError`` for an invalid key, or for data that was not encrypted with this key.
     public func decrypt(_ sealed: ByteBuffer, for usage: KeyUsage) throws(AuthError) -> ByteBuffer {
         let count = sealed.readableBytes
         do {
@@ -124,7 +125,7 @@ extension CryptoKey {
 }
 
 extension CryptoKey {
-    /// `AUTH_ENC_MAGIC`: shows that the right key decrypted.
+    /// `AUTH_ENC_MAGIC`: a constant in every plaintext, which shows that decryption used the right key.
     private static let magic: UInt64 = 0xff00_9cad_8826_aa55
 
     /// The plaintext that wraps a value: version u8, magic u64 and the value.
@@ -136,14 +137,14 @@ extension CryptoKey {
         return encoder.buffer
     }
 
-    /// `encode_encrypt_enc_bl`: a value in its envelope, encrypted.
+    /// Wraps a value in the envelope and encrypts it (`encode_encrypt_enc_bl`).
     public func seal(
         _ value: some CephEncodable, for usage: KeyUsage, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
         try encrypt(Self.envelope(value), for: usage, using: &random)
     }
 
-    /// `decode_decrypt_enc_bl`: the reverse of ``seal(_:for:using:)``. Bytes after the value are ignored.
+    /// Reverses ``seal(_:for:using:)`` (`decode_decrypt_enc_bl`). Bytes after the value are ignored.
     public func open<T: CephDecodable>(
         _ type: T.Type = T.self, from sealed: ByteBuffer, for usage: KeyUsage
     ) throws(AuthError) -> T {
@@ -163,7 +164,7 @@ extension CryptoKey {
 }
 
 extension CephEncoder {
-    /// `encode_encrypt`: the sealed value as a bufferlist.
+    /// Appends the sealed value as a bufferlist (`encode_encrypt`).
     mutating func encode(
         _ value: some CephEncodable, sealedWith key: CryptoKey, for usage: KeyUsage,
         using random: inout some RandomNumberGenerator
@@ -173,7 +174,7 @@ extension CephEncoder {
 }
 
 extension CephDecoder {
-    /// `decode_decrypt`: opens the bufferlist at the decoder's position.
+    /// Decrypts the bufferlist at the decoder's position (`decode_decrypt`).
     mutating func open<T: CephDecodable>(
         _ type: T.Type = T.self, sealedWith key: CryptoKey, for usage: KeyUsage, _ name: StaticString
     ) throws(AuthError) -> T {
@@ -199,8 +200,8 @@ extension CephDecoder {
 }
 
 extension CryptoKey {
-    /// The client's proof that it has this key: both challenges, sealed or hashed, the words of the result combined
-    /// (`cephx_calc_client_server_challenge`).
+    /// Computes the challenge response, which shows that the client has this key. Both challenges are
+    /// encrypted or hashed, and the words of the result are XORed (`cephx_calc_client_server_challenge`).
     public func proof(serverChallenge: UInt64, clientChallenge: UInt64) throws(AuthError) -> UInt64 {
         let challenges = CephXChallengeBlob(
             serverChallenge: serverChallenge, clientChallenge: clientChallenge)
@@ -213,8 +214,8 @@ extension CryptoKey {
         return encoder.buffer.combinedWords
     }
 
-    /// Signs numbers of a message.
-    /// - Parameter words: how many words of the result count.
+    /// Computes a message signature from the encoded fields in `bytes`.
+    /// - Parameter words: the number of 64-bit words of the result to combine.
     func signature(of bytes: ByteBuffer, words: Int) throws(AuthError) -> UInt64 {
         if case .aes256k = try cipher() {
             return ByteBuffer(bytes: try hmacSHA256(bytes)).words.prefix(words).reduce(0, ^)
@@ -224,7 +225,7 @@ extension CryptoKey {
 }
 
 extension ByteBuffer {
-    /// The whole little-endian words of 8 bytes.
+    /// The contents as little-endian 64-bit words, without a trailing partial word.
     fileprivate var words: [UInt64] {
         stride(from: 0, through: readableBytes - 8, by: 8).compactMap {
             getInteger(at: readerIndex + $0, endianness: .little)

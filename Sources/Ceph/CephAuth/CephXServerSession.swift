@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A monitor's side of cephx with one client, from the challenge on until the connection ends
+/// The monitor side of cephx with one client, from the challenge until the connection closes
 /// (src/auth/cephx/CephxServiceHandler.cc of 16.2).
 ///
-/// The client answers the challenge with its key, gets the ticket for the monitors with others on top, and asks for
-/// more tickets and for rotating keys later on.
+/// The client responds to the challenge using its key, and receives an auth ticket and any service tickets
+/// that it requested. Later it requests further tickets and rotating keys.
 public struct CephXServerSession: Hashable, Sendable {
     public let name: AuthEntityName
     public let globalID: UInt64
@@ -40,10 +40,10 @@ public struct CephXServerSession: Hashable, Sendable {
         case authenticated(AuthResult, reply: ByteBuffer)
     }
 
-    /// Answers one request.
+    /// Handles one request.
     /// - Parameters:
-    ///   - secretLength: of the connection's secret in bytes; nil where the request came in an `MAuth` message, whose
-    ///     connection needs none.
+    ///   - secretLength: the length of the connection secret in bytes; nil for a request in an `MAuth`
+    ///   message, whose connection needs no secret.
     /// - Throws: ``AuthError`` with the errno to send to the client.
     public mutating func handle(
         _ request: ByteBuffer, secretLength: Int?, keys: KeyServer, policy: AuthPolicy, now: UTime,
@@ -93,8 +93,8 @@ public struct CephXServerSession: Hashable, Sendable {
 }
 
 extension CephXServerSession {
-    /// `CEPHX_GET_AUTH_SESSION_KEY`. The answer: a header, the ticket for the monitors, and if the client requests
-    /// other tickets too, the sealed secret of the connection and those tickets, each as a bufferlist.
+    /// Handles `CEPHX_GET_AUTH_SESSION_KEY`. The reply has a header and the auth ticket. If the client also
+    /// requested service tickets, two bufferlists follow: the sealed connection secret, and those tickets.
     private mutating func authenticate<Generator>(
         _ request: CephXAuthenticate, secretLength: Int?, _ issue: inout Issue<Generator>
     ) throws(AuthError) -> Answer {
@@ -107,7 +107,7 @@ extension CephXServerSession {
         guard let caps = issue.keys.capabilities(of: name, for: .mon), caps.caps.readableBytes > 4 else {
             throw .denied("mon caps null for \(name)")
         }
-        // The monitors' own ticket says nothing of capabilities: they look them up.
+        // The auth ticket carries no capabilities, because monitors look them up.
         var ticket = AuthTicket(name: name, globalID: globalID, created: issue.now)
         ticket.expires = issue.now.adding(secret.lifetime)
         let grant = TicketGrant(
@@ -120,7 +120,7 @@ extension CephXServerSession {
         reply.raw(
             try TicketGrant.reply([grant], secret: key, oldSessionKey: oldSessionKey, using: &issue.random))
         var connectionSecret: [UInt8] = []
-        // Clients since 14.2 ask for everything at once.
+        // Clients of 14.2 and later request their service tickets in the same round trip.
         if request.otherKeys != 0 {
             var sealed = ByteBuffer()
             if let secretLength {
@@ -175,8 +175,9 @@ extension CephXServerSession {
         try key.proof(serverChallenge: serverChallenge, clientChallenge: request.clientChallenge)
     }
 
-    /// Whether the global id is the client's (`verify_old_ticket`).
-    /// - Returns: the session key of the old ticket, where that proved it: it seals the new one.
+    /// Verifies that the claimed global id belongs to the client (`verify_old_ticket`).
+    /// - Returns: the session key of the old ticket, if the client presented a valid one. It seals the new
+    ///   ticket.
     private mutating func checkGlobalID(
         _ request: CephXAuthenticate, _ keys: KeyServer, _ policy: AuthPolicy
     ) throws(AuthError) -> CryptoKey? {
@@ -208,8 +209,8 @@ extension CephXServerSession {
         return nil
     }
 
-    /// `CEPHX_GET_PRINCIPAL_SESSION_KEY`: an authorizer for the monitors, and a mask of services. The answer: a
-    /// header and tickets.
+    /// Handles `CEPHX_GET_PRINCIPAL_SESSION_KEY`. The request has an authorizer for the monitors and a mask
+    /// of services; the reply has a header and the tickets.
     private func serviceTickets<Generator>(
         _ decoder: inout CephDecoder, _ issue: inout Issue<Generator>
     ) throws(AuthError) -> ByteBuffer {
@@ -217,7 +218,8 @@ extension CephXServerSession {
         let request = try decoder.read("CephXServiceTicketRequest", as: CephXServiceTicketRequest.self)
         let (grants, missing) = issue.grants(
             request.keys, parent: shown.ticket, kind: shown.sessionKey.kind)
-        // A service without keys (one that came with an upgrade) is no error while there are others.
+        // A service that an upgrade added may have no keys yet. The request fails only if no ticket can be
+        // issued.
         let status = grants.isEmpty ? -(missing?.errno ?? 0) : 0
         var reply = CephEncoder()
         reply.encode(
@@ -226,7 +228,8 @@ extension CephXServerSession {
         return reply.buffer
     }
 
-    /// `CEPHX_GET_ROTATING_KEY`: a header and the sealed `RotatingSecrets`, as a bufferlist.
+    /// Handles `CEPHX_GET_ROTATING_KEY`. The reply has a header and the sealed `RotatingSecrets` as a
+    /// bufferlist.
     private func rotatingKeys<Generator>(_ issue: inout Issue<Generator>) throws(AuthError) -> ByteBuffer {
         guard let sealed = try issue.keys.sealedRotatingSecrets(for: name, key: key, using: &issue.random)
         else {

@@ -7,7 +7,8 @@ public struct GlobalIDAllocator: Hashable, Sendable {
     }
     /// The last id allocated. After a restart, all committed ids are treated as used.
     public private(set) var last: UInt64 = 0
-    /// The number of monitors, and this one's rank; 0 and below while it is in no quorum.
+    /// The number of monitors, and this monitor's rank. Outside a quorum, the number is 0 and the rank is
+    /// negative.
     public var monitors: Int
     public var rank: Int
 

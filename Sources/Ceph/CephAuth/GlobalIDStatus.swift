@@ -18,8 +18,8 @@ public enum GlobalIDStatus: String, Hashable, Sendable {
     /// The client reclaimed an id without proof, and the monitor allowed it.
     case reclaimInsecure = "reclaim_insecure"
 
-    /// Whether the monitor ends the connection at the first message but `MMonGetMap`, so that the client connects
-    /// again and shows whether it has its ticket (`Monitor::dispatch_op`).
+    /// Whether the monitor closes the connection at the first message other than `MMonGetMap`. The client
+    /// must then reconnect, which shows whether it presents its old ticket (`Monitor::dispatch_op`).
     public func mustReconnect(under policy: AuthPolicy) -> Bool {
         self == .newNotExposed && policy.exposesInsecureReclaim
     }

@@ -2,11 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// Where a server finds the keys that open tickets (`KeyStore`, src/auth/Auth.h).
+/// A source of the keys that decrypt tickets (`KeyStore`, src/auth/Auth.h).
 public protocol KeyStore {
     /// The key of an entity.
     func secret(of name: AuthEntityName) -> CryptoKey?
-    /// One of the rotating keys of a kind of service (`CEPH_ENTITY_TYPE_*`).
+    /// Returns the rotating key with this id for a service type (`CEPH_ENTITY_TYPE_*`).
     func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey?
 }
 
@@ -35,15 +35,15 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         self.ciphers = ciphers
     }
 
-    /// The key that monitors share. Since 20.2.4 `auth rotate mon.` replaces it for the whole cluster, and a monitor's
-    /// keyring counts where the cluster has none.
+    /// The key that monitors share. Since 20.2.4, `auth rotate mon.` replaces it for the entire cluster; the
+    /// monitor's keyring is used if the auth database has no such key.
     public var monitorsKey: CryptoKey? {
         let name = AuthEntityName(.mon)
         return ciphers == nil ? keyring.secret(of: name) ?? secret(of: name) : secret(of: name)
     }
 
-    /// The keys that this monitor may show to other monitors, ``monitorsKey`` first. There are two where the store and
-    /// the keyring file disagree, and either may be the one that missed a rotation.
+    /// The keys that this monitor may present to other monitors, ``monitorsKey`` first. There are two if the
+    /// store and the keyring file disagree, because either may have missed a rotation.
     var monitorKeyCandidates: [CryptoKey] {
         guard let first = monitorsKey else { return [] }
         let name = AuthEntityName(.mon)
@@ -73,13 +73,13 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         data.rotatingSecrets[service]?.secrets[id]?.key
     }
 
-    /// The rotating key that new tickets for a service are sealed with, and how long they are good for, in seconds. The
-    /// lifetime ends with the newest key, in case the TTL was just raised.
+    /// Returns the rotating key that seals new tickets for a service, and the tickets' lifetime in seconds.
+    /// The lifetime is capped at the expiry of the newest key, in case the TTL was just raised.
     public func serviceSecret(
         _ service: EntityType, now: UTime, policy: AuthPolicy
     ) -> (key: CryptoKey, id: UInt64, lifetime: Double)? {
         guard let rotating = data.rotatingSecrets[service.rawValue] else { return nil }
-        // The second to oldest, or the one after it if that has expired.
+        // Use the second-oldest key, or the next one if it has expired.
         let oldestFirst = rotating.secrets.elements
         var index = oldestFirst.count > 1 ? 1 : 0
         guard index < oldestFirst.count, let newest = oldestFirst.last else { return nil }
@@ -91,9 +91,9 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         return (oldestFirst[index].value.key, oldestFirst[index].key, lifetime)
     }
 
-    /// All rotating keys of a daemon's own service, sealed with its key (`CEPHX_GET_ROTATING_KEY`); nil for one
-    /// whose key or service is not known.
-    /// - Parameter key: the one that the daemon uses, if that is not the committed one yet.
+    /// Returns all rotating keys of a daemon's service, sealed with the daemon's key
+    /// (`CEPHX_GET_ROTATING_KEY`); nil if its key or service is unknown.
+    /// - Parameter key: the key that the daemon uses, if that key is not committed yet.
     public func sealedRotatingSecrets(
         for name: AuthEntityName, key: CryptoKey? = nil, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer? {
@@ -112,11 +112,12 @@ extension AuthPolicy {
 }
 
 extension KeyServer {
-    /// The services that have rotating keys, in the order in which they are made.
+    /// The services that have rotating keys, in the order in which the keys are generated.
     public static let rotatingServices: [EntityType] = [.auth, .mon, .osd, .mds, .mgr]
 
-    /// The rotating keys as they should be by now (`KeyServer::prepare_rotating_update`); nil while none is due.
-    /// They count once the quorum has committed them, as a `KeyServerData.Incremental`.
+    /// Returns the rotating keys after any rotation that is due, or nil if none is due
+    /// (`KeyServer::prepare_rotating_update`). The new keys take effect once the quorum has committed them as
+    /// a `KeyServerData.Incremental`.
     public func rotatingUpdate(
         now: UTime, policy: AuthPolicy, using random: inout some RandomNumberGenerator
     ) -> KeyServerData.RotatingUpdate? {

@@ -3,8 +3,8 @@ import CephTypes
 import NIOCore
 import Synchronization
 
-/// The ``AuthClient`` of a program with a key: authenticates to monitors, and shows services the tickets that these
-/// gave (`MonClient`).
+/// The ``AuthClient`` of a program that has a cephx key. It authenticates to monitors, and presents the
+/// tickets that they issue to services (`MonClient`).
 ///
 /// The global id and tickets obtained on one connection are kept for later ones.
 public final class KeyringAuthClient: AuthClient {
@@ -24,7 +24,7 @@ public final class KeyringAuthClient: AuthClient {
 
     /// - Parameters:
     ///   - name: the entity that owns the key.
-    ///   - wanted: the services that tickets are wanted for.
+    ///   - wanted: the services to request tickets for.
     public init(
         name: AuthEntityName, keyring: KeyRing, wanted: [EntityType] = [.mon, .osd, .mgr],
         policy: AuthPolicy = AuthPolicy(ownType: .client), now: @escaping @Sendable () -> UTime,
@@ -58,7 +58,8 @@ public final class KeyringAuthClient: AuthClient {
         return NoAuthorizerSession(name: name)
     }
 
-    /// A session with a monitor by `MAuth` messages, over an open connection of msgr v1.
+    /// Creates a session that authenticates to a monitor with `MAuth` messages, over an open msgr v1
+    /// connection.
     public func makeMessageSession() -> KeyringMessageSession { KeyringMessageSession(client: self) }
 
     private func authorizerSession(_ peer: EntityType) -> AuthorizerSession {
@@ -77,7 +78,7 @@ public final class KeyringAuthClient: AuthClient {
         }
     }
 
-    /// A session that goes on where the last one ended.
+    /// Creates a session with the global id and tickets of the previous session.
     func makeCephXSession() throws(AuthError) -> CephXClientSession {
         guard let key = keyring.secret(of: name), !key.isEmpty else {
             throw AuthError(AuthError.noEntity, "no secret found for entity: \(name)")
@@ -95,7 +96,8 @@ public final class KeyringAuthClient: AuthClient {
     }
 }
 
-/// A client's connect message to a monitor of msgr v1: it authenticates later.
+/// The session for a client's msgr v1 connection to a monitor. The connect message has no authorizer, because
+/// the client authenticates afterwards.
 private struct NoAuthorizerSession: AuthV1ClientSession {
     let name: AuthEntityName
 
@@ -137,7 +139,7 @@ private struct KeyringAuthSession: AuthClientSession {
     mutating func handleBadMethod(
         _ method: AuthMethod, result: Int32, allowedMethods: [AuthMethod], allowedModes: [ConnectionMode]
     ) throws -> AuthOpening {
-        // Only the methods after it in the client's own list are left to try.
+        // Try only the methods that follow the rejected one in the client's list.
         let own = client.policy.methods(for: .mon)
         let rest = own.drop { $0 != self.method }.dropFirst()
         guard let next = rest.first(where: allowedMethods.contains) else {
@@ -197,9 +199,9 @@ public struct KeyringMessageSession: Sendable {
         ).message
     }
 
-    /// Reads an `MAuthReply`.
+    /// Handles an `MAuthReply`.
     /// - Returns: the payload of the next `MAuth` (of the reply's protocol), or the result.
-    /// - Throws: ``AuthError`` where the monitor refuses.
+    /// - Throws: ``AuthError`` if the monitor rejects the client.
     public mutating func handle(
         method: AuthMethod, result: Int32, globalID: UInt64, payload: ByteBuffer
     ) throws(AuthError) -> AuthClientStep {
@@ -229,7 +231,7 @@ public struct KeyringMessageSession: Sendable {
     }
 }
 
-/// A client's next step in an exchange by messages.
+/// A client's next step in an exchange of `MAuth` messages.
 public enum AuthClientStep: Sendable {
     case send(ByteBuffer)
     case done(AuthResult)

@@ -32,13 +32,13 @@ public struct MessageSigner: Hashable, Sendable {
     }
 
     private let key: CryptoKey
-    /// Whether lengths and the sequence number are covered too: since 13.2.
+    /// Whether the signature also covers the lengths and the sequence number, as it does since 13.2.
     private let isVersion2: Bool
 
     /// - Parameters:
     ///   - key: the connection's session key.
     ///   - features: the features that both sides support.
-    /// - Returns: nil where messages of such a connection are not signed.
+    /// - Returns: nil if messages on this connection are not signed.
     public init?(key: CryptoKey?, features: CephFeatures, policy: AuthPolicy) {
         guard let key, !key.isEmpty, features.contains(.msgAuth), policy.signsMessages else { return nil }
         self.key = key
@@ -55,7 +55,8 @@ public struct MessageSigner: Hashable, Sendable {
         for crc in [subject.headerCRC, subject.frontCRC, subject.middleCRC, subject.dataCRC] {
             encoder.integer(crc)
         }
-        // The four numbers as a bufferlist; the first word of what comes out is the signature.
+        // The four checksums are encrypted as a bufferlist; the first word of the ciphertext is the
+        // signature.
         return try key.signature(of: CryptoKey.envelope(encoder.buffer), words: 1)
     }
 
@@ -69,7 +70,7 @@ public struct MessageSigner: Hashable, Sendable {
         encoder.integer(subject.dataCRC)
         encoder.integer(subject.dataLength)
         encoder.integer(UInt32(truncatingIfNeeded: subject.sequence))
-        // The padding's block does not count.
+        // The signature excludes the padding block.
         return try key.signature(of: encoder.buffer, words: 4)
     }
 }

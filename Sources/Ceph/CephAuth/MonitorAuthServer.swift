@@ -6,8 +6,8 @@ import Synchronization
 /// A monitor's ``AuthServer``: authenticates clients by their keys, and other monitors by authorizers
 /// (`Monitor::handle_auth_request`).
 ///
-/// It accesses the monitor through ``Environment``. Clients of msgr v1 send their exchange in `MAuth` messages, which
-/// the monitor answers with an ``AuthServerSession`` of its own.
+/// It accesses the monitor through ``Environment``. Clients of msgr v1 send their exchange in `MAuth`
+/// messages, which the monitor handles with a separate ``AuthServerSession``.
 public final class MonitorAuthServer: AuthServer {
     /// The monitor's services for authentication. Each closure may be called on any thread.
     public struct Environment: Sendable {
@@ -78,7 +78,8 @@ public final class MonitorAuthServer: AuthServer {
         }
     }
 
-    /// Clients of msgr v1 authenticate once they are connected; monitors show authorizers at once.
+    /// Handles a connect message without an authorizer. msgr v1 clients authenticate after connecting, but
+    /// monitors must present an authorizer.
     private func withoutAuthorizer(_ request: AuthServerRequest) throws(AuthError) -> AuthResult {
         guard request.isV1Authorizer, let peer = request.peerType, peer != .mon else {
             throw .denied("no payload from \(request.peerAddress)")
@@ -106,7 +107,7 @@ public final class MonitorAuthServer: AuthServer {
         return .waiting
     }
 
-    /// Notes how far an exchange has come, unless its connection has been closed meanwhile.
+    /// Records the state of an exchange, unless its connection has closed in the meantime.
     private func keep(_ exchange: Exchange, of connection: UInt64) throws(AuthError) {
         let isOpen = exchanges.withLock { $0.updateValue(exchange, forKey: connection) != nil }
         guard isOpen else {
@@ -132,7 +133,7 @@ private struct MonitorsKey: KeyStore {
 }
 
 extension MonitorAuthServer {
-    /// A peer shows an authorizer: another monitor, whose ticket is sealed with the monitors' common key.
+    /// Verifies the authorizer of another monitor, whose ticket is sealed with the shared `mon.` key.
     private func checkAuthorizer(
         _ request: AuthServerRequest, _ check: CephXAuthorizerCheck
     ) throws(AuthError) -> AuthServerReply {
@@ -162,7 +163,7 @@ extension MonitorAuthServer {
         }
     }
 
-    /// An authorizer of method none: version u8, name, global id u64.
+    /// Accepts the unverified claims in an authorizer of method none: version u8, name, global id u64.
     private func believed(_ request: AuthServerRequest) throws(AuthError) -> AuthResult {
         var decoder = CephDecoder(request.payload)
         _ = try decoder.read("struct_v", as: UInt8.self)
@@ -264,7 +265,8 @@ extension AuthResult {
         -> AuthResult
     {
         var result = self
-        // An NVMe-oF gateway has a client's key, and calls itself a manager after its first session. It stays a client.
+        // An NVMe-oF gateway has a client key, but claims to be a manager after its first session. It is
+        // still treated as a client.
         let isGateway = isReconnect && request.peerType == .mgr && entityName.type == .client
         result.peerType = isGateway ? .client : request.peerType
         if let type = result.peerType, !proves(type) {

@@ -2,10 +2,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A monitor's ``AuthClient`` towards other monitors and the manager (`Monitor::get_authorizer`).
+/// A monitor's ``AuthClient`` for connections to other monitors and to the manager
+/// (`Monitor::get_authorizer`).
 ///
-/// A monitor needs no ticket from anyone: it has the keys, and makes its tickets itself. Those for monitors are
-/// sealed with their common key, those for a manager with the managers' rotating one.
+/// A monitor has all keys, so it issues its own tickets. Tickets for monitors are sealed with the shared
+/// `mon.` key, and tickets for a manager with the managers' rotating key.
 public struct MonitorPeerAuthClient: AuthClient {
     /// The monitor's own name, such as `mon.a`. Its tickets use `mon.`.
     private let name: AuthEntityName

@@ -54,14 +54,14 @@ package struct OpenSSLError: Error, CustomStringConvertible {
     }
 }
 
-/// AES in CBC mode, on whole blocks: 128 or 256 bits, as long as the key is.
+/// AES in CBC mode, without padding. The key's length selects AES-128 or AES-256.
 struct AESCBC {
     static let blockSize = 16
 
     let key: [UInt8]
     let initialVector: [UInt8]
 
-    /// OpenSSL needs longer to find a cipher than to encrypt a short message with it.
+    /// The ciphers are cached, because looking one up takes OpenSSL longer than encrypting a short message.
     private nonisolated(unsafe) static let aes128 = fetch("AES-128-CBC")
     private nonisolated(unsafe) static let aes256 = fetch("AES-256-CBC")
 

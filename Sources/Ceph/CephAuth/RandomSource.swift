@@ -16,9 +16,9 @@ public struct RandomSource: RandomNumberGenerator, Sendable {
     public func next() -> UInt64 { word() }
 }
 
-/// The kernel's random numbers, fetched many at a time: one authentication needs more than a dozen.
+/// Random numbers from the kernel, fetched in batches because one authentication needs more than a dozen.
 private struct SystemWords {
-    /// 256 bytes are the most that `getentropy` gives.
+    /// `getentropy` returns at most 256 bytes.
     private var words = [UInt64](repeating: 0, count: 32)
     private var left = 0
 

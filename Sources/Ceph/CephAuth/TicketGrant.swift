@@ -6,7 +6,7 @@ import NIOCore
 /// for the service.
 public struct TicketGrant: Hashable, Sendable {
     public var service: EntityType
-    /// Which of the service's keys seals it; ``generalSecret`` for the service's permanent key.
+    /// The id of the service key that seals the ticket; ``generalSecret`` for the service's permanent key.
     public var secretID: UInt64
     public var serviceSecret: CryptoKey
     /// The key shared by the holder and the service.
@@ -15,21 +15,22 @@ public struct TicketGrant: Hashable, Sendable {
     /// How long the ticket is valid, as a duration.
     public var validity: UTime
 
-    /// The id that stands for the key of the entity `SERVICE.`, not for a rotating one.
+    /// The id that selects the permanent key of the entity `SERVICE.` instead of a rotating key.
     public static let generalSecret = UInt64.max
 
-    /// The ticket as its service can open it.
+    /// Returns the ticket sealed for its service.
     public func blob(using random: inout some RandomNumberGenerator) throws(AuthError) -> CephXTicketBlob {
         let info = CephXServiceTicketInfo(ticket: ticket, sessionKey: sessionKey)
         return CephXTicketBlob(
             secretID: secretID, blob: try serviceSecret.seal(info, for: .ticketInfo, using: &random))
     }
 
-    /// Encodes tickets as `cephx_build_service_ticket_reply` does: version u8, a count, and of each ticket: the service
-    /// u32, version u8, a sealed `CephXServiceTicket`, and the blob in a bufferlist, sealed or not.
+    /// Encodes tickets as `cephx_build_service_ticket_reply` does: version u8, a count, and for each ticket:
+    /// the service u32, version u8, a sealed `CephXServiceTicket`, and the blob in a bufferlist, sealed or
+    /// not.
     /// - Parameters:
     ///   - secret: a key that the holder already has.
-    ///   - oldSessionKey: seals the blob too.
+    ///   - oldSessionKey: if given, the key that also seals each blob.
     static func reply(
         _ grants: [TicketGrant], secret: CryptoKey, oldSessionKey: CryptoKey? = nil,
         using random: inout some RandomNumberGenerator
@@ -57,10 +58,10 @@ public struct TicketGrant: Hashable, Sendable {
 extension KeyServer {
     /// A ticket for a service, sealed with its current rotating key (`KeyServer::build_session_auth_info`).
     /// - Parameters:
-    ///   - parent: the ticket for the monitors.
-    ///   - kind: the newest kind of key that the holder knows.
-    /// - Throws: ``AuthError/accessDenied`` for a service without keys, ``AuthError/invalid`` for an entity that is
-    ///   not known any more.
+    ///   - parent: the holder's auth ticket.
+    ///   - kind: the newest key type that the holder supports.
+    /// - Throws: ``AuthError/accessDenied`` if the service has no keys, or ``AuthError/invalid`` if the
+    ///   entity no longer exists.
     public func grant(
         _ service: EntityType, parent: AuthTicket, kind: CryptoKey.Kind, now: UTime, policy: AuthPolicy,
         using random: inout some RandomNumberGenerator
@@ -89,7 +90,7 @@ extension KeyServer {
             }
             ticket.caps = caps
         }
-        // Holder and service must both know the cipher of the key between them.
+        // The holder and the service must both support the session key's cipher.
         let sessionKey = CryptoKey.generate(min(kind, secret.kind), now: now, using: &random)
         return TicketGrant(
             service: service, secretID: id, serviceSecret: secret, sessionKey: sessionKey, ticket: ticket,

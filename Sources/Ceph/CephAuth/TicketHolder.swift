@@ -10,9 +10,9 @@ public struct TicketHolder: Hashable, Sendable {
         public var blob: CephXTicketBlob
         /// The expiry time; zero for never.
         public var expires: UTime
-        /// When a new one should be asked for: after three quarters of its time.
+        /// The time after which to renew the ticket: three quarters into its lifetime.
         public var renewAfter: UTime
-        /// Whether the ticket still counts; a ticket that does not is still shown as the old one.
+        /// Whether the ticket is usable. An invalid ticket is still presented to reclaim the global id.
         var isValid = true
 
         func isUsable(at now: UTime) -> Bool { isValid && now < expires }
@@ -25,7 +25,7 @@ public struct TicketHolder: Hashable, Sendable {
 
     public subscript(service: EntityType) -> Held? { held[service] }
 
-    /// The services of a mask whose tickets are missing or should be renewed.
+    /// Returns the subset of the `services` mask whose tickets are missing or due for renewal.
     public func needed(of services: UInt32, now: UTime) -> UInt32 {
         (0..<UInt32.bitWidth).reduce(0) { mask, bit in
             let service = EntityType(rawValue: 1 << UInt32(bit))

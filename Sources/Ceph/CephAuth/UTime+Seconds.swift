@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Times and spans as Ceph's utime_t and double count them (src/include/utime.h).
+// Arithmetic on times and durations in seconds, as with Ceph's `utime_t` (src/include/utime.h).
 extension UTime {
     private static let second = 1e9
 
@@ -26,7 +26,7 @@ extension UTime {
         return UTime(seconds: UInt32(result), nanoseconds: UInt32(nanoseconds))
     }
 
-    /// Seconds from `earlier` to this; negative where `earlier` is later.
+    /// The seconds from `earlier` to this time; negative if `earlier` is later.
     func seconds(since earlier: UTime) -> Double {
         Double(seconds) - Double(earlier.seconds)
             + (Double(nanoseconds) - Double(earlier.nanoseconds)) / Self.second

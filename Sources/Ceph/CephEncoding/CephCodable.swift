@@ -3,8 +3,8 @@
 /// A type declares its wire format in an extension. `init(from:)` reads exactly what
 /// ``CephEncodable/encode(into:)`` writes, and every older encoding that Ceph still reads.
 public protocol CephDecodable {
-    /// Reads a value at the decoder's position, which moves past it.
-    /// - Throws: ``CephDecodingError`` with the field, the byte and what was expected there.
+    /// Reads a value at the decoder's position, and advances past it.
+    /// - Throws: ``CephDecodingError`` with the field, the byte offset and the expected contents.
     init(from decoder: inout CephDecoder) throws
 }
 

@@ -2,19 +2,19 @@ import NIOCore
 
 /// Reads Ceph's bufferlist encoding from a `ByteBuffer` without copying it.
 ///
-/// All integers are little-endian. Nothing is trusted: each length is compared with what is left before
-/// anything is allocated, and every failure is a ``CephDecodingError``.
+/// All integers are little-endian. The input is untrusted: each length is checked against the remaining bytes
+/// before anything is allocated, and every failure is a ``CephDecodingError``.
 public struct CephDecoder {
     /// The writer's feature bits. Few records need them for reading.
     public var features: CephFeatures
     @usableFromInline let bytes: ByteBuffer
-    /// Index of the next byte, and of the end of the innermost envelope.
+    /// The index of the next byte, and the end index of the innermost envelope.
     @usableFromInline var position: Int
     @usableFromInline var end: Int
     @usableFromInline let start: Int
 
     /// - Parameters:
-    ///   - bytes: the readable bytes are decoded.
+    ///   - bytes: the buffer whose readable bytes to decode.
     ///   - features: the writer's feature bits.
     public init(_ bytes: ByteBuffer, features: CephFeatures = .all) {
         self.bytes = bytes
@@ -24,7 +24,7 @@ public struct CephDecoder {
         end = bytes.writerIndex
     }
 
-    /// A decoder of a copy of `bytes`.
+    /// Creates a decoder over a copy of `bytes`.
     public init(bytes: some Sequence<UInt8>, features: CephFeatures = .all) {
         self.init(ByteBuffer(bytes: bytes), features: features)
     }
@@ -52,7 +52,7 @@ public struct CephDecoder {
         }
     }
 
-    /// - Throws: ``CephDecodingError`` if anything is left of the innermost envelope.
+    /// - Throws: ``CephDecodingError`` if the innermost envelope has unread bytes.
     public func expectEnd() throws {
         guard remaining == 0 else { throw failure("expected the end, \(remaining) bytes are left") }
     }
@@ -73,7 +73,7 @@ public struct CephDecoder {
         }
     }
 
-    /// Runs `body`, and puts `name` in front of the path of any error.
+    /// Runs `body`, and prepends `name` to the path of any error.
     @inlinable
     public mutating func field<R>(
         _ name: @autoclosure () -> String, _ body: (inout CephDecoder) throws -> R
@@ -85,7 +85,7 @@ public struct CephDecoder {
         }
     }
 
-    /// A little-endian integer of the type's size.
+    /// Reads a little-endian integer.
     @inlinable
     public mutating func integer<T: FixedWidthInteger>(_ type: T.Type = T.self) throws -> T {
         let size = MemoryLayout<T>.size
@@ -96,7 +96,7 @@ public struct CephDecoder {
         return T(littleEndian: value)
     }
 
-    /// A view of the next `count` bytes that shares their storage.
+    /// Reads the next `count` bytes as a slice that shares the buffer's storage.
     @inlinable
     public mutating func slice(_ count: Int) throws -> ByteBuffer {
         guard count >= 0, count <= remaining, let slice = bytes.getSlice(at: position, length: count) else {
@@ -106,7 +106,7 @@ public struct CephDecoder {
         return slice
     }
 
-    /// All remaining bytes of the innermost envelope.
+    /// Reads all remaining bytes of the innermost envelope.
     public mutating func rest() -> ByteBuffer {
         defer { position = end }
         return bytes.getSlice(at: position, length: remaining) ?? ByteBuffer()
@@ -125,7 +125,7 @@ public struct CephDecoder {
         position &+= count
     }
 
-    /// Gives the next `count` bytes to `body` without copying them.
+    /// Passes the next `count` bytes to `body` without copying them.
     @inlinable
     public mutating func withBytes<R>(_ count: Int, _ body: (UnsafeRawBufferPointer) throws -> R) throws -> R
     {
@@ -154,8 +154,8 @@ public struct CephDecoder {
         return result.value
     }
 
-    /// A 32-bit element count. Each element takes at least `minimumSize` bytes, so a count that cannot
-    /// fit into what is left is refused before anything is allocated for it.
+    /// Reads a 32-bit element count. Each element takes at least `minimumSize` bytes, so a count that cannot
+    /// fit into the remaining input is rejected before anything is allocated for it.
     @inlinable
     public mutating func count(minimumSize: Int = 1) throws -> Int {
         let count = Int(try integer(UInt32.self))

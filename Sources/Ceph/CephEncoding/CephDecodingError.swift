@@ -3,7 +3,7 @@
 /// The path is built as the error propagates (each enclosing ``CephDecoder/decode(_:as:)`` prepends its
 /// field), so successful decoding pays nothing for it.
 public struct CephDecodingError: Error, Equatable, Sendable {
-    /// Outermost field first: `osdmap`, `pools`, `[3]`, `snaps`.
+    /// The field names, outermost first: `osdmap`, `pools`, `[3]`, `snaps`.
     public private(set) var path: [String]
     /// Bytes from the start of the outermost buffer.
     public let offset: Int

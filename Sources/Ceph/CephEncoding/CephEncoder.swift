@@ -45,25 +45,25 @@ public struct CephEncoder {
         if level >= release { value.encode(into: &self) }
     }
 
-    /// A little-endian integer of the type's size.
+    /// Appends a little-endian integer.
     @inlinable
     public mutating func integer<T: FixedWidthInteger>(_ value: T) {
         buffer.append(count: MemoryLayout<T>.size) { $0.storeBytes(of: value.littleEndian, as: T.self) }
     }
 
-    /// A 32-bit element count or byte length.
+    /// Appends a 32-bit element count or byte length.
     @inlinable
     public mutating func count(_ count: Int) {
         integer(UInt32(count))
     }
 
-    /// Bytes as they are, without a length.
+    /// Appends bytes without a length prefix.
     @inlinable
     public mutating func raw(_ bytes: some Sequence<UInt8>) {
         buffer.writeBytes(bytes)
     }
 
-    /// A buffer's readable bytes as they are, without a length.
+    /// Appends a buffer's readable bytes without a length prefix.
     @inlinable
     public mutating func raw(_ bytes: ByteBuffer) {
         buffer.append(bytes)
@@ -80,7 +80,7 @@ public struct CephEncoder {
         }
     }
 
-    /// `count` zero bytes.
+    /// Appends `count` zero bytes.
     @inlinable
     public mutating func zeros(_ count: Int) {
         buffer.writeRepeatingByte(0, count: count)

@@ -148,8 +148,8 @@ public struct CephMap<Key: CephOrdered, Value> {
     }
 }
 
-/// A sequence, not a collection: with integer keys, a subscript by position would be mistaken for the one by
-/// key.
+/// Conforms to `Sequence` but not `Collection`: with integer keys, a subscript by index would be mistaken for
+/// the subscript by key.
 extension CephMap: Sequence {
     @inlinable public func makeIterator() -> IndexingIterator<[Element]> { storage.makeIterator() }
     @inlinable public var first: Element? { storage.first }
@@ -163,7 +163,7 @@ extension CephMap: ExpressibleByDictionaryLiteral {
 
 extension CephMap: Equatable where Key: Equatable, Value: Equatable {
     public static func == (left: Self, right: Self) -> Bool {
-        // Large maps are often compared with their copies to find changes; shared storage ends that early.
+        // Large maps are often compared with their copies to find changes, so check for shared storage first.
         left.storage.withUnsafeBufferPointer { left in
             right.storage.withUnsafeBufferPointer { right in
                 left.count == right.count

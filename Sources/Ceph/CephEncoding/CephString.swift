@@ -30,7 +30,7 @@ extension String {
     }
 
     private static func escaping(_ bytes: UnsafeRawBufferPointer) -> String {
-        // Built as UTF-8 and converted at once: a string that grows by scalars is copied each time.
+        // Build the UTF-8 first and convert it once; appending scalars to a string copies it each time.
         var text: [UInt8] = []
         text.reserveCapacity(bytes.count + bytes.count / 4)
         // The start of the run of bytes that need no escaping and have not been copied yet.
@@ -43,7 +43,7 @@ extension String {
                 continue
             }
             text.append(contentsOf: UnsafeRawBufferPointer(rebasing: bytes[plain..<index]))
-            // The scalar escapeBase + byte.
+            // Append the UTF-8 encoding of the scalar `escapeBase + byte`.
             let byte = bytes[index]
             text.append(contentsOf: [0xF4, 0x8F, 0xBC | byte >> 6, 0x80 | byte & 0x3F])
             index += 1
@@ -123,7 +123,7 @@ extension UnsafeRawBufferPointer {
     }
 }
 
-/// Length u32, bytes.
+/// Encoded as a u32 length and the bytes.
 extension String: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
         let count = try decoder.count()

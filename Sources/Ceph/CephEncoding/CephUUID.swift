@@ -1,6 +1,6 @@
 import NIOCore
 
-/// `uuid_d`: 16 bytes, on the wire as they are.
+/// `uuid_d`: a UUID, encoded as its 16 bytes.
 public struct CephUUID: Hashable, Sendable {
     /// The first and last eight bytes, most significant first.
     public let high: UInt64

@@ -15,7 +15,7 @@ extension Array: CephEncodable where Element: CephEncodable {
 }
 
 extension CephDecoder {
-    /// `count` elements without a count before them.
+    /// Reads `count` elements that have no count prefix.
     @inlinable
     public mutating func array<T: CephDecodable>(count: Int, of type: T.Type = T.self) throws -> [T] {
         var elements: [T] = []

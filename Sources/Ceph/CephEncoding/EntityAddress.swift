@@ -97,7 +97,7 @@ extension EntityAddress: CephCodable {
         // The type `any`, which stands for both protocols, did not exist before Nautilus.
         let isOld = !encoder.features.contains(.serverNautilus) && rawKind == Kind.any.rawValue
         let kind = isOld ? Kind.legacy.rawValue : rawKind
-        // Marker and envelope (version, compat, length) and body in one piece.
+        // Write the marker, the envelope (version, compat, length) and the body in one append.
         let socketSize = socket.wireSize
         encoder.buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: 19 + socketSize) { bytes in
             func put<T: FixedWidthInteger>(_ value: T, _ at: Int) {
@@ -120,7 +120,7 @@ extension EntityAddress: CephCodable {
 }
 
 extension EntityAddress: CephOrdered {
-    /// Memory order of the C++ struct: type, nonce, then the socket address's bytes.
+    /// Orders addresses as `memcmp` orders the C++ struct: by type, nonce, then the socket address's bytes.
     public static func precedes(_ left: EntityAddress, _ right: EntityAddress) -> Bool {
         if left.rawKind != right.rawKind {
             return left.memoryKey(left.rawKind) < right.memoryKey(right.rawKind)
@@ -132,7 +132,7 @@ extension EntityAddress: CephOrdered {
         return left.socket.bytes.lexicographicallyPrecedes(right.socket.bytes)
     }
 
-    /// The number that compares as `memcmp` compares the little-endian bytes.
+    /// Returns a number that sorts in the same order as the little-endian bytes of `number` under `memcmp`.
     private func memoryKey(_ number: UInt32) -> UInt32 { number.byteSwapped }
 }
 
@@ -152,7 +152,7 @@ extension EntityAddress: PlainText {
         text.append(decimal: nonce)
     }
 
-    /// Without the protocol, as before nautilus: `127.0.0.1:6789/0`, `:/0` for a blank one.
+    /// The address without its protocol, as printed before Nautilus: `127.0.0.1:6789/0`, or `:/0` if blank.
     public var addressAndNonce: String { "\(socket)/\(nonce)" }
 
     /// Parses an entire string as an address with optional protocol, port and nonce (see ``AddressReader``).

@@ -71,7 +71,7 @@ extension EntityName: CephOrdered {
 }
 
 extension EntityName: PlainText {
-    /// `osd.3`; `osd.?` where the number is negative.
+    /// Appends `osd.3`, or `osd.?` if the number is negative.
     public func write(to text: inout [UInt8]) { write(as: type.name, to: &text) }
 
     package func write(as kind: String, to text: inout [UInt8]) {

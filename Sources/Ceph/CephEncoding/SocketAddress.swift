@@ -17,7 +17,7 @@ public struct SocketAddress: Hashable, Sendable {
     public private(set) var family: UInt16
     /// The number of bytes after the family.
     private var length: UInt8
-    /// Ceph can write an address of no bytes at all, not even a family.
+    /// False for a zero-length address, which Ceph can write and which has no family field.
     private var hasFamily = true
     private var word0: UInt64 = 0
     private var word1: UInt64 = 0
@@ -108,7 +108,7 @@ public struct SocketAddress: Hashable, Sendable {
         }
     }
 
-    /// The address without port: 4 or 16 bytes in network order; none for another family.
+    /// The address without port: 4 or 16 bytes in network order; empty for any other family.
     public var host: [UInt8] { hostPlace.map { self[$0] } }
 
     private var hostPlace: Range<Int> {
@@ -197,6 +197,6 @@ extension SocketAddress: PlainText {
         self = socket
     }
 
-    /// Whether it names no host: `0.0.0.0`, `::`, or no address at all.
+    /// Whether the address has no host: `0.0.0.0`, `::`, or an empty address.
     public var isBlank: Bool { hostPlace.allSatisfy { self[$0] == 0 } }
 }

@@ -55,7 +55,8 @@ extension UTime: PlainText {
         put(":", second % 60)
     }
 
-    /// Days since 1970 as a date of the Gregorian calendar (years that begin in March make leap days last).
+    /// Converts days since 1970 to a Gregorian date. The computation starts years in March, so that the leap
+    /// day comes last.
     private static func civil(days: Int) -> (year: Int, month: Int, day: Int) {
         let shifted = days + 719_468
         let era = shifted / 146_097

@@ -81,7 +81,7 @@ public protocol TailKeeping {
 }
 
 extension CephDecoder {
-    /// Takes what is left of the innermost envelope after the last known field.
+    /// Reads the bytes of the innermost envelope that remain after the last known field.
     /// - Parameters:
     ///   - version: the version that the writer encoded.
     ///   - compatible: the oldest version that can decode the record, as the writer declared it.

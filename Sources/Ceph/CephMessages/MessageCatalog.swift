@@ -41,7 +41,7 @@ public enum MessageCatalog {
         guard let kind = message(of: type) else {
             return UnknownMessage(type, version: version, compatible: compatible, front: front, data: data)
         }
-        // As decode_message (src/msg/Message.cc) does it.
+        // Ceph applies the same check in `decode_message` (src/msg/Message.cc).
         guard compatible <= kind.headVersion else {
             throw CephDecodingError(
                 offset: 0,

@@ -18,7 +18,7 @@ package struct HostileClient: Sendable {
         addresses = Self.addresses(Int(port))
     }
 
-    /// Both protocols' addresses, as the daemons of ``PreparedCluster`` have them.
+    /// Returns msgr2 and msgr v1 addresses like those of the daemons in ``PreparedCluster``.
     static func addresses(_ port: Int) -> EntityAddressVector {
         EntityAddressVector("[v2:127.0.0.1:\(port)/7,v1:127.0.0.1:\(port + 1)/7]") ?? EntityAddressVector()
     }

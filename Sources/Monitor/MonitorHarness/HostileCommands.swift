@@ -3,12 +3,12 @@ import CephTypes
 import Monitor
 import SeededRandom
 
-/// Commands of the registry with arguments of all sorts: known names, numbers at the ends of their ranges, and what no
-/// program would send.
+/// Generates commands from the command table with hostile arguments: existing names, boundary values, and
+/// values that no real client would send.
 struct HostileCommands {
     private var random: SeededRandom
     private let files: [[UInt8]]
-    /// The command that is being written.
+    /// The command that is being generated.
     private var subject = ""
     /// Related commands that a sequence concentrates on, so that they build on each other.
     private let related: [Command]

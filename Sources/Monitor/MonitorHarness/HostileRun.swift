@@ -54,7 +54,7 @@ package struct HostileRun {
         if let failure = environment.failure { throw Fault(description: "the monitor ended: \(failure)") }
     }
 
-    /// The client's connection, or a new one where the monitor has closed it.
+    /// Returns the client's connection, reconnecting if the monitor has closed it.
     private mutating func connect(_ client: HostileClient) throws -> ConnectionID {
         if let open = connections[client.entity], monitor.sessions[open] != nil { return open }
         lastConnection += 1
@@ -64,7 +64,7 @@ package struct HostileRun {
         return connection
     }
 
-    // MARK: The verdict
+    // MARK: Final checks
 
     private func judge() throws {
         for prefix in ["config-key set", "status", "health", "osd dump", "fs dump", "report"] {

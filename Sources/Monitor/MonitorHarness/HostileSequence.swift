@@ -8,7 +8,7 @@ import SeededRandom
 /// One client's request, and the time that passes after it.
 package struct HostileStep: Sendable {
     enum Request: Sendable {
-        /// A command's JSON, and the file that comes with it.
+        /// A command's JSON and its input data.
         case command(String, file: [UInt8])
         /// The segments of a decodable message.
         case message(MessageType, version: UInt16, front: [UInt8], data: [UInt8])
@@ -19,7 +19,8 @@ package struct HostileStep: Sendable {
     let pause: Duration
 }
 
-/// Requests that follow from a seed and a number, so that each sequence can be run again alone.
+/// A sequence of requests that is determined by a seed and a sequence number, so that it can be replayed
+/// alone.
 package struct HostileSequence: Sendable {
     package private(set) var steps: [HostileStep] = []
 
@@ -90,7 +91,8 @@ extension HostileStep: CustomStringConvertible {
         return "\(client): \(text), then \(pause)"
     }
 
-    /// - Throws: `CephDecodingError` where the monitor's side could not read it either.
+    /// - Throws: `CephDecodingError` if the message does not decode, in which case no monitor would receive
+    ///   it.
     func message() throws -> any CephMessage {
         switch request {
         case .command(let json, let file):

@@ -5,7 +5,7 @@ import NIOCore
 
 /// Messages as the daemons and clients of ``PreparedCluster`` send them. Hostile clients mutate these seeds.
 package enum MessageSeeds {
-    /// A message's segments, and its kind.
+    /// A message's type and segments.
     package struct Seed: Sendable {
         package let kind: any CephMessage.Type
         package let version: UInt16

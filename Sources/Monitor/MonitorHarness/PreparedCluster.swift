@@ -5,7 +5,8 @@ import Monitor
 import MonitorStore
 import NIOCore
 
-/// The store of a small cluster that has a bit of everything. Each sequence of hostile requests begins on a copy.
+/// The store of a small cluster with many kinds of state. Each sequence of hostile requests starts from a
+/// copy of it.
 package struct PreparedCluster {
     package struct SetupError: Error, CustomStringConvertible { package let description: String }
 
@@ -13,7 +14,7 @@ package struct PreparedCluster {
 
     let memory: MemoryStore
     let now: UTime
-    /// Files that commands take (`-i FILE`).
+    /// Input files for commands (`-i FILE`).
     let files: [[UInt8]]
 
     package init() throws {

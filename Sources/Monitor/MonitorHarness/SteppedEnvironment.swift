@@ -14,7 +14,7 @@ package final class SteppedEnvironment: Environment {
     private var nextTimer: UInt64 = 0
     private var writes: [(StoreTransaction, (StoreError?) -> Void)] = []
     private var random = UInt64(1)
-    /// Keeps writes waiting until `completeWrites` is called.
+    /// Whether writes stay pending until `completeWrites` is called.
     package var holdsWrites = false
     package var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     package var sentToMonitors: [(message: MessageEnvelope, addresses: EntityAddressVector)] = []
@@ -28,13 +28,13 @@ package final class SteppedEnvironment: Environment {
     /// When peers last sent a keepalive.
     package var keepalives: [ConnectionID: Duration] = [:]
     package var lines: [String] = []
-    /// Lines above this level are left out.
+    /// Log lines above this level are discarded.
     package var logLevel = 5
     package var clusterLog: [LogEntry] = []
     package var failure: String?
     package var hostMetadata = DaemonMetadata(["hostname": "test"])
     package var compactions = 0
-    /// The small files beside the store.
+    /// The contents of the small files in the data directory, by name.
     package var files: [String: String] = [:]
     /// Transactions in the order in which they were applied.
     package var applied: [StoreTransaction] = []
@@ -104,7 +104,7 @@ package final class SteppedEnvironment: Environment {
     /// Applies the submitted writes, and those that they trigger, until none is left.
     package func completeWrites() throws { while !writes.isEmpty { try completeOneWrite() } }
 
-    /// Applies the oldest write that waits, if there is one.
+    /// Applies the oldest pending write, if there is one.
     package func completeOneWrite() throws {
         guard !writes.isEmpty else { return }
         let (transaction, completion) = writes.removeFirst()
@@ -113,7 +113,7 @@ package final class SteppedEnvironment: Environment {
         completion(nil)
     }
 
-    /// Lets time pass, with every timer that falls due in it.
+    /// Advances the clock, and fires every timer that becomes due.
     package func advance(by span: Duration) throws {
         let end = monotonicTime + span
         try settle()
@@ -136,7 +136,7 @@ package final class SteppedEnvironment: Environment {
 }
 
 extension SteppedEnvironment {
-    /// A new cluster of one monitor, started and with its first maps committed.
+    /// Creates and starts a one-monitor cluster, and commits its initial maps.
     package static func newCluster(
         options: MonitorOptions = MonitorOptions(), release: CephRelease = .unknown
     ) throws -> (Monitor, SteppedEnvironment) {
@@ -153,7 +153,7 @@ extension SteppedEnvironment {
         return (try start(environment, options: options), environment)
     }
 
-    /// Starts `mon.a` on what the environment's store holds.
+    /// Starts `mon.a` on the environment's store.
     package static func start(
         _ environment: SteppedEnvironment, options: MonitorOptions = MonitorOptions(),
         program: MonitorProgram = .own
@@ -170,8 +170,8 @@ extension SteppedEnvironment {
 }
 
 extension Monitor {
-    /// Gives a command with the rights of an administrator, and lets writes and (up to a minute of) time pass
-    /// until it is answered.
+    /// Runs a command as an administrator. Completes writes and advances the clock, by up to a minute, until
+    /// the reply arrives.
     package func ask(
         _ prefix: String, _ arguments: [String: CommandValue] = [:], input: ByteBuffer = ByteBuffer()
     )

@@ -2,10 +2,10 @@ import CephEncoding
 import CephTypes
 import Monitor
 
-/// The data of the status page, as JSON: a monitor's own knowledge of its cluster, with a quorum or without one.
+/// The data of the status page, as JSON: one monitor's view of its cluster, with or without a quorum.
 ///
-/// Unauthenticated users may read it, so it has no keys, options or clients, and only the cluster log lines about
-/// elections and health.
+/// Unauthenticated users may read it, so it has no keys, options or clients, and only the cluster log lines
+/// about elections and health.
 package struct ClusterPicture {
     private let monitor: Monitor
     private let osds: OSDPicture
@@ -18,7 +18,7 @@ package struct ClusterPicture {
     package var commits: [CommitSample] = []
     /// Corruption found in the store, each finding with its repair command or an empty text.
     package var findings: [(text: String, mend: String)] = []
-    /// Whether the monitor runs.
+    /// Whether the data comes from a running monitor.
     package var isLive = true
     package var storeBytes: UInt64 = 0
     /// The archived moment shown; nil for the current state of a monitor or store.

@@ -1,7 +1,7 @@
 import CephTypes
 import Monitor
 
-/// The commits of a few seconds.
+/// The commit statistics of one sampling interval of a few seconds.
 package struct CommitSample: Sendable {
     /// The time of the sample, in seconds since 1970.
     package var time: Double
@@ -18,7 +18,7 @@ package struct CommitSample: Sendable {
     }
 }
 
-/// Samples of the last half hour.
+/// The commit samples of the last half hour.
 package struct CommitHistory {
     package static let interval = Duration.seconds(5)
     private static let most = 360
@@ -28,7 +28,7 @@ package struct CommitHistory {
 
     package init() {}
 
-    /// Notes the commits since the last call.
+    /// Adds a sample for the commits since the last call.
     package mutating func sample(_ total: LatencySum, at time: Double) {
         let count = total.count &- before.count
         let spent = (total.sum - before.sum) / .milliseconds(1)

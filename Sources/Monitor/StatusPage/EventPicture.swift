@@ -2,8 +2,8 @@ import CephEncoding
 import CephTypes
 import Monitor
 
-/// Elections, and changes of the cluster's health, as JSON, in order of time. They are taken from the cluster log, of which
-/// each line is read once.
+/// Elections and health changes as JSON, oldest first. They are extracted from the cluster log, and each log
+/// line is read only once.
 package struct EventPicture {
     package let version: UInt64
     let text: String
@@ -13,7 +13,8 @@ package struct EventPicture {
     /// The maximum number of events; older events are dropped.
     private static let most = 500
 
-    /// - Parameter earlier: a picture of the same log, which may know lines that the log does not keep any more.
+    /// - Parameter earlier: a previous picture of the same log, which may hold lines that have since been
+    ///   trimmed.
     package init(_ log: LogService, after earlier: EventPicture? = nil) {
         version = log.lastCommitted
         let known = earlier.flatMap { $0.version <= log.lastCommitted ? $0 : nil }

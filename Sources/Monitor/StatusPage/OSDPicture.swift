@@ -1,7 +1,7 @@
 import CephTypes
 
-/// The CRUSH tree with the state of each OSD, as JSON in few bytes: a cluster may have thousands. It is made once per
-/// epoch.
+/// The CRUSH tree with the state of each OSD, as compact JSON because a cluster may have thousands of OSDs.
+/// It is built once per epoch.
 package struct OSDPicture {
     package let epoch: UInt32
     let text: String

@@ -1,8 +1,9 @@
 import CephTypes
 
-/// Which moment of an archive a page shows.
+/// The point in an archive's history that a page shows.
 package struct PictureMoment: Sendable {
-    /// The times of the commit that made the state, and of the archive's newest one, in seconds since 1970.
+    /// The times of the commit that produced this state and of the archive's newest commit, in seconds since
+    /// 1970.
     private let made: Double
     private let newest: Double
     private let version: UInt64

@@ -8,7 +8,7 @@ package enum StatusPage {
         var result = [UInt8](page[..<place.lowerBound])
         result.reserveCapacity(page.count + data.count)
         for byte in data {
-            // A name in the data must not end the script that holds it.
+            // Escape `<`, so that a name in the data cannot close the enclosing `<script>` element.
             if byte == UInt8(ascii: "<") {
                 result += Array("\\u003c".utf8)
             } else {

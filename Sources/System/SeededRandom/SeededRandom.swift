@@ -1,4 +1,4 @@
-/// SplitMix64: the same numbers for the same seed on every machine, so that a failure can be run again.
+/// A SplitMix64 generator. A seed produces the same numbers on every machine, so failures are reproducible.
 public struct SeededRandom: RandomNumberGenerator {
     private var state: UInt64
 

@@ -57,7 +57,7 @@ extension MMgrBeacon {
         isAvailable = try decoder.decode("available")
         name = try decoder.decode("name")
         fsid = version >= 2 ? try decoder.decode("fsid") : .zero
-        // Names of modules, which `modules` has too.
+        // Skip the module names, which `modules` repeats.
         if version >= 3 { _ = try decoder.decode("module_names", as: CephSet<String>.self) }
         commands = version >= 4 ? try decoder.decode("command_descs") : []
         metadata = version >= 5 ? try decoder.decode("metadata") : [:]

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// An OSD wants to be marked up (src/messages/MOSDBoot.h).
+/// An OSD's request to be marked up (src/messages/MOSDBoot.h).
 public struct MOSDBoot: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdBoot
     public static let headVersion: UInt16 = 7

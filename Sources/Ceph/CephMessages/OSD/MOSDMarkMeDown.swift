@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// An OSD is about to stop (src/messages/MOSDMarkMeDown.h).
+/// An OSD's request to be marked down because it is shutting down (src/messages/MOSDMarkMeDown.h).
 public struct MOSDMarkMeDown: PaxosServiceMessage, Equatable {
     public static let type = MessageType.osdMarkMeDown
     public static let headVersion: UInt16 = 4

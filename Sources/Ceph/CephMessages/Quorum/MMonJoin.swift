@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A monitor asks to be put into the monmap (src/messages/MMonJoin.h).
+/// A monitor's request to be added to the monmap (src/messages/MMonJoin.h).
 public struct MMonJoin: PaxosServiceMessage, Equatable {
     public static let type = MessageType.monJoin
     public static let headVersion: UInt16 = 3

@@ -2,7 +2,8 @@ import CephEncoding
 import CephTypes
 import NIOCore
 
-/// A monitor looks for the others before it joins or calls an election (src/messages/MMonProbe.h).
+/// A probe for other monitors, or the reply to one. A monitor probes before it joins a quorum or calls an
+/// election (src/messages/MMonProbe.h).
 public struct MMonProbe: CephMessage, Equatable {
     public static let type = MessageType.monProbe
     public static let headVersion: UInt16 = 8
@@ -44,7 +45,7 @@ public struct MMonProbe: CephMessage, Equatable {
     /// The feature bits that a monitor needs to join the sender's quorum.
     public var requiredFeatures: UInt64
     public var monRelease: CephRelease
-    /// The leader's rank; -1 where there is none.
+    /// The leader's rank; -1 if there is no leader.
     public var leader: Int32
 
     public init(

@@ -20,7 +20,7 @@ public struct MMonScrub: CephMessage, Equatable {
     public var version: UInt64
     /// In ``Op/result``: the peon's checksums and key counts.
     public var result: ScrubResult
-    /// How many keys are read at once; -1 for all.
+    /// The number of keys to read in this step; -1 for all.
     public var keyCount: Int32
     /// The prefix and key after which to begin; in a result, the last ones read.
     public var key: Pair<String, String>

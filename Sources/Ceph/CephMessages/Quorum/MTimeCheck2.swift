@@ -1,6 +1,7 @@
 import CephEncoding
 
-/// The leader compares the peons' clocks with its own (src/messages/MTimeCheck2.h).
+/// One step of a clock skew check, in which the leader compares the peons' clocks with its own
+/// (src/messages/MTimeCheck2.h).
 public struct MTimeCheck2: TimeCheckMessage, Equatable {
     public static let type = MessageType.timeCheck2
     public static let access = MessageAccess.members

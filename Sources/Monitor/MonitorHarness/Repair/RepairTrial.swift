@@ -89,7 +89,7 @@ package struct RepairTrial {
         guard fclose(file) == 0, count == bytes.count else { throw StoreError(.inputOutput, path) }
     }
 
-    // MARK: Verdict
+    // MARK: Checks
 
     private func judge(_ result: inout Result, _ damage: StoreDamage, _ salvaged: SalvagedStore) {
         var missing = 0
@@ -127,7 +127,7 @@ package struct RepairTrial {
         return version < first
     }
 
-    /// Starts a monitor on a copy, and lets it commit something.
+    /// Starts a monitor on a copy of the store and has it commit a change. Returns any failures.
     private func startFailures(_ store: MemoryStore) throws -> [String] {
         let environment = SteppedEnvironment(store.copy())
         do {

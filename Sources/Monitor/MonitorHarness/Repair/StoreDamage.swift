@@ -6,7 +6,7 @@ import SeededRandom
 
 /// A random set of faults to inject into a store's files and counters.
 package struct StoreDamage: Sendable, CustomStringConvertible {
-    /// Bytes that were overwritten, or cut off, by file.
+    /// The byte ranges that were overwritten or truncated, with their files.
     private(set) var bytes: [(file: String, range: Range<Int>)] = []
     /// The new contents of each changed file; nil for a deleted file.
     private(set) var files: [String: [UInt8]?] = [:]
@@ -83,7 +83,7 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
             }
             description += "bits of \(name) at \(bytes.map(\.range.lowerBound)) "
         case 4, 5:
-            // A sector or some pages, as disks lose them.
+            // Disks lose a sector or a few pages at a time.
             let size = [512, 4096, 16384].randomElement(using: &random) ?? 512
             let range = at - at % size..<min(at - at % size + size, old.count)
             let filler: UInt8 = Bool.random(using: &random) ? 0 : UInt8.random(in: 0...255, using: &random)

@@ -2,10 +2,10 @@
 
 #include <string.h>
 
-// CRC-32C with the processor's instructions. Ceph takes it from ISA-L, but Debian has that only as a shared library, and the
-// released programs run without any.
+// CRC-32C using CPU instructions. Ceph uses ISA-L for this, but Debian ships ISA-L only as a shared library,
+// and the released programs are statically linked.
 
-/// One row for each byte of a word, so that eight bytes are looked up at once.
+/// Slicing-by-8 tables: one row for each byte of a word, so that eight bytes are processed per step.
 static uint32_t table[8][256];
 
 __attribute__((constructor)) static void fill_table(void) {
@@ -38,7 +38,7 @@ static uint32_t extend_by_table(uint32_t crc, const uint8_t *bytes, size_t count
 
 #include <immintrin.h>
 
-/// Eight bytes after the other: each step waits for the one before.
+/// Processes eight bytes per instruction. Each step depends on the previous one, which limits throughput.
 __attribute__((target("sse4.2"))) static uint32_t extend_by_word(uint32_t crc, const uint8_t *bytes, size_t count) {
     uint64_t value = crc;
     for (; count >= 8; bytes += 8, count -= 8) {
@@ -52,7 +52,7 @@ __attribute__((target("sse4.2"))) static uint32_t extend_by_word(uint32_t crc, c
 
 #define FOLDING __attribute__((target("avx2,sse4.2,pclmul,vpclmulqdq")))
 
-/// Moves the remainders in a register on by as many bytes as the factors are for.
+/// Advances the remainders in a register by the number of bytes that `factors` was computed for.
 FOLDING static inline __m256i fold(__m256i value, __m256i factors) {
     return _mm256_xor_si256(
         _mm256_clmulepi64_epi128(value, factors, 0x00), _mm256_clmulepi64_epi128(value, factors, 0x11));
@@ -60,9 +60,9 @@ FOLDING static inline __m256i fold(__m256i value, __m256i factors) {
 
 FOLDING static inline __m256i load(const uint8_t *bytes) { return _mm256_loadu_si256((const __m256i *)bytes); }
 
-/// Eight remainders beside each other, 128 bytes a step, which become one at the end.
+/// Keeps eight remainders in parallel, processing 128 bytes per step, and combines them at the end.
 FOLDING static uint32_t extend_by_folding(uint32_t crc, const uint8_t *bytes, size_t count) {
-    // Powers of x modulo the polynomial: x^(8n + 31) and x^(8n - 33) move a remainder on by n bytes.
+    // Powers of x modulo the polynomial: x^(8n + 31) and x^(8n - 33) advance a remainder by n bytes.
     const __m256i by128 = _mm256_set_epi64x(0xd3b6092, 0x6992cea2, 0xd3b6092, 0x6992cea2);
     const __m256i by32 = _mm256_set_epi64x(0xba4fc28e, 0x3da6d0cb, 0xba4fc28e, 0x3da6d0cb);
     const __m128i by16 = _mm_set_epi64x(0x493c7d27, 0xf20c0dfe);
@@ -97,8 +97,9 @@ uint32_t crc32c_extend(uint32_t crc, const void *bytes, size_t count) { return e
 
 #endif
 
-/// LevelDB's own function, `leveldb::crc32c::Extend`. Debian builds it without the processor's instructions, and it was half of
-/// what a large OSD map costs: the linker takes this one, which comes first. (That of RocksDB is in an object with others.)
+/// Overrides `leveldb::crc32c::Extend`. Debian builds LevelDB without CRC instructions, which makes checksums
+/// half the cost of writing a large osdmap. The linker finds this definition first. RocksDB's equivalent
+/// cannot be overridden, because it shares an object file with other functions.
 uint32_t leveldb_crc32c_extend(uint32_t crc, const char *bytes, size_t count) __asm__("_ZN7leveldb6crc32c6ExtendEjPKcm");
 
 uint32_t leveldb_crc32c_extend(uint32_t crc, const char *bytes, size_t count) { return ~crc32c_extend(~crc, bytes, count); }

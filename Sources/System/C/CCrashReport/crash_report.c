@@ -1,4 +1,4 @@
-// Runs in a process that is broken already: only system calls, and memory that was there before.
+// This code runs in a signal handler after a crash, so it uses only system calls and preallocated memory.
 #define _GNU_SOURCE
 #include "CCrashReport.h"
 
@@ -20,7 +20,7 @@ extern const char __executable_start[];
 
 static const char *reports, *known, *log_path;
 
-// Text of a fixed size. What doesn't fit is left out.
+// A fixed-size text buffer. Text that does not fit is dropped.
 struct text {
     size_t length;
     char bytes[1024];
@@ -42,12 +42,13 @@ static void add_number(struct text *text, uint64_t number, unsigned base, int wi
     add(text, digits + at);
 }
 
-// `2024-02-29T12:00:00.123456Z`. The library's own functions for dates take locks.
+// Appends the time as `2024-02-29T12:00:00.123456Z`. The C library's date functions take locks, so they
+// cannot be used here.
 static void add_time(struct text *text) {
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
     uint64_t seconds = (uint64_t)now.tv_sec;
-    // Years begin in March, so that the leap day is the last, and eras of 400 years are alike.
+    // Start years in March, so that the leap day comes last. The calendar repeats every 400 years (an era).
     uint64_t days = seconds / 86400 + 719468, era = days / 146097, day = days % 146097;
     uint64_t year = (day - day / 1460 + day / 36524 - day / 146096) / 365;
     day -= 365 * year + year / 4 - year / 100;
@@ -91,12 +92,13 @@ static void say(int file, const char *words) {
     }
 }
 
-// A place in the program as glibc's backtrace_symbols writes it: addr2line takes the number after the plus sign.
+// Writes a code address in the format of glibc's backtrace_symbols. Pass the offset after the plus sign to
+// addr2line.
 static void say_frame(int file, uintptr_t address, int is_first) {
     struct text text = {0};
     add(&text, is_first ? "\n        \"" : ",\n        \"");
     uintptr_t start = (uintptr_t)__executable_start;
-    // Libraries lie above the program by more than it can be long.
+    // Shared libraries are mapped more than 1 GiB above the program, so a closer address is in the program.
     if (address >= start && address - start < 1u << 30) {
         add(&text, "swift-ceph-mon(+0x");
         add_number(&text, address - start, 16, 1);
@@ -108,7 +110,8 @@ static void say_frame(int file, uintptr_t address, int is_first) {
     say(file, text.bytes);
 }
 
-// Follows the frame pointers. Where code keeps none, they lead anywhere: the kernel reads them, and says so.
+// Writes a backtrace by following frame pointers. They can be invalid in code compiled without them, so each
+// is read through a system call, which returns an error instead of faulting.
 static void say_frames(int file, const ucontext_t *context) {
 #if defined(__x86_64__)
     uintptr_t place = (uintptr_t)context->uc_mcontext.gregs[REG_RIP];
@@ -195,7 +198,8 @@ static void handle(int number, siginfo_t *info, void *context) {
     static _Atomic pid_t reporter;
     pid_t own = (pid_t)syscall(SYS_gettid), nobody = 0;
     if (!atomic_compare_exchange_strong(&reporter, &nobody, own)) {
-        // Another thread waits for the first one's end. One that fails while it reports ends here.
+        // A second crashing thread waits for the first to end the process. If the reporting thread itself
+        // crashes again, the process exits here.
         if (nobody != own) for (;;) pause();
     } else {
         tell(number);

@@ -1,4 +1,5 @@
-// Functions of Linux that Swift does not see: <stdio.h> declares the first only with _GNU_SOURCE, and <resolv.h> is in no module.
+// Linux functions that Swift does not import: <stdio.h> declares renameat2 only with _GNU_SOURCE, and
+// <resolv.h> is not part of any module.
 #pragma once
 
 // mallopt, and its settings
@@ -7,5 +8,5 @@
 /// `rename` with flags (rename(2)).
 int renameat2(int oldFolder, const char *old, int newFolder, const char *new_, unsigned int flags);
 
-/// A query of the system's resolver, below its search domains (resolver(3)).
+/// Queries the system's DNS resolver, using its search domains (resolver(3)).
 int res_search(const char *name, int class_, int type, unsigned char *answer, int length);

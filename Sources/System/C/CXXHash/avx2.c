@@ -1,5 +1,5 @@
-// Debian builds libxxhash for every x86-64 processor. Its own header, compiled for AVX2, takes a third of the time.
-// Without optimisation it would take far more, so debug builds call the library.
+// Debian builds libxxhash for baseline x86-64. Its header implementation, compiled for AVX2, is three times
+// as fast. Without optimisation it is much slower than the library, so debug builds call the library.
 #if defined(__x86_64__) && defined(__clang__) && defined(__OPTIMIZE__)
 
 #include <immintrin.h>

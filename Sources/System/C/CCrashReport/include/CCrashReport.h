@@ -1,9 +1,9 @@
 #pragma once
 
-/// Has signals that end this process for a fault leave a report first, in a new folder of `folder`.
+/// Installs handlers for fatal signals that write a crash report to a new subdirectory of `folder`.
 ///
-/// - facts: members of the report's JSON object that are known before, each followed by a comma.
-/// - log: the file that is told of the signal too; may be null.
+/// - facts: members of the report's JSON object that are known in advance, each followed by a comma.
+/// - log: the path of a log file that also records the signal; may be null.
 ///
-/// Call it once. The texts must stay where they are.
+/// Call this function once. The strings are not copied, and must remain valid.
 void crash_report_install(const char *folder, const char *facts, const char *log);

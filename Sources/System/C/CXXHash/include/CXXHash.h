@@ -1,4 +1,4 @@
 #include <xxhash.h>
 
-/// XXH3_64bits, as fast as this processor can.
+/// Computes XXH3_64bits with the fastest implementation that this CPU supports.
 XXH64_hash_t xxh3_fastest(const void *start, size_t count);
