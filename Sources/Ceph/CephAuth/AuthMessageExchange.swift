@@ -67,7 +67,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
                 for: introduction.name, offered: introduction.methods, features: circumstances.features)
             guard let picked else {
                 throw AuthError(
-                    AuthError.notSupported, "\(introduction.name) offers no auth method that is allowed")
+                    AuthError.notSupported, "\(introduction.name) offers no allowed auth method")
             }
             used = picked
             return try begin(picked, introduction, newGlobalID, using: &random)

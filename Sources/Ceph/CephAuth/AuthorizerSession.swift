@@ -90,7 +90,7 @@ struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     func handleDone(globalID: UInt64, mode: ConnectionMode, payload: ByteBuffer) throws -> AuthResult {
         let result = try handleReply(payload)
         guard result.connectionSecret.count >= mode.secretLength else {
-            throw AuthError.denied("\(peer.name) gives no secret for a secure connection")
+            throw AuthError.denied("\(peer.name) sent no connection secret for secure mode")
         }
         return result
     }
@@ -109,7 +109,7 @@ struct AuthorizerSession: AuthClientSession, AuthV1ClientSession {
     }
 
     private func begun() throws(AuthError) -> Authorizer {
-        guard let shown else { throw AuthError(AuthError.invalid, "no authorizer has been shown") }
+        guard let shown else { throw AuthError(AuthError.invalid, "no authorizer was sent") }
         return shown
     }
 }

@@ -61,7 +61,7 @@ public struct CephXAuthorizer: Hashable, Sendable {
         let reply = try decoder.open(
             CephXAuthorizeReply.self, sealedWith: sessionKey, for: .authorizeReply, "authorizer reply")
         guard reply.noncePlusOne == nonce &+ 1 else {
-            throw .denied("the reply is not to this authorizer")
+            throw .denied("the reply does not match the authorizer")
         }
         return reply.connectionSecret.byteArray
     }
@@ -93,7 +93,7 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
         if asksChallenge {
             guard shown.hasChallenge, let challenge else {
                 // The challenge is sent only once; a peer that ignores it is refused.
-                guard challenge == nil else { throw .denied("the authorizer answers no challenge") }
+                guard challenge == nil else { throw .denied("the authorizer ignores the challenge") }
                 let new = random.next()
                 challenge = new
                 return .challenge(
@@ -102,7 +102,7 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
                         using: &random))
             }
             guard shown.serverChallengePlusOne == challenge &+ 1 else {
-                throw .denied("the authorizer answers another challenge")
+                throw .denied("the authorizer has a wrong challenge response")
             }
         }
         let secret = random.bytes(secretLength)
@@ -127,7 +127,8 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
             let shown = try decoder.open(
                 CephXAuthorize.self, sealedWith: ticket.sessionKey, for: .authorize, "authorize")
             guard ticket.ticket.globalID == globalID else {
-                throw AuthError.denied("a ticket for global_id \(ticket.ticket.globalID), not \(globalID)")
+                throw AuthError.denied(
+                    "the ticket is for global_id \(ticket.ticket.globalID), not \(globalID)")
             }
             return (ticket, shown)
         } catch {
@@ -145,10 +146,10 @@ extension CephXTicketBlob {
         let isGeneral = secretID == TicketGrant.generalSecret
         let secret = isGeneral ? name.flatMap(keys.secret(of:)) : keys.serviceSecret(service, id: secretID)
         guard let secret else {
-            throw .denied("no key \(secretID) of service \(service), or not any more")
+            throw .denied("rotating key \(secretID) of service \(service) is unknown or has expired")
         }
         let info: CephXServiceTicketInfo = try secret.open(from: blob, for: .ticketInfo)
-        guard info.isPlausible else { throw .denied("a ticket that no monitor makes") }
+        guard info.isPlausible else { throw .denied("the ticket has invalid fields") }
         return info
     }
 }

@@ -59,7 +59,7 @@ public struct CephXClientSession: Hashable, Sendable {
         case CephXRequestHeader.authSessionKey: try receiveSessionKey(&decoder, &progress, now: now)
         case CephXRequestHeader.principalSessionKey:
             guard let secret = tickets[.auth]?.sessionKey else {
-                throw .denied("tickets before the first one")
+                throw .denied("received service tickets before the auth ticket")
             }
             try tickets.receive(&decoder, secret: secret, now: now)
         case CephXRequestHeader.rotatingKey:
@@ -81,7 +81,7 @@ public struct CephXClientSession: Hashable, Sendable {
         _ decoder: inout CephDecoder, _ progress: inout Progress, now: UTime
     ) throws(AuthError) {
         try tickets.receive(&decoder, secret: key, now: now)
-        guard let sessionKey = tickets[.auth]?.sessionKey else { throw .denied("no ticket for the monitors") }
+        guard let sessionKey = tickets[.auth]?.sessionKey else { throw .denied("no auth ticket") }
         progress.sessionKey = sessionKey
         // Only monitors of 14.2 and later send the connection secret and the extra tickets.
         guard decoder.remaining > 0 else { return }
@@ -109,7 +109,7 @@ extension CephXClientSession {
         var encoder = CephEncoder()
         guard needed & EntityType.auth.rawValue == 0 else {
             guard let serverChallenge else {
-                throw AuthError(AuthError.invalid, "no challenge to answer yet")
+                throw AuthError(AuthError.invalid, "no challenge received yet")
             }
             let clientChallenge = random.next()
             encoder.encode(CephXRequestHeader(requestType: CephXRequestHeader.authSessionKey))

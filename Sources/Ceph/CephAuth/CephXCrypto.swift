@@ -33,11 +33,11 @@ extension CryptoKey {
     private func cipher() throws(AuthError) -> Cipher {
         guard !secret.isEmpty else { throw AuthError(AuthError.invalid, "the key is empty") }
         guard let size = kind.secretSize else {
-            throw AuthError(AuthError.notSupported, "a key of unknown kind \(kind.rawValue)")
+            throw AuthError(AuthError.notSupported, "unknown key type \(kind.rawValue)")
         }
         guard secret.count >= size else {
             throw AuthError(
-                AuthError.invalid, "a key of \(secret.count) bytes, expected \(size) for \(kind)")
+                AuthError.invalid, "the key has \(secret.count) bytes, expected \(size) for \(kind)")
         }
         switch kind {
         case .none: return .none
@@ -68,7 +68,7 @@ extension CryptoKey {
         switch try self.cipher() {
         case .none: return plain
         case .aes(let aes): cipher = aes
-        case .aes256k: throw AuthError(AuthError.notSupported, "aes256k does not encrypt the same way twice")
+        case .aes256k: throw AuthError(AuthError.notSupported, "aes256k has no deterministic encryption")
         }
         let padding = AESCBC.blockSize - plain.readableBytes % AESCBC.blockSize
         let padded = plain.byteArray + [UInt8](repeating: UInt8(padding), count: padding)
@@ -93,7 +93,7 @@ extension CryptoKey {
                 let cipher = try AES256K(secret: secret, usage: usage.rawValue)
                 guard let plain = try cipher.decrypt(sealed.byteArray) else {
                     throw AuthError(
-                        AuthError.notPermitted, "\(count) bytes that were not encrypted with this key")
+                        AuthError.notPermitted, "cannot decrypt \(count) bytes: wrong key or corrupt data")
                 }
                 return ByteBuffer(bytes: plain)
             }
@@ -152,7 +152,7 @@ extension CryptoKey {
         do {
             try decoder.skip(1)
             guard try decoder.integer(UInt64.self) == Self.magic else {
-                throw AuthError(AuthError.notPermitted, "bad magic: encrypted with another key")
+                throw AuthError(AuthError.notPermitted, "bad magic: encrypted with a different key")
             }
             return try T(from: &decoder)
         } catch let error as AuthError {

@@ -102,7 +102,7 @@ extension CephXServerSession {
         self.key = key
         let oldSessionKey = try checkGlobalID(request, issue.keys, issue.policy)
         guard let secret = issue.keys.serviceSecret(.auth, now: issue.now, policy: issue.policy) else {
-            throw AuthError(AuthError.inputOutput, "no rotating keys for the monitors' tickets yet")
+            throw AuthError(AuthError.inputOutput, "no rotating keys for the auth service yet")
         }
         guard let caps = issue.keys.capabilities(of: name, for: .mon), caps.caps.readableBytes > 4 else {
             throw .denied("mon caps null for \(name)")

@@ -104,7 +104,7 @@ private struct NoAuthorizerSession: AuthV1ClientSession {
     func authorizer() throws -> (method: AuthMethod, payload: ByteBuffer) { (.unknown, ByteBuffer()) }
 
     func handleChallenge(_ payload: ByteBuffer) throws -> ByteBuffer {
-        throw AuthError.denied("the monitor asks for an authorizer")
+        throw AuthError.denied("the monitor requires an authorizer")
     }
 
     func handleReply(_ payload: ByteBuffer) throws -> AuthResult {
@@ -122,14 +122,16 @@ private struct KeyringAuthSession: AuthClientSession {
 
     mutating func begin() throws -> AuthOpening {
         guard let first = client.policy.methods(for: .mon).first else {
-            throw AuthError.denied("no auth method is allowed towards monitors")
+            throw AuthError.denied("no auth method is allowed for connections to monitors")
         }
         return try begin(first)
     }
 
     private mutating func begin(_ method: AuthMethod) throws(AuthError) -> AuthOpening {
         let modes = client.policy.modes(for: .mon, method: method)
-        guard !modes.isEmpty else { throw .denied("no connection mode goes with method \(method.rawValue)") }
+        guard !modes.isEmpty else {
+            throw .denied("no connection mode is allowed for method \(method.rawValue)")
+        }
         self.method = method
         cephx = method == .cephx ? try client.makeCephXSession() : nil
         let introduction = AuthIntroduction(name: client.name, globalID: client.globalID)
@@ -145,14 +147,16 @@ private struct KeyringAuthSession: AuthClientSession {
         guard let next = rest.first(where: allowedMethods.contains) else {
             throw AuthError(
                 status: result,
-                "the monitor refuses \(client.name) with \(result); it allows methods "
+                "the monitor rejected \(client.name) with status \(result); it allows methods "
                     + allowedMethods.map { "\($0.rawValue)" }.joined(separator: ", "))
         }
         return try begin(next)
     }
 
     mutating func handleMore(_ payload: ByteBuffer) throws -> ByteBuffer {
-        guard var session = cephx else { throw AuthError.denied("a challenge without method cephx") }
+        guard var session = cephx else {
+            throw AuthError.denied("received a challenge, but the method is not cephx")
+        }
         _ = try session.handle(payload, now: client.now())
         cephx = session
         var random = client.random
@@ -164,7 +168,7 @@ private struct KeyringAuthSession: AuthClientSession {
         var result = AuthResult(entityName: client.name, peerType: .mon, globalID: globalID)
         guard var session = cephx else {
             guard method == AuthMethod.none, mode == .crc else {
-                throw AuthError.denied("the monitor is done before it has begun")
+                throw AuthError.denied("the monitor ended authentication prematurely")
             }
             client.keep(globalID: globalID)
             return result
@@ -173,7 +177,7 @@ private struct KeyringAuthSession: AuthClientSession {
         let progress = try session.handle(payload, now: client.now())
         guard let sessionKey = progress.sessionKey, progress.connectionSecret.count >= mode.secretLength
         else {
-            throw AuthError.denied("the monitor gives no key, or no secret for a secure connection")
+            throw AuthError.denied("the monitor sent no session key, or no connection secret for secure mode")
         }
         cephx = session
         client.keep(globalID: globalID, tickets: session.tickets)
@@ -206,7 +210,7 @@ public struct KeyringMessageSession: Sendable {
         method: AuthMethod, result: Int32, globalID: UInt64, payload: ByteBuffer
     ) throws(AuthError) -> AuthClientStep {
         guard result >= 0 else {
-            throw AuthError(status: result, "the monitor refuses \(client.name) with \(result)")
+            throw AuthError(status: result, "the monitor rejected \(client.name) with status \(result)")
         }
         guard client.policy.methods(for: .mon).contains(method) else {
             throw .denied("the monitor chose method \(method.rawValue), which was not offered")

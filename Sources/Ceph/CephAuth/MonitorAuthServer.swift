@@ -92,7 +92,7 @@ public final class MonitorAuthServer: AuthServer {
         guard request.isFirst else {
             switch exchanges.withLock({ $0[request.connectionID] }) {
             case .waiting, nil:
-                throw .denied("\(request.peerAddress) continues an authentication that it has not begun")
+                throw .denied("\(request.peerAddress) continued an authentication that it never started")
             case let known?: return known
             }
         }
@@ -171,7 +171,7 @@ extension MonitorAuthServer {
         let globalID = try decoder.read("global_id", as: UInt64.self)
         // Method none may be allowed for clients but not for monitors.
         guard environment.policy().sessionMethods(for: name).contains(.none) else {
-            throw .denied("\(name) has to show a key")
+            throw .denied("\(name) must authenticate with a cephx key")
         }
         return try AuthResult(entityName: name, globalID: globalID, allowAll: true).from(request)
     }
@@ -196,7 +196,9 @@ extension MonitorAuthServer {
             exchanges[request.connectionID] = .waiting
             return true
         }
-        guard isNew else { throw .denied("\(introduction.name) begins twice on one connection") }
+        guard isNew else {
+            throw .denied("\(introduction.name) started authentication twice on one connection")
+        }
         guard introduction.globalID == 0 else {
             reply(try begin(request, introduction, globalID: introduction.globalID, isNew: false))
             return
@@ -270,7 +272,8 @@ extension AuthResult {
         let isGateway = isReconnect && request.peerType == .mgr && entityName.type == .client
         result.peerType = isGateway ? .client : request.peerType
         if let type = result.peerType, !proves(type) {
-            throw .denied("\(entityName) is no \(type.name), but \(request.peerAddress) says so")
+            throw .denied(
+                "\(request.peerAddress) claims entity type \(type.name), but authenticated as \(entityName)")
         }
         return result
     }

@@ -64,7 +64,7 @@ public struct TicketHolder: Hashable, Sendable {
             let blob: ByteBuffer
             if try decoder.read("ticket_enc", as: Bool.self) {
                 guard let old = held[service]?.sessionKey else {
-                    throw .denied("the ticket for \(service.name) is sealed with a key from before the first")
+                    throw .denied("the ticket for \(service.name) needs a missing previous session key")
                 }
                 blob = try decoder.open(sealedWith: old, for: .ticketBlob, "sealed ticket")
             } else {

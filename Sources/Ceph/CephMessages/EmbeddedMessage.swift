@@ -44,7 +44,7 @@ extension EmbeddedMessage {
         let middle: ByteBuffer = try decoder.decode("middle")
         let data: ByteBuffer = try decoder.decode("data")
         guard header.type != .forward, header.type != .route else {
-            throw decoder.failure("a forwarded message within a forwarded one")
+            throw decoder.failure("forwarded messages cannot be nested")
         }
         let version = MessageVersion(version: header.version, compatible: header.compatible)
         let original = OriginalMessage(

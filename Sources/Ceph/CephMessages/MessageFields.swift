@@ -13,7 +13,7 @@ extension CephDecoder {
     /// Rejects versions older than `oldest`, which no supported peer sends and Ceph itself would misread.
     func require(_ version: UInt16, atLeast oldest: UInt16) throws {
         guard version >= oldest else {
-            throw failure("version \(version) is older than any that can be understood, which is \(oldest)")
+            throw failure("version \(version) is too old; the oldest supported version is \(oldest)")
         }
     }
 

@@ -51,7 +51,7 @@ package struct HostileRun {
         try environment.advance(by: step.pause)
         for (answer, _) in environment.sent { _ = answer.body.encodedPayload(features: step.client.features) }
         environment.sent = []
-        if let failure = environment.failure { throw Fault(description: "the monitor ended: \(failure)") }
+        if let failure = environment.failure { throw Fault(description: "the monitor aborted: \(failure)") }
     }
 
     /// Returns the client's connection, reconnecting if the monitor has closed it.
@@ -71,14 +71,15 @@ package struct HostileRun {
             let reply = try monitor.ask(
                 prefix, prefix == "config-key set" ? ["key": .string("honest"), "val": .string("1")] : [:])
             guard reply.code == 0 else {
-                throw Fault(description: "an honest \(prefix) is answered \(reply.code), \(reply.status)")
+                throw Fault(
+                    description: "a valid \(prefix) command failed with \(reply.code), \(reply.status)")
             }
         }
-        if let failure = environment.failure { throw Fault(description: "the monitor ended: \(failure)") }
+        if let failure = environment.failure { throw Fault(description: "the monitor aborted: \(failure)") }
         let report = try StoreChecker.check(environment.memory)
         if let finding = report.findings.first(where: { $0.severity != .info }) {
             throw Fault(
-                description: "its store has \(report.verdict): \(finding.location): \(finding.sentence)")
+                description: "the store has \(report.verdict): \(finding.location): \(finding.sentence)")
         }
         monitor.shutDown()
         let next = SteppedEnvironment(environment.memory)
@@ -86,7 +87,8 @@ package struct HostileRun {
         let restarted = try SteppedEnvironment.start(next)
         defer { restarted.shutDown() }
         guard restarted.isLeader, next.failure == nil else {
-            throw Fault(description: "it does not lead after a restart: \(next.failure ?? "")")
+            throw Fault(
+                description: "the monitor does not become leader after a restart: \(next.failure ?? "")")
         }
     }
 }

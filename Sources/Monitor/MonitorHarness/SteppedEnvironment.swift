@@ -198,7 +198,7 @@ extension Monitor {
         try environment.completeWrites()
         for _ in 0..<600 where answer == nil { try environment.advance(by: .milliseconds(100)) }
         guard let answer else {
-            throw CommandError(.timedOut, "\(arguments.prefix): no answer within a minute")
+            throw CommandError(.timedOut, "\(arguments.prefix): no reply within a minute")
         }
         return answer
     }

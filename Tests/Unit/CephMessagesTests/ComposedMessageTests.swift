@@ -6,9 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Messages made here, beside the bytes that the library of Ceph 16.2.15 made of them after it had read them
-/// (`composed/NUMBER-KIND`), and what it printed (`composed.txt`). `COMPOSED_MESSAGES` names a folder to write
-/// ours to, so that Ceph can be asked again.
+/// Compares constructed messages with the bytes that Ceph 16.2.15's library re-encoded them to
+/// (`composed/NUMBER-KIND`), and with its printed output (`composed.txt`). `COMPOSED_MESSAGES` names a
+/// directory to write the messages to, for regenerating those fixtures.
 @Suite struct ComposedMessageTests {
     static let folder = "\(Fixtures.folder)/messages"
 
@@ -16,7 +16,7 @@ import Testing
         ComposedMessages.all.enumerated().map { ("\($0)-\(type(of: $1))", $1) }
     }
 
-    @Test func `What is made here is what Ceph makes of it`() throws {
+    @Test func `Constructed messages encode to the same bytes as in Ceph`() throws {
         for (name, message) in Self.named {
             var encoder = CephEncoder()
             EmbeddedMessage(MessageEnvelope(message, tid: 7)).encode(into: &encoder, features: .all)
@@ -29,23 +29,23 @@ import Testing
         }
     }
 
-    @Test func `What is made here is printed as Ceph prints it`() throws {
+    @Test func `Constructed messages are printed as Ceph prints them`() throws {
         let printed = try PrintedTexts("\(Self.folder)/composed.txt")
         for (name, message) in Self.named {
             #expect("\(EmbeddedMessage(MessageEnvelope(message, tid: 7)))" == printed[name], "\(name)")
         }
     }
 
-    @Test func `Every kind of message is recorded or made here`() throws {
+    @Test func `Every message type is recorded or constructed`() throws {
         var seen = Set(ComposedMessages.all.map { "\(type(of: $0))" })
         seen.formUnion(try files(in: "\(Self.folder)/recorded"))
-        // Monitors of 17.2 and later send it to their leader alone, so nobody could record it.
+        // Only peons of 17.2 and later send this, directly to their leader, so no recording has it.
         seen.insert("MMonUsedPendingKeys")
         let missing = MessageCatalog.all.map { "\($0)" }.filter { !seen.contains($0) }
         #expect(missing.isEmpty)
     }
 
-    @Test func `Keys that clients have used come to the leader as they were sent`() throws {
+    @Test func `Used pending keys round-trip to the leader`() throws {
         let name = try #require(AuthEntityName("client.x"))
         let message = MMonUsedPendingKeys(keys: [name: CryptoKey(aes: (1, 2), created: .zero)])
         let (front, version) = message.encodedPayload()
@@ -55,11 +55,11 @@ import Testing
         #expect(copy as? MMonUsedPendingKeys == message)
     }
 
-    @Test func `No two kinds of message have one number`() {
+    @Test func `No two message types have the same number`() {
         #expect(Set(MessageCatalog.all.map { $0.type }).count == MessageCatalog.all.count)
     }
 
-    @Test func `A message of an unknown kind is kept as it came`() throws {
+    @Test func `A message of an unknown type is kept as received`() throws {
         let front = ByteBuffer(bytes: [1, 2, 3])
         let message = try MessageCatalog.decode(
             type: MessageType(70), version: 5, compatible: 4, front: front, data: ByteBuffer(bytes: [9]))
@@ -69,7 +69,7 @@ import Testing
         #expect(message.data == ByteBuffer(bytes: [9]))
     }
 
-    @Test func `A message that needs a newer reader is refused by name`() {
+    @Test func `A message that needs a newer decoder is rejected with its name`() {
         #expect {
             try MessageCatalog.decode(type: .monPaxos, version: 9, compatible: 5, front: ByteBuffer())
         } throws: {
@@ -83,11 +83,11 @@ import Testing
         #expect {
             try MessageCatalog.decode(type: .forward, version: version.version, front: front)
         } throws: {
-            "\($0)".contains("a forwarded message within a forwarded one")
+            "\($0)".contains("forwarded messages cannot be nested")
         }
     }
 
-    @Test func `A trace does not tell the value of an option`() {
+    @Test func `A trace does not reveal the value of an option`() {
         let secret = MMonCommand(command: [#"{"prefix":"config-key set","key":"k","val":"secret"}"#])
         #expect("\(secret)" == "mon_command([{prefix=config-key set, key=k}] v 0)")
         let ack = MMonCommandAck(command: [#"{"prefix": "config set", "name": "n", "value": "secret"}"#])
@@ -95,7 +95,7 @@ import Testing
     }
 }
 
-/// Lines of a name, a tab, and what Ceph prints, its line breaks made blanks.
+/// Lines of a name, a tab, and Ceph's output with its newlines replaced by spaces.
 struct PrintedTexts {
     private var texts: [String: String] = [:]
 

@@ -101,7 +101,7 @@ extension MMgrBeacon {
         guard version >= 11 else { return addresses.map { MgrMap.Client(name: "", addresses: $0) } }
         let names: [String] = try decoder.decode("clients_names")
         guard names.count == addresses.count else {
-            throw decoder.failure("\(names.count) names of clients, but \(addresses.count) addresses")
+            throw decoder.failure("\(names.count) client names, but \(addresses.count) addresses")
         }
         return zip(names, addresses).map { MgrMap.Client(name: $0, addresses: $1) }
     }

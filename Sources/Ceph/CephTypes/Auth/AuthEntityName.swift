@@ -1,7 +1,8 @@
 import CephEncoding
 
-/// Ceph's `class EntityName` (src/common/entity_name.h): the owner of a key, such as `client.admin`, `osd.3`, `mon.`.
-/// The part after the first dot is any text, unlike that of `EntityName` (`entity_name_t`).
+/// Ceph's `class EntityName` (src/common/entity_name.h): the owner of a key, such as `client.admin`, `osd.3`,
+/// `mon.`. The id after the first dot is arbitrary text, whereas an `EntityName` (`entity_name_t`) has a
+/// number.
 ///
 /// On the wire: type u32, id string.
 public struct AuthEntityName: Hashable, Sendable {
@@ -13,13 +14,13 @@ public struct AuthEntityName: Hashable, Sendable {
         self.id = id
     }
 
-    /// The name of a daemon or client with a number.
+    /// Creates the auth name of a daemon or client from its messenger name.
     public init(_ name: EntityName) {
         self.init(name.type, String(name.number))
     }
 
-    /// Reads `type.id`; nil without a dot or with a type that Ceph does not know. The id may be empty and may contain
-    /// dots.
+    /// Parses `type.id`; returns nil if there is no dot or the type is unknown. The id may be empty and may
+    /// contain dots.
     public init?(_ text: some StringProtocol) {
         guard let point = text.firstIndex(of: ".") else { return nil }
         guard let type = EntityType(name: text[..<point]) else { return nil }

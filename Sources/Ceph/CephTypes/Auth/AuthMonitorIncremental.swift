@@ -3,8 +3,8 @@ import NIOCore
 
 /// One change that the auth service commits (`AuthMonitor::Incremental`, src/mon/AuthMonitor.h).
 ///
-/// On the wire: envelope of version 2 (version 1 had no envelope), type u32, then the new highest global id u64, or the
-/// method of authentication u32 and its key server's change, as a bufferlist.
+/// On the wire: envelope of version 2 (version 1 had no envelope), type u32, then the new highest global id
+/// u64, or the auth method u32 and a bufferlist with the change to that method's keys.
 public enum AuthMonitorIncremental: Hashable, Sendable {
     case globalID(max: UInt64)
     /// For cephx the data is a ``KeyServerData/Incremental``.
@@ -13,7 +13,7 @@ public enum AuthMonitorIncremental: Hashable, Sendable {
     /// `CEPH_AUTH_CEPHX`
     public static let cephx: UInt32 = 2
 
-    /// A change of cephx's keys.
+    /// Creates an incremental that changes the cephx keys.
     /// - Parameter level: the cluster's release, which determines how the change is encoded.
     public init(_ change: KeyServerData.Incremental, level: CephRelease) {
         self = .authData(type: Self.cephx, data: change.encoded(level: level))

@@ -1,4 +1,4 @@
-/// The records of this directory.
+/// The record types for keys, capabilities and cephx.
 enum AuthRecords {
     static let all: [any CephRecord.Type] = [
         AuthEntityName.self, CryptoKey.self, EntityAuth.self, ExpiringCryptoKey.self, RotatingSecrets.self,

@@ -1,5 +1,5 @@
-/// Base64 as Ceph reads and writes it (src/common/armor.c): the standard alphabet with padding, newlines
-/// anywhere between groups, nothing else.
+/// Base64 as Ceph reads and writes it (src/common/armor.c): the standard alphabet with padding, and optional
+/// newlines between groups. No other characters are allowed.
 public enum Base64 {
     private static let alphabet = Array(
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)

@@ -57,17 +57,17 @@ struct CapScanner {
     /// Consumes at least one space, newline or tab.
     mutating func spaces() -> Bool { skip { $0 == 0x20 || $0 == 0x0a || $0 == 0x09 } }
 
-    /// `keyword` between white space.
+    /// Consumes `keyword` with white space before and after it.
     mutating func spaced(_ keyword: StaticString) -> Bool {
         test { $0.spaces() && $0.literal(keyword) && $0.spaces() }
     }
 
-    /// `keyword=` or `keyword` and white space, after white space.
+    /// Consumes white space, then `keyword` followed by `=` or white space.
     mutating func spacedKey(_ keyword: StaticString) -> Bool {
         test { $0.spaces() && $0.key(keyword) }
     }
 
-    /// `keyword=` or `keyword` and white space.
+    /// Consumes `keyword` followed by `=` or white space.
     mutating func key(_ keyword: StaticString) -> Bool {
         test { $0.literal(keyword) && ($0.literal("=") || $0.spaces()) }
     }
@@ -86,17 +86,17 @@ struct CapScanner {
         return nil
     }
 
-    /// Quoted text, or a word of letters, digits and `_ . / -`.
+    /// Consumes quoted text, or a word of letters, digits and `_ . / -`.
     mutating func string(allowsEmpty: Bool = false) -> String? {
         quoted(allowsEmpty: allowsEmpty) ?? run(of: CapScanner.isWord)
     }
 
-    /// ` network 10.0.0.0/8`
+    /// Consumes a network restriction such as ` network 10.0.0.0/8`.
     mutating func network() -> String? {
         attempt { $0.spaced("network") ? $0.run(of: CapScanner.isNetwork) : nil }
     }
 
-    /// `element` separated by `;` or `,` with blanks around, at least one.
+    /// Consumes one or more elements, separated by `;` or `,` and optional spaces.
     mutating func list<T>(blanks: Bool = true, of element: (inout CapScanner) -> T?) -> [T]? {
         guard let first = attempt(element) else { return nil }
         var elements = [first]

@@ -23,7 +23,7 @@ public enum CapsValidation {
         }
     }
 
-    /// Checks a command's list of service, capability, service, capability, …
+    /// Checks a command's argument list, in which services and capabilities alternate.
     public static func validate(_ list: [String], allServices: Bool = true) throws(CapSyntaxError) {
         for start in stride(from: 0, to: list.count, by: 2) {
             guard start + 1 < list.count else { throw CapSyntaxError("cap '\(list[start])' has no value") }

@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 
 // The cephx records that client and monitor exchange until the client has tickets
-// (src/auth/cephx/CephxProtocol.h, doc/dev/cephx.rst). None has an envelope: a version byte at most.
+// (src/auth/cephx/CephxProtocol.h, doc/dev/cephx.rst). None has an envelope; some start with a version byte.
 
 /// The monitor's first message: version u8, challenge u64.
 public struct CephXServerChallenge: Hashable, Sendable {
@@ -110,15 +110,16 @@ extension CephXTicketBlob: CephRecord {
     }
 }
 
-/// The client's answer to the challenge: version u8, challenge u64, key u64, its old ticket, and from
+/// The client's response to the challenge: version u8, challenge u64, key u64, its old ticket, and from
 /// version 2 a mask of the services it wants tickets for.
 public struct CephXAuthenticate: Hashable, Sendable {
     public var clientChallenge: UInt64
     public var key: UInt64
     public var oldTicket: CephXTicketBlob
-    /// `CEPH_ENTITY_TYPE_*`
+    /// A mask of `CEPH_ENTITY_TYPE_*`: the services to issue tickets for.
     public var otherKeys: UInt32
-    /// Version 3 has the same bytes, and promises that a client that reconnects sends its old ticket.
+    /// Whether the client will present its old ticket on reconnect. This selects version 3, which has the
+    /// same fields as version 2.
     public var promisesOldTicket: Bool
 
     public init(
@@ -146,7 +147,7 @@ extension CephXAuthenticate: CephRecord {
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        // 16.2.0 wrote 2, later ones 3.
+        // 16.2.0 wrote version 2; later releases write 3.
         encoder.integer(UInt8(promisesOldTicket ? 3 : 2))
         encoder.integer(clientChallenge)
         encoder.integer(key)

@@ -1,9 +1,9 @@
 import CephEncoding
 import NIOCore
 
-// The cephx records in and around tickets (src/auth/cephx/CephxProtocol.h).
+// The cephx records for requesting, issuing and presenting tickets (src/auth/cephx/CephxProtocol.h).
 
-/// Asks for tickets: version u8, mask of `CEPH_ENTITY_TYPE_*` u32.
+/// A request for tickets: version u8, mask of `CEPH_ENTITY_TYPE_*` u32.
 public struct CephXServiceTicketRequest: Hashable, Sendable {
     public var keys: UInt32
     public init(keys: UInt32 = 0) { self.keys = keys }
@@ -25,7 +25,7 @@ extension CephXServiceTicketRequest: CephRecord {
     public func dump(to formatter: inout CephFormatter) { formatter.int("keys", keys) }
 }
 
-/// The client's part of a ticket, encrypted with its own key: version u8, session key, validity (a span).
+/// The client's part of a ticket, encrypted with its own key: version u8, session key, validity (a duration).
 public struct CephXServiceTicket: Hashable, Sendable {
     public var sessionKey: CryptoKey
     public var validity: UTime
@@ -151,11 +151,11 @@ extension CephXAuthorize: CephRecord {
     }
 }
 
-/// The service's answer to an authorizer: version u8 (2 with a connection secret), nonce plus one u64,
-/// the secret.
+/// The service's reply to an authorizer: version u8 (2 with a connection secret), nonce plus one u64, the
+/// secret.
 public struct CephXAuthorizeReply: Hashable, Sendable {
     public var noncePlusOne: UInt64
-    /// For msgr2's encryption; empty for none.
+    /// The secret for msgr2's secure mode; empty if the connection needs none.
     public var connectionSecret: ByteBuffer
 
     public init(noncePlusOne: UInt64 = 0, connectionSecret: ByteBuffer = ByteBuffer()) {

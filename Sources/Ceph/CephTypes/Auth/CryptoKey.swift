@@ -33,7 +33,7 @@ public struct CryptoKey: Hashable, Sendable {
 
     public var kind: Kind
     public var created: UTime
-    /// At most 65535 bytes.
+    /// The secret, of at most 65535 bytes.
     public private(set) var secret: [UInt8]
 
     /// The empty key.
@@ -51,7 +51,7 @@ public struct CryptoKey: Hashable, Sendable {
         self.secret = secret
     }
 
-    /// An AES key of 16 bytes, from two words whose bytes come in the order of little-endian machines.
+    /// Creates a 16-byte AES key from two words, each in little-endian byte order.
     public init(aes words: (UInt64, UInt64), created: UTime) {
         kind = .aes
         self.created = created
@@ -69,7 +69,7 @@ public struct CryptoKey: Hashable, Sendable {
 }
 
 extension CryptoKey.Kind: Comparable {
-    /// Newer kinds come later.
+    /// Orders key types from oldest to newest.
     public static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 

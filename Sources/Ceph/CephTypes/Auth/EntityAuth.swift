@@ -21,7 +21,7 @@ public struct EntityAuth: Hashable, Sendable {
         self.pendingKey = pendingKey
     }
 
-    /// - Parameter caps: by service, the capability's text.
+    /// - Parameter caps: pairs of service and capability text.
     public init(key: CryptoKey, capTexts caps: some Sequence<(String, String)>) {
         self.init(key: key, caps: CephMap(caps.map { ($0.0, EntityAuth.encodeCap($0.1)) }))
     }
@@ -34,7 +34,7 @@ public struct EntityAuth: Hashable, Sendable {
         caps[service].flatMap(EntityAuth.decodeCap)
     }
 
-    /// Services and texts, in the services' order.
+    /// The capability text for each service, sorted by service.
     public var capTexts: [(service: String, text: String)] {
         caps.map { ($0.key, EntityAuth.decodeCap($0.value) ?? "") }
     }

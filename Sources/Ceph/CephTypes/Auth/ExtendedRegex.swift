@@ -2,7 +2,7 @@
     import Glibc
 #endif
 
-/// A POSIX extended regular expression, which capabilities can have.
+/// POSIX extended regular expressions, as used in capabilities.
 enum ExtendedRegex {
     /// Whether the expression matches all of `text`. An invalid expression, or a text with a NUL, never matches.
     static func matches(_ pattern: String, all text: String) -> Bool {

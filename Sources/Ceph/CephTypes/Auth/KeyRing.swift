@@ -10,7 +10,7 @@ public struct KeyRing: Hashable, Sendable {
 
     public init(_ keys: CephMap<AuthEntityName, EntityAuth> = [:]) { self.keys = keys }
 
-    /// The keyring that `auth export` gives.
+    /// Creates the keyring that `auth export` prints.
     public init(_ data: KeyServerData) { keys = data.secrets }
 
     /// Adds the entries of another keyring, replacing those with the same name.
@@ -20,7 +20,8 @@ public struct KeyRing: Hashable, Sendable {
 }
 
 extension KeyRing {
-    /// Reads a keyring in either format, the text also as editors save it; bytes after a binary one are ignored.
+    /// Parses a keyring in text or binary format. Text may be in any variant that editors save; bytes after a
+    /// binary keyring are ignored.
     /// - Throws: ``KeyRingError``
     public init(bytes: ByteBuffer) throws(KeyRingError) {
         var decoder = CephDecoder(bytes)
@@ -53,7 +54,7 @@ extension KeyRing {
                 throw KeyRingError("bad entity name in keyring: \(section)")
             }
             for (key, value) in values {
-                // `caps_mon` is `caps mon` too.
+                // `caps_mon` is equivalent to `caps mon`.
                 let key = key.replacing("_", with: " ")
                 guard set(key, value, of: name) else {
                     throw KeyRingError(

@@ -9,7 +9,7 @@ public struct KeyServerData: Hashable, Sendable {
     public var version: UInt64
     public var rotatingVersion: UInt64
     public var secrets: CephMap<AuthEntityName, EntityAuth>
-    /// By `CEPH_ENTITY_TYPE_*`.
+    /// The rotating keys by service (`CEPH_ENTITY_TYPE_*`).
     public var rotatingSecrets: CephMap<UInt32, RotatingSecrets>
 
     public init(
@@ -27,8 +27,8 @@ public struct KeyServerData: Hashable, Sendable {
         RotatingUpdate(version: rotatingVersion, secrets: rotatingSecrets)
     }
 
-    /// Changes one entity or the rotating keys; the version is the caller's to set.
-    /// - Throws: `CephDecodingError` when the incremental's rotating keys cannot be read.
+    /// Applies a change to one entity or to the rotating keys. The caller must update the version.
+    /// - Throws: `CephDecodingError` if the incremental's rotating keys cannot be decoded.
     public mutating func apply(_ incremental: Incremental) throws {
         switch incremental {
         case .nop: break
@@ -108,13 +108,13 @@ extension KeyServerData {
         }
     }
 
-    /// One change of ``KeyServerData``. On the wire: version u8, operation u32, then name and
-    /// ``EntityAuth`` (whatever the operation) or the rotating keys as a bufferlist.
+    /// One change of ``KeyServerData``. On the wire: version u8, operation u32, then name and ``EntityAuth``
+    /// or, for an update of the rotating keys, those keys as a bufferlist.
     public enum Incremental: Hashable, Sendable {
         /// Changes nothing, but carries a name and a key.
         case nop(AuthEntityName, EntityAuth)
         case add(AuthEntityName, EntityAuth)
-        /// The key and capabilities have no meaning.
+        /// Removes an entity. The key and capabilities are ignored.
         case remove(AuthEntityName, EntityAuth)
         /// A ``RotatingUpdate``, encoded.
         case setRotating(ByteBuffer)

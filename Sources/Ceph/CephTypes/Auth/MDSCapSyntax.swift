@@ -3,7 +3,7 @@
 ///     allow * | all | r | rw[f][p][s]  WHERE  [network NET]
 ///
 /// separated by `,` or `;`, where WHERE is `[path=PATH] uid=N [gids=N,N…]` or
-/// `[fsname=NAME] [path=PATH] [root_squash]`; and the one word `allow`.
+/// `[fsname=NAME] [path=PATH] [root_squash]`. The single word `allow` is also valid.
 enum MDSCapSyntax {
     static func check(_ text: String) throws(CapSyntaxError) {
         guard text != "allow" else { return }
@@ -54,7 +54,7 @@ extension CapScanner {
         return true
     }
 
-    /// A decimal number of 32 bits.
+    /// Consumes a 32-bit decimal number.
     private mutating func number() -> Bool {
         test { scanner in
             scanner.run { (0x30...0x39).contains($0) }.flatMap { UInt32($0) } != nil

@@ -1,6 +1,7 @@
 import CephEncoding
 
-/// The syntax of a manager capability in Ceph 16.2 (src/mgr/MgrCap.cc): a monitor capability's, and
+/// The syntax of a manager capability in Ceph 16.2 (src/mgr/MgrCap.cc). It has the clauses of a monitor
+/// capability, plus:
 ///
 ///     allow module[=]NAME [with KEY=VALUE …] [r][w][x] [network NET]
 ///     [allow] profile[=]NAME [KEY=VALUE …] [network NET]

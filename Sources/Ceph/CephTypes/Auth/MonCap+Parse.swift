@@ -5,8 +5,8 @@ public struct CapSyntaxError: Error, Hashable, Sendable, CustomStringConvertible
     public let description: String
     public init(_ description: String) { self.description = description }
 
-    /// - Parameter namesEnd: whether to use the separate message that the monitor and manager have for a text that ends
-    ///   too early.
+    /// - Parameter namesEnd: whether to use the separate message that Ceph's monitor and manager print for a
+    ///   truncated capability.
     init(service: String, stoppedAt rest: String, of text: String, namesEnd: Bool) {
         description =
             rest.isEmpty && namesEnd
@@ -16,15 +16,15 @@ public struct CapSyntaxError: Error, Hashable, Sendable, CustomStringConvertible
 }
 
 extension MonCap {
-    /// The clauses of a text:
+    /// Parses the clauses of a monitor capability:
     ///
     ///     allow * | allow all | allow [r][w][x] [network NET] [fsname[=]NAME]
     ///     allow service[=]NAME [r][w][x] [network NET]
     ///     allow command[=]NAME [with KEY=VALUE | KEY prefix VALUE | KEY regex VALUE …] [network NET]
     ///     [allow] profile[=]NAME [network NET]
     ///
-    /// separated by `,` or `;`. A name or value of other characters than letters, digits and `_ . / -` is
-    /// quoted with either kind of quotes.
+    /// separated by `,` or `;`. A name or value with characters other than letters, digits and `_ . / -` must
+    /// be in single or double quotes.
     static func parse(_ text: String) throws(CapSyntaxError) -> [MonCapGrant] {
         var scanner = CapScanner(text)
         let grants = scanner.list { $0.monGrant() }
@@ -46,7 +46,7 @@ extension CapScanner {
         return grant
     }
 
-    /// `*`, `all`, or letters of `rwx` in this order.
+    /// Consumes `*`, `all`, or any of the letters `rwx` in that order.
     mutating func permissions() -> CapPermissions? {
         if literal("*") || literal("all") { return .any }
         var allow: CapPermissions = []
@@ -92,8 +92,9 @@ extension CapScanner {
         return grant
     }
 
-    /// `KEY=VALUE KEY prefix VALUE KEY regex VALUE`, at least one; of equal keys the first counts.
-    /// - Parameter spacedEquals: whether white space may stand around the equals sign.
+    /// Consumes one or more constraints: `KEY=VALUE`, `KEY prefix VALUE` or `KEY regex VALUE`. For duplicate
+    /// keys, the first wins.
+    /// - Parameter spacedEquals: whether white space is allowed around the equals sign.
     mutating func constraints(spacedEquals: Bool) -> CephMap<String, StringConstraint>? {
         guard let first = attempt({ $0.constraint(spacedEquals: spacedEquals) }) else { return nil }
         var all: CephMap<String, StringConstraint> = [first.key: first.value]

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A monitor capability: what an entity may ask of the monitors (src/mon/MonCap.h).
+/// A monitor capability: the requests that an entity may send to the monitors (src/mon/MonCap.h).
 ///
 /// On the wire: envelope of version 4 with the text.
 public struct MonCap: Hashable, Sendable {
@@ -31,12 +31,12 @@ public struct MonCap: Hashable, Sendable {
 
     public var allowsAll: Bool { grants.contains(where: \.allowsAll) }
 
-    /// Whether `name` at `peer` may do something (`MonCap::is_capable`).
+    /// Whether `name` at `peer` may make a request (`MonCap::is_capable`).
     /// - Parameters:
     ///   - service: the service that the request addresses: `mon`, `osd`, `auth`, `config-key`, …
     ///   - command: the command's prefix; empty for a request that is not a command.
     ///   - arguments: the command's other arguments, as text.
-    ///   - needs: all of these must be allowed, by one clause or several together.
+    ///   - needs: the required permissions. Several clauses may together grant them.
     public func isCapable(
         _ name: AuthEntityName, service: String, command: String = "", arguments: [String: String] = [:],
         needs: CapPermissions, peer: EntityAddress
@@ -52,12 +52,12 @@ public struct MonCap: Hashable, Sendable {
         return false
     }
 
-    /// The file systems that the capability is confined to; none when a clause is not confined.
+    /// The file systems that the capability is restricted to; empty if any clause is unrestricted.
     public var allowedFileSystems: [String] {
         grants.contains { $0.fileSystem.isEmpty } ? [] : grants.map(\.fileSystem)
     }
 
-    /// Whether `name` may do any of `mask` with a file system (`MonCap::fs_name_capable`).
+    /// Whether `name` has any of the permissions in `mask` on a file system (`MonCap::fs_name_capable`).
     public func isCapable(_ name: AuthEntityName, fileSystem: String, anyOf mask: CapPermissions) -> Bool {
         func fits(_ grant: MonCapGrant) -> Bool {
             (grant.fileSystem.isEmpty || grant.fileSystem == fileSystem)

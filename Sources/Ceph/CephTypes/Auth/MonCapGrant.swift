@@ -37,8 +37,8 @@ public enum StringConstraint: Hashable, Sendable {
     }
 }
 
-/// One clause of a monitor capability (src/mon/MonCap.h). It is of the first kind in this order that has a
-/// name: profile, service, command; or else permissions for everything.
+/// One clause of a monitor capability (src/mon/MonCap.h). It applies to a profile, a service or a command,
+/// whichever is set first in that order. If none is set, it applies to everything.
 public struct MonCapGrant: Hashable, Sendable {
     public var service = ""
     public var profile = ""

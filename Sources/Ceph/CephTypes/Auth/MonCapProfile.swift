@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension MonCapGrant {
-    /// The clauses that the profile stands for in Ceph (`MonCapGrant::expand_profile`); none for a
-    /// clause without a profile or with one that Ceph does not know.
+    /// The clauses that the profile expands to (`MonCapGrant::expand_profile`); empty if the clause has no
+    /// profile or an unknown one.
     public func expandedProfile(for name: AuthEntityName) -> [MonCapGrant] {
         switch profile {
         case "read-only": [MonCapGrant(.read)]
@@ -105,7 +105,7 @@ extension MonCapGrant {
     }
 
     private static func bootstrapRBD(_ profile: String) -> [MonCapGrant] {
-        // A list of profiles that begin with rbd, each with a pool or without.
+        // The pattern matches a list of `rbd` profiles, each with an optional pool.
         let quote = "['\"]?"
         let pool = "([ ]+pool(=|[ ]+)\(quote)[^,'\"]+\(quote))?"
         let osd = "^([ ,]*profile(=|[ ]+)\(quote)rbd[^ ,'\"]*\(quote)\(pool))+$"

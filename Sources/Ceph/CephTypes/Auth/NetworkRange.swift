@@ -25,7 +25,7 @@ public struct NetworkRange: Hashable, Sendable {
         return nil
     }
 
-    /// Whether an address is of the network's family and begins with its bits.
+    /// Whether the network contains the address.
     public func contains(_ address: EntityAddress) -> Bool {
         let other = address.socket.host
         guard other.count == host.count else { return false }

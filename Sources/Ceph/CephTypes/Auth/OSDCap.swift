@@ -6,10 +6,10 @@ import CephEncoding
 ///     profile[=]NAME [pool[=]POOL [namespace[=]NAMESPACE]] [network NET]
 ///
 /// separated by `,` or `;`. WHAT is `*`, `all`, `[r][w][x] [class-read] [class-write]` or
-/// `class NAME [METHOD]`; WHERE is `[pool[=]POOL] [namespace[=]NAMESPACE] [object_prefix PREFIX]`
-/// or `[namespace[=]NAMESPACE] tag APPLICATION KEY=VALUE`.
+/// `class NAME [METHOD]`; WHERE is `[pool[=]POOL] [namespace[=]NAMESPACE] [object_prefix
+/// PREFIX]` or `[namespace[=]NAMESPACE] tag APPLICATION KEY=VALUE`.
 ///
-/// OSDs apply it. A monitor only has to know to which pools it lets its owner write.
+/// OSDs enforce the capability. A monitor only needs to know which pools it allows writing to.
 public struct OSDCap: Hashable, Sendable {
     fileprivate struct Clause: Hashable, Sendable {
         var allowsWriting = false
@@ -40,8 +40,8 @@ public struct OSDCap: Hashable, Sendable {
         self.clauses = clauses
     }
 
-    /// Whether its owner may write to a pool, or to a part of it, and so may take snapshots there
-    /// (`is_osd_writable`). Pools that are named by an application's tag don't count.
+    /// Whether the capability allows writing to all or part of a pool, which is required to take snapshots
+    /// there (`is_osd_writable`). Clauses that select pools by application tag are ignored.
     /// - Parameter pool: nil for a pool that does not exist, which only a capability for all pools covers.
     public func allowsWriting(toPool pool: String?) -> Bool {
         clauses.contains { clause in
@@ -74,10 +74,10 @@ extension CapScanner {
 
     private mutating func skipBlanks() { skip { $0 == 0x20 || $0 == 0x09 } }
 
-    /// In this grammar any of C's white space separates.
+    /// Consumes white space. This grammar accepts every character that C's `isspace` does.
     private mutating func whiteSpace() -> Bool { skip(while: CapScanner.isSpace) }
 
-    /// A word after white space.
+    /// Consumes white space followed by `keyword`.
     private mutating func white(_ keyword: StaticString) -> Bool { whiteSpace() && literal(keyword) }
 
     private mutating func whiteKey(_ keyword: StaticString) -> Bool {
@@ -101,7 +101,8 @@ extension CapScanner {
         return false
     }
 
-    /// - Returns: whether there is a `w` among them; nil where there are none.
+    /// Consumes permission letters.
+    /// - Returns: whether they include `w`; nil if there are no letters.
     private mutating func permissionLetters() -> Bool? {
         let read = literal("r")
         let write = literal("w")

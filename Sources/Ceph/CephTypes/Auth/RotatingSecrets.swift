@@ -40,7 +40,7 @@ extension ExpiringCryptoKey: CustomStringConvertible {
 ///
 /// On the wire: version u8, secrets by id, id of the newest.
 public struct RotatingSecrets: Hashable, Sendable {
-    /// How many are kept: `KEY_ROTATE_NUM`.
+    /// The number of keys kept: `KEY_ROTATE_NUM`.
     public static let kept = 3
 
     public var secrets: CephMap<UInt64, ExpiringCryptoKey>
@@ -55,7 +55,7 @@ public struct RotatingSecrets: Hashable, Sendable {
     public var current: ExpiringCryptoKey? { secrets.elements.dropFirst().first?.value }
     public var next: ExpiringCryptoKey? { secrets.elements.last?.value }
 
-    /// Adds the newest key, drops the oldest above three, and returns the new key's id.
+    /// Adds a key, keeps only the newest three, and returns the new key's id.
     @discardableResult
     public mutating func add(_ key: ExpiringCryptoKey) -> UInt64 {
         maxVersion &+= 1
@@ -66,7 +66,7 @@ public struct RotatingSecrets: Hashable, Sendable {
         return maxVersion
     }
 
-    /// Whether it is time to add a key: fewer than three, or the current one has expired.
+    /// Whether a new key is due: there are fewer than three, or the current key has expired.
     public func needsNewSecrets(now: UTime) -> Bool {
         guard secrets.count >= Self.kept, let current else { return true }
         return current.expiration <= now

@@ -5,12 +5,12 @@
 // Builds the data that each bucket algorithm derives from the items' weights (src/crush/builder.c).
 
 extension CrushBucket {
-    /// A tree's nodes are counted in a byte, and it has a power of two of them.
+    /// The maximum number of items in a tree bucket. Its node count is a power of two and must fit in a byte.
     public static let treeSizeLimit = 64
 
-    /// A bucket of items with weights.
+    /// Creates a bucket of weighted items.
     /// - Parameters:
-    ///   - itemWeights: as many as items; a uniform bucket takes the first for all.
+    ///   - itemWeights: one weight per item; a uniform bucket uses the first for all items.
     ///   - strawCalcVersion: the map's `straw_calc_version`.
     public init(
         id: Int32, type: UInt16, algorithm: Algorithm, hash: UInt8 = CrushBucket.rjenkins1, items: [Int32],
@@ -21,7 +21,7 @@ extension CrushBucket {
         }
         self.init(
             id: id, type: type, hash: hash, weight: 0, items: items, weights: .straw2(items: itemWeights))
-        let overflow = CrushEditError(.outOfRange, "the weights of bucket \(id) add up to too much")
+        let overflow = CrushEditError(.outOfRange, "the total weight of bucket \(id) overflows")
         var sums: [UInt32] = []
         for itemWeight in itemWeights {
             let (sum, overflows) = weight.addingReportingOverflow(itemWeight)
@@ -54,7 +54,7 @@ extension CrushBucket {
         }
     }
 
-    /// Levels of a tree with that many leaves.
+    /// The depth of a tree with `size` leaves.
     static func treeDepth(_ size: Int) -> Int {
         size == 0 ? 0 : Int.bitWidth - (size - 1).leadingZeroBitCount + 1
     }
@@ -79,10 +79,11 @@ extension CrushBucket {
         return nodes
     }
 
-    /// Straw lengths in 16.16 fixed point. Each is multiplied by a random number, and an item draws the longest straw
-    /// roughly in proportion to its weight. From the lightest item on, each straw is the one before, longer by what is
-    /// left to distribute.
-    /// - Parameter version: 0 miscounts what is left when weights are equal or zero; maps made so keep it.
+    /// Computes straw lengths in 16.16 fixed point. Each length is multiplied by a random number, so that an
+    /// item draws the longest straw roughly in proportion to its weight. Starting at the lightest item, each
+    /// straw is the previous one scaled up by the weight that remains to be distributed.
+    /// - Parameter version: the map's `straw_calc_version`. Version 0 miscounts the remainder if weights are
+    ///   equal or zero, and is kept for maps that were built with it.
     static func straws(_ itemWeights: [UInt32], version: UInt8) -> [UInt32] {
         var straws = [UInt32](repeating: 0, count: itemWeights.count)
         let order = itemWeights.indices.sorted { (itemWeights[$0], $0) < (itemWeights[$1], $1) }
@@ -125,7 +126,7 @@ extension CrushBucket {
     mutating func add(_ item: Int32, weight itemWeight: UInt32, strawCalcVersion: UInt8) throws {
         let (sum, overflows) = weight.addingReportingOverflow(itemWeight)
         guard !overflows else {
-            throw CrushEditError(.outOfRange, "the weights of bucket \(id) add up to too much")
+            throw CrushEditError(.outOfRange, "the total weight of bucket \(id) overflows")
         }
         if case .uniform(let each) = weights {
             guard each == itemWeight else {
@@ -143,7 +144,8 @@ extension CrushBucket {
         weight = sum
     }
 
-    /// Sets the weight of an item (of all items, in a uniform bucket), if it is there.
+    /// Sets the weight of an item, if the bucket contains it. In a uniform bucket this sets the weight of all
+    /// items.
     mutating func adjust(_ item: Int32, weight new: UInt32, strawCalcVersion: UInt8) {
         if case .uniform = weights {
             weights = .uniform(new)
@@ -171,7 +173,7 @@ extension CrushBucket {
         }
     }
 
-    /// Adds to an item's node and to all nodes above it.
+    /// Adds a weight to an item's tree node and to all of that node's ancestors.
     private static func addTreePath(
         _ position: Int, of size: Int, _ difference: UInt32, to nodes: inout [UInt32]
     ) {
@@ -183,8 +185,8 @@ extension CrushBucket {
         }
     }
 
-    /// Removes an item. A tree keeps it with weight 0 unless only such items follow it: the others must not change
-    /// position.
+    /// Removes an item. A tree bucket keeps the slot with weight 0, so that other items do not move, and
+    /// drops only trailing zero-weight slots.
     mutating func remove(_ item: Int32, strawCalcVersion: UInt8) {
         guard let position = items.firstIndex(of: item) else { return }
         let itemWeight = itemWeight(at: position)

@@ -12,7 +12,7 @@ public struct CrushBucket: Hashable, Sendable {
         case straw = 4
         case straw2 = 5
 
-        /// `straw2`
+        /// The algorithm's name, such as `straw2`.
         public var name: String {
             switch self {
             case .uniform: "uniform"
@@ -36,7 +36,7 @@ public struct CrushBucket: Hashable, Sendable {
     public enum Weights: Hashable, Sendable {
         /// Every item has this weight.
         case uniform(UInt32)
-        /// `sums[i]` is the sum of the weights up to and with item `i`.
+        /// `sums[i]` is the sum of the weights up to and including item `i`.
         case list(items: [UInt32], sums: [UInt32])
         /// A binary tree in an array; item `i` is node `2i + 1`. Fewer than 256 nodes (Ceph counts them in
         /// a byte).
@@ -51,11 +51,11 @@ public struct CrushBucket: Hashable, Sendable {
 
     /// The bucket's negative id. Its index in the map is `-1 - id`.
     public var id: Int32
-    /// A key of ``CrushMap/typeNames``; not 0.
+    /// The bucket's type: a nonzero key of ``CrushMap/typeNames``.
     public var type: UInt16
     public var hash: UInt8
     public var weight: UInt32
-    /// Devices (not negative) and buckets (negative).
+    /// The ids of the bucket's items: zero or above for devices, negative for buckets.
     public var items: [Int32]
     public var weights: Weights
 
@@ -84,7 +84,7 @@ public struct CrushBucket: Hashable, Sendable {
     /// The node that holds the weight of item `position` in a tree bucket.
     static func treeNode(_ position: Int) -> Int { 2 * position + 1 }
 
-    /// The weight of the item at `position`; 0 where there is none.
+    /// The weight of the item at `position`; 0 if there is no such item.
     public func itemWeight(at position: Int) -> UInt32 {
         guard items.indices.contains(position) else { return 0 }
         func element(_ list: [UInt32], _ index: Int) -> UInt32 {
@@ -100,12 +100,12 @@ public struct CrushBucket: Hashable, Sendable {
     /// The weights of all items, in order.
     public var itemWeights: [UInt32] { items.indices.map(itemWeight(at:)) }
 
-    /// `rjenkins1`, or `unknown`.
+    /// The name of a hash: `rjenkins1` or `unknown`.
     public static func hashName(_ hash: UInt8) -> String { hash == rjenkins1 ? "rjenkins1" : "unknown" }
 }
 
 extension CrushBucket {
-    /// A slot of the bucket array: algorithm u32 (0 where there is no bucket), then the bucket.
+    /// Decodes a slot of the bucket array: algorithm u32 (0 for an empty slot), then the bucket.
     static func decodeSlot(from decoder: inout CephDecoder) throws -> CrushBucket? {
         let number = try decoder.integer(UInt32.self)
         guard number != 0 else { return nil }
@@ -120,7 +120,7 @@ extension CrushBucket {
         type = try decoder.integer()
         let again = try decoder.integer(UInt8.self)
         guard again == algorithm.rawValue else {
-            throw decoder.failure("a bucket of algorithm \(algorithm.rawValue) that says it is of \(again)")
+            throw decoder.failure("a bucket has algorithm \(again), but its slot says \(algorithm.rawValue)")
         }
         hash = try decoder.integer()
         weight = try decoder.integer()
@@ -141,9 +141,11 @@ extension CrushBucket {
         }
     }
 
-    /// Two arrays whose elements alternate.
+    /// Decodes two interleaved arrays.
     private static func pairs(_ count: Int, from decoder: inout CephDecoder) throws -> ([UInt32], [UInt32]) {
-        guard count <= decoder.remaining / 8 else { throw decoder.failure("\(count) weights are not there") }
+        guard count <= decoder.remaining / 8 else {
+            throw decoder.failure("the input is too short for \(count) weights")
+        }
         var first: [UInt32] = []
         var second: [UInt32] = []
         first.reserveCapacity(count)
@@ -155,8 +157,8 @@ extension CrushBucket {
         return (first, second)
     }
 
-    /// - Parameter replaced: weights to write in place of a straw2 bucket's own, for readers that know no
-    ///   weight sets.
+    /// - Parameter replaced: weights to write instead of a straw2 bucket's own, for readers that do not
+    ///   support weight sets.
     func encodeSlot(into encoder: inout CephEncoder, replaced: [UInt32]? = nil) {
         encoder.integer(UInt32(algorithm.rawValue))
         encoder.integer(id)

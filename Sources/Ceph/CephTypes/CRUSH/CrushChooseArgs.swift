@@ -1,13 +1,13 @@
 import CephEncoding
 
-/// Other weights (and ids to hash) for some buckets, used in place of their own for one pool or for all
+/// Replacement weights and hash ids for some buckets, which apply to one pool or to all pools
 /// (`crush_choose_arg_map` in src/crush/crush.h).
 public struct CrushChooseArgs: Hashable, Sendable {
     /// The replacements for one straw2 bucket's weights and ids.
     public struct Bucket: Hashable, Sendable {
-        /// A weight for each item, for each position of the result; the last serves all further positions.
+        /// One list of item weights per result position. The last list also applies to all later positions.
         public var weightSets: [[UInt32]]
-        /// Ids to hash in place of the items; none: the items themselves.
+        /// The ids to hash instead of the item ids; empty to hash the item ids.
         public var ids: [Int32]
 
         public init(weightSets: [[UInt32]] = [], ids: [Int32] = []) {
@@ -51,13 +51,14 @@ extension CrushChooseArgs.Bucket: CephCodable {
 }
 
 extension CrushChooseArgs: CephEncodable {
-    /// - Parameter map: arguments must be of its buckets.
+    /// - Parameter bucketCount: the size of the map's bucket array, to which all arguments must refer.
     init(from decoder: inout CephDecoder, bucketCount: Int) throws {
         var found: [(Int32, Bucket)] = []
         for _ in 0..<(try decoder.count(minimumSize: 12)) {
             let index = try decoder.integer(UInt32.self)
             guard let position = Int32(exactly: index), Int(position) < bucketCount else {
-                throw decoder.failure("choose_args for bucket \(index) of \(bucketCount)")
+                throw decoder.failure(
+                    "choose_args refer to bucket index \(index), but the map has \(bucketCount) buckets")
             }
             let bucket = try decoder.decode("bucket", as: Bucket.self)
             if !bucket.isEmpty { found.append((position, bucket)) }
@@ -75,8 +76,8 @@ extension CrushChooseArgs: CephEncodable {
 }
 
 extension CephMap where Key: Comparable {
-    /// Sorts before it inserts: inserting hostile keys in falling order one by one would take for ever.
-    /// Of equal keys the last counts, as with std::map's `operator[]`.
+    /// Sorts the pairs before inserting them, because inserting hostile keys in descending order would take
+    /// quadratic time. For duplicate keys the last wins, as with std::map's `operator[]`.
     init(inAnyOrder pairs: [(Key, Value)]) {
         let isSorted = zip(pairs, pairs.dropFirst()).allSatisfy { Key.precedes($0.0, $1.0) }
         guard !isSorted else {

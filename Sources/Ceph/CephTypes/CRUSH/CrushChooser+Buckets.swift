@@ -1,5 +1,5 @@
-// How each kind of bucket chooses one item for an input and a trial `r`. These functions are called only for buckets
-// that have items.
+// The algorithms by which each bucket type chooses one item for an input and an attempt number `r`. They are
+// called only for non-empty buckets.
 
 extension CrushChooser {
     /// - Parameter position: the item's position in the result, which chooses the weight set.
@@ -29,8 +29,8 @@ extension CrushChooser {
         return CrushHash.hash(x, UInt32(bitPattern: b), UInt32(bitPattern: c), UInt32(bitPattern: d))
     }
 
-    /// The item at position `r` of a random permutation that depends on the input. It is made as far as it is needed
-    /// and kept until the input changes.
+    /// Returns the item at position `r` of a pseudorandom permutation that depends on the input. The
+    /// permutation is computed lazily and cached until the input changes.
     func permuted(_ index: Int, r: Int32) -> Int32 {
         let bucket = buckets + index
         let size = UInt32(truncatingIfNeeded: bucket.pointee.size)
@@ -77,8 +77,8 @@ extension CrushChooser {
     private func tree(_ bucket: UnsafePointer<CrushFlatBucket>, r: Int32) -> Int32 {
         let nodes = derived + bucket.pointee.derived
         var node = bucket.pointee.nodeCount / 2
-        // A node's lowest set bit is twice the distance to its children; odd nodes are leaves. No node that
-        // is reached is beyond twice the root.
+        // A node's lowest set bit is twice the distance to its children, and odd nodes are leaves. Every node
+        // reached is therefore below twice the root's index.
         while node > 0, node & 1 == 0 {
             let point =
                 UInt64(hash(bucket, Int32(truncatingIfNeeded: node), r, bucket.pointee.id))
@@ -91,7 +91,7 @@ extension CrushChooser {
             ? items[bucket.pointee.first &+ position] : CrushMapper.none
     }
 
-    /// The longest straw, scaled by hash.
+    /// Chooses in a straw bucket: the item whose straw length times its hash is largest.
     private func straw(_ bucket: UnsafePointer<CrushFlatBucket>, r: Int32) -> Int32 {
         let items = items + bucket.pointee.first
         let straws = derived + bucket.pointee.derived
@@ -109,7 +109,8 @@ extension CrushChooser {
         return items[best]
     }
 
-    /// The longest straw where each is drawn from an exponential distribution by the item's weight alone.
+    /// Chooses in a straw2 bucket: each item draws from an exponential distribution that depends only on its
+    /// own weight, and the longest straw wins.
     private func straw2(_ index: Int, r: Int32, position: Int32) -> Int32 {
         let bucket = buckets + index
         let size = bucket.pointee.size
@@ -125,7 +126,7 @@ extension CrushChooser {
                 hasHugeWeight = argument.pointee.hasHugeWeight
             }
         }
-        // Hashing first and comparing after lets the compiler hash several items at once.
+        // Hashing in a separate loop lets the compiler vectorize it.
         let hashes = hashes
         if bucket.pointee.hash == CrushBucket.rjenkins1 {
             let (x, trial) = (x, UInt32(bitPattern: r))
@@ -139,8 +140,8 @@ extension CrushChooser {
         return items[bucket.pointee.first &+ best]
     }
 
-    /// The item with the lowest `distance / weight` (rounded down; the first of equals). An item without
-    /// weight never wins against one that has some.
+    /// Returns the item with the lowest `distance / weight`, rounded down. Ties go to the first item. An item
+    /// with weight 0 never wins against one with a positive weight.
     @inline(__always)
     private func lowestQuotient(
         _ hashes: UnsafePointer<UInt32>, _ weights: UnsafePointer<UInt32>, _ size: Int
@@ -150,7 +151,8 @@ extension CrushChooser {
         for item in 0..<size where weights[item] != 0 {
             let distance = CrushLogarithm.distance(hashes[item] & 0xffff, tables: logarithms)
             let weight = UInt64(weights[item])
-            // distance / weight < lowest, without the division: it is needed for the few that win only.
+            // Test `distance / weight < lowest` by multiplication, so that only the few winners need a
+            // division.
             let product = lowest.multipliedFullWidth(by: weight)
             if product.high != 0 || distance < product.low {
                 lowest = distance / weight

@@ -1,8 +1,9 @@
-// Multi-step retry rules (`crush_msr_do_rule` in src/crush/mapper.c, since squid): where a device is out, the whole
-// descent is tried again, not its last step alone.
+// Multi-step retry (MSR) rules (`crush_msr_do_rule` in src/crush/mapper.c, since squid). If a device is out,
+// they retry the entire descent instead of only its last step.
 //
-// A rule has blocks of «take, choosemsr …, emit». The result positions of a block are divided into strides by its first
-// step, each stride into smaller ones by the next. An item that a step chose for one stride is not used for another.
+// A rule consists of blocks of the form `take`, `choosemsr` …, `emit`. A block's first step divides its
+// result positions into strides, and each later step subdivides them. An item that a step chose for one
+// stride is not used for another.
 
 extension CrushChooser {
     /// The maximum number of steps in a block. Each is a level of recursion. Real hierarchies have a dozen levels.
@@ -69,7 +70,7 @@ extension CrushChooser {
         return rule.type == CrushRule.msrFirstN ? filled : width
     }
 
-    /// How many devices a block chooses; nil on overflow.
+    /// The number of devices that a block chooses; nil on overflow.
     private static func fanOut(of steps: ArraySlice<CrushRule.Step>, resultMax: Int) -> Int? {
         var product = 1
         for step in steps {
@@ -92,9 +93,9 @@ extension CrushChooser {
     }
 
     /// Makes one attempt to fill the empty positions in `first..<last` from a bucket.
-    /// - Parameter total: the number of positions that the steps from this one on would fill, some of them beyond
-    ///   `last`.
-    /// - Returns: how many it filled.
+    /// - Parameter total: the number of positions that the steps from this one on would fill, including any
+    ///   beyond `last`.
+    /// - Returns: the number of positions filled.
     private mutating func choose(
         in bucket: Int, level: Int, total: Int, from first: Int, to last: Int, _ block: Block,
         _ filled: inout Int
@@ -102,7 +103,8 @@ extension CrushChooser {
         let step = block.steps[block.steps.startIndex + level]
         let length = total / (step.argument1 == 0 ? block.resultMax : Int(step.argument1))
         let mine = chosen(level)
-        // Items that led to no device. Other strides may use them, but only from the next attempt.
+        // Items below which no device was found. Other strides may use them, but only from the next attempt
+        // on.
         let vain = chosen(block.steps.count + level)
         let isLastLevel = level == block.steps.count - 1
         let devices = chosen(block.steps.count - 1)
@@ -149,7 +151,7 @@ extension CrushChooser {
         return count
     }
 
-    /// An item of a type below a bucket that the other strides do not have, or nil after all tries.
+    /// Finds an item of a type below a bucket that no other stride uses; nil if all tries fail.
     private mutating func find(
         _ type: Int32, below start: Int, stride: Int, _ block: Block, accepting isFree: (Int32) -> Bool
     ) -> Int32? {
@@ -164,7 +166,8 @@ extension CrushChooser {
                 guard effort > 0, size > 0 else { return nil }
                 let item = choose(in: bucket, r: r, position: Int32(truncatingIfNeeded: stride))
                 if item >= 0 {
-                    // A device where a bucket is wanted: the hierarchy has no such level there.
+                    // A device was reached instead of a bucket, so this branch has no level of the wanted
+                    // type.
                     guard type == 0 else { return nil }
                     if isFree(item) { return item }
                     break

@@ -1,5 +1,5 @@
-// The two ways to choose several items: first n, where a failed position is dropped and later items shift, and indep,
-// where positions are independent, as erasure coding requires.
+// The two ways to choose several items. With `firstn`, a failed position is dropped and later items shift.
+// With `indep`, positions are independent, as erasure coding requires.
 
 /// The result of a descent.
 private enum Found {
@@ -7,12 +7,12 @@ private enum Found {
     case item(Int32, type: Int32)
     /// An empty bucket.
     case nothing
-    /// The hierarchy is broken there, or the effort is used up; more tries would not help.
+    /// The hierarchy is invalid or the work budget is exhausted, so retrying cannot help.
     case broken
 }
 
 extension CrushChooser {
-    /// The item chosen in a bucket, with its type; `broken` where it is none that the map has.
+    /// Looks up the type of a chosen item; returns `broken` if the map has no such item.
     @inline(__always)
     private func look(at item: Int32) -> Found {
         if item >= 0 { return item < maxDevices ? .item(item, type: 0) : .broken }
@@ -23,7 +23,7 @@ extension CrushChooser {
     /// - Parameters:
     ///   - start: index of the bucket to start in.
     ///   - first: the position of the first item in `places`; earlier positions are taken.
-    ///   - room: how many items may still be placed.
+    ///   - room: the number of items that may still be placed.
     /// - Returns: the position after the last item.
     mutating func firstN(
         _ start: Int, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32, room: Int32,
@@ -46,7 +46,7 @@ extension CrushChooser {
         return place
     }
 
-    /// One item that is neither taken nor out, or nil after all tries.
+    /// Chooses one item that is neither taken nor out; nil if all tries fail.
     private mutating func firstNItem(
         _ start: Int, replica: Int32, type: Int32, places: CrushPlaces, place: Int32, room: Int32,
         tries: UInt32, leafTries: UInt32
@@ -94,7 +94,7 @@ extension CrushChooser {
         }
     }
 
-    /// Finds a device below an item that first n chose, where devices are wanted.
+    /// For `chooseleaf` steps, finds a device below an item that `firstn` chose.
     private mutating func placeLeaf(
         _ item: Int32, r: Int32, places: CrushPlaces, place: Int32, room: Int32, tries: UInt32
     ) -> Bool {
@@ -103,7 +103,7 @@ extension CrushChooser {
             leaves[Int(place)] = item
             return true
         }
-        // Masking shifts: vary_r may be any number, and C's compilers mask it too.
+        // `vary_r` may be any number. Use a masking shift, which matches Ceph's compiled C.
         let parentR = varyR > 0 ? r &>> Int32(bitPattern: varyR &- 1) : 0
         return firstN(
             index, wanted: stable ? 1 : place + 1, type: 0, places: CrushPlaces(output: leaves, leaves: nil),
@@ -122,7 +122,8 @@ extension CrushChooser {
     }
 
     /// Fills `count` positions from `first` on, each with an item or ``CrushMapper/none``.
-    /// - Parameter wanted: how many the whole step wants; it spaces the retries.
+    /// - Parameter wanted: the number of items that the entire step chooses, which is the stride between
+    ///   retries.
     mutating func indep(
         _ start: Int, count: Int32, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32,
         tries: UInt32, leafTries: UInt32, parentR: Int32
@@ -166,7 +167,8 @@ extension CrushChooser {
             effort -= size + Self.descentEffort
             guard effort > 0 else { return CrushMapper.none }
             guard size > 0 else { return CrushMapper.undefined }
-            // A uniform bucket's permutation has the period `size`; do not fall into step with it.
+            // A uniform bucket's permutation has period `size`, so avoid a retry stride that is a multiple of
+            // it.
             let isInStep =
                 buckets[bucket].algorithm == CrushBucket.Algorithm.uniform.rawValue
                 && UInt32(truncatingIfNeeded: size) % UInt32(bitPattern: wanted) == 0

@@ -1,4 +1,4 @@
-/// One mapping in progress.
+/// The state of one CRUSH mapping while it runs.
 struct CrushChooser {
     let buckets: UnsafePointer<CrushFlatBucket>
     let bucketCount: Int32
@@ -69,7 +69,7 @@ struct CrushChooser {
         effort = workspace.patience
     }
 
-    /// Runs a rule's steps: `work` is what the next step starts from, an emit appends it to the result.
+    /// Runs a rule's steps. `work` holds the input of the next step, and `emit` appends it to the result.
     mutating func run(
         _ steps: [CrushRule.Step], result: UnsafeMutablePointer<Int32>, resultMax: Int32
     ) -> Int {
@@ -127,8 +127,8 @@ struct CrushChooser {
         }
     }
 
-    /// One choose step, from each item of `work`.
-    /// - Returns: how many items are in `output` now.
+    /// Runs one choose step on each item of `work`.
+    /// - Returns: the number of items in `output`.
     private mutating func choose(
         _ step: CrushRule.Step, from work: UnsafeMutablePointer<Int32>, _ workSize: Int,
         into output: UnsafeMutablePointer<Int32>, resultMax: Int32
@@ -162,8 +162,8 @@ struct CrushChooser {
         return Int(size)
     }
 
-    /// Whether a device must not be used for this input: it has no weight, or the hash says so (the lower
-    /// the weight, the more often).
+    /// Whether a device is rejected for this input. Weight 0 always rejects it; a partial weight rejects it
+    /// for a share of inputs, selected by hash.
     func isOut(_ item: Int32) -> Bool {
         guard item >= 0, Int(item) < weights.count else { return true }
         let weight = weights[Int(item)]
@@ -175,6 +175,6 @@ struct CrushChooser {
 /// The output buffers of a choose step.
 struct CrushPlaces {
     let output: UnsafeMutablePointer<Int32>
-    /// For the devices below the items, if they are wanted.
+    /// The buffer for the devices below the chosen items; nil unless the step is `chooseleaf`.
     let leaves: UnsafeMutablePointer<Int32>?
 }

@@ -11,7 +11,7 @@ struct CrushFlatBucket {
     /// The offset of the first sum (list), straw or tree node.
     var derived: Int = 0
     var nodeCount: Int = 0
-    /// A straw2 weight of 2^31 or more, which Ceph takes for negative.
+    /// Whether any straw2 weight is 2^31 or more, which Ceph treats as negative.
     var hasHugeWeight = false
 
     var exists: Bool { algorithm != 0 }
@@ -19,9 +19,9 @@ struct CrushFlatBucket {
 
 /// The replacements for one bucket's weights and ids.
 struct CrushFlatArgument {
-    /// Offset of the first weight set, or -1: the bucket's own weights.
+    /// The offset of the first weight set, or -1 to use the bucket's own weights.
     var weights = -1
-    /// Offset of the first id, or -1: the items.
+    /// The offset of the first id, or -1 to use the item ids.
     var ids = -1
     var positions = 0
     var hasHugeWeight = false
@@ -48,7 +48,7 @@ struct CrushStorage<Element> {
 
 /// One set of ``CrushChooseArgs``, laid out for a ``CrushMapper``.
 ///
-/// - Note: `@unchecked`: its memory is not written after `init`.
+/// - Note: `@unchecked Sendable` is safe because the memory is not written after `init`.
 public final class CrushMapperArguments: @unchecked Sendable {
     let buckets: CrushStorage<CrushFlatArgument>
     let weights: CrushStorage<UInt32>

@@ -1,4 +1,4 @@
-/// The fixed-point logarithm with which straw2 draws (`crush_ln` in src/crush/mapper.c).
+/// The fixed-point logarithm that straw2 uses (`crush_ln` in src/crush/mapper.c).
 public enum CrushLogarithm {
     /// `2^48 / (1 + k/128)`, rounded up, for k in 0...128.
     static let reciprocal: [UInt64] = (0...128).map { k in
@@ -7,7 +7,7 @@ public enum CrushLogarithm {
         return (numerator + denominator - 1) / denominator
     }
 
-    /// The three tables one after the other: reciprocals, high, low.
+    /// The three tables, concatenated: reciprocals, high, low.
     static let tables: [UInt64] = reciprocal + high + low
     static let highOffset = 129
     static let lowOffset = 258
@@ -19,13 +19,13 @@ public enum CrushLogarithm {
         }
     }
 
-    /// `2^48 - log2(value)`: how far the logarithm lies below that of 65536; never 0.
+    /// `2^48 - log2(value)`, the distance from the logarithm of 65536. It is never 0.
     /// - Parameters:
     ///   - value: below `0x10000`.
     ///   - tables: ``tables``.
     @inline(__always)
     static func distance(_ value: UInt32, tables: UnsafePointer<UInt64>) -> UInt64 {
-        // Shifted so that bit 15 (or 16, for the last value alone) is the highest.
+        // Normalize the value so that its highest set bit is bit 15 (bit 16 for the largest value).
         let next = value &+ 1
         let shift = max(16, next.leadingZeroBitCount) &- 16
         let x = UInt64(next &<< UInt32(truncatingIfNeeded: shift))

@@ -1,6 +1,6 @@
-// Constants of CRUSH's fixed-point logarithm, which every implementation must share to the last bit. The low
-// table is not what its formula gives (its values are from a calculation of limited precision), and the
-// last entry of the high one is not either, so they stand here as they are.
+// The tables of CRUSH's fixed-point logarithm, which must be bit-identical in every implementation. They are
+// literals because their formulas do not reproduce them: the low table was computed with limited precision,
+// and the last entry of the high table also differs.
 
 extension CrushLogarithm {
     /// `2^48 * log2(1 + k/128)` for k in 0...128.

@@ -1,16 +1,16 @@
 import CephEncoding
 
 extension CrushMap {
-    /// Ids below `-1 - bucketLimit` are refused: the bucket array grows to hold any id.
+    /// Ids below `-1 - bucketLimit` are rejected, because the bucket array grows to hold any id.
     public static let bucketLimit = 1 << 20
-    /// A rule's number fits a byte.
+    /// The maximum number of rules. A rule's number must fit in a byte.
     public static let ruleLimit = 256
 
     /// Adds a bucket.
     /// - Parameters:
-    ///   - id: negative, or nil for the highest that is free.
-    ///   - algorithm: nil for the best that the tunables allow.
-    /// - Returns: its id.
+    ///   - id: a negative id, or nil for the highest free id.
+    ///   - algorithm: nil for the best algorithm that the tunables allow.
+    /// - Returns: the bucket's id.
     @discardableResult
     public mutating func addBucket(
         id: Int32? = nil, type: UInt16, algorithm: CrushBucket.Algorithm? = nil,
@@ -38,7 +38,7 @@ extension CrushMap {
         -1 - Int32(truncatingIfNeeded: buckets.firstIndex { $0 == nil } ?? buckets.count)
     }
 
-    /// Puts a bucket into its slot. The array doubles as Ceph's does, since its size is in the encoding.
+    /// Stores a bucket in its slot. The array grows by doubling, as Ceph's does, because its size is encoded.
     mutating func insert(_ bucket: CrushBucket) throws {
         let index = -1 - Int(bucket.id)
         guard index >= 0, index < Self.bucketLimit else {
@@ -55,15 +55,15 @@ extension CrushMap {
     mutating func withBucket<R>(_ id: Int32, _ body: (inout CrushBucket) throws -> R) rethrows -> R? {
         let index = -1 - Int(id)
         guard buckets.indices.contains(index), var bucket = buckets[index] else { return nil }
-        // The array must not hold a second reference while the bucket's arrays change.
+        // Drop the array's reference first, to avoid a copy-on-write of the bucket's arrays.
         buckets[index] = nil
         defer { buckets[index] = bucket }
         return try body(&bucket)
     }
 
     /// Adds a rule.
-    /// - Parameter number: nil for the lowest that is free.
-    /// - Returns: its number.
+    /// - Parameter number: nil for the lowest free number.
+    /// - Returns: the rule's number.
     @discardableResult
     public mutating func addRule(
         _ number: Int? = nil, named name: String?, type: UInt8, minSize: UInt8, maxSize: UInt8,
@@ -84,7 +84,7 @@ extension CrushMap {
         return number
     }
 
-    /// The id of a class, which is made if there is none yet.
+    /// Returns the id of a device class, creating the class if needed.
     public mutating func classID(makingIfNeeded name: String) throws -> Int32 {
         if let id = deviceClass(named: name) { return id }
         let last = classNames.keys.last ?? -1

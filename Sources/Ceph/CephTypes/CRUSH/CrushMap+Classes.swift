@@ -1,11 +1,11 @@
 import CephEncoding
 
-// For each class of devices, every tree has a shadow: the same buckets with the devices of that class
-// alone, so that a rule can start from `default~ssd`.
+// Shadow trees. Every tree has one shadow per device class: the same buckets with only the devices of that
+// class, so that a rule can start from `default~ssd`.
 
 extension CrushMap {
-    /// Rebuilds the shadow trees (`rebuild_roots_with_classes`); to be called when devices, weights or classes have
-    /// changed. Shadow buckets keep their ids.
+    /// Rebuilds the shadow trees (`rebuild_roots_with_classes`). Call this after devices, weights or classes
+    /// have changed. Shadow buckets keep their ids.
     public mutating func rebuildShadowTrees() throws {
         let old = shadowBuckets
         removeDeadClasses()
@@ -24,7 +24,7 @@ extension CrushMap {
         classNames.removeAll { !used.contains($0.key) }
     }
 
-    /// Removes a tree's buckets, whatever else holds them.
+    /// Removes a tree's buckets, even if other buckets still refer to them.
     private mutating func removeTree(_ root: Int32) {
         for id in subtree(of: root) where bucket(id) != nil {
             buckets[-1 - Int(id)] = nil
@@ -35,8 +35,8 @@ extension CrushMap {
         repairChooseArgs()
     }
 
-    /// Makes the shadow trees of all roots for all classes (`populate_classes`).
-    /// - Parameter old: ids of shadow buckets from before, which they get again.
+    /// Builds the shadow trees of all roots for all classes (`populate_classes`).
+    /// - Parameter old: the previous ids of the shadow buckets, which are reused.
     mutating func makeShadowTrees(keeping old: CephMap<Int32, CephMap<Int32, Int32>>) throws {
         var builder = ShadowBuilder(map: self, old: old)
         // As in Ceph, trees built before a failure are kept.
@@ -47,14 +47,14 @@ extension CrushMap {
     }
 }
 
-/// Copies trees for one class after the other.
+/// Builds the shadow trees, one device class at a time.
 private struct ShadowBuilder {
     var map: CrushMap
     let old: CephMap<Int32, CephMap<Int32, Int32>>
-    /// Ids of shadow buckets from before; others must not get them.
+    /// The previous ids of shadow buckets, which must not be assigned to other buckets.
     private let reserved: Set<Int32>
     private var itemsByName: [String: Int32]
-    /// By choose_args and shadow bucket: the sums of its weight sets.
+    /// The sums of the weight sets, by choose_args key and shadow bucket.
     private var setWeights: [Int64: [Int32: [UInt32]]] = [:]
     private var lowestFree = 0
 
@@ -65,7 +65,7 @@ private struct ShadowBuilder {
         itemsByName = Dictionary(map.itemNames.elements.map { ($0.value, $0.key) }) { $1 }
     }
 
-    /// Makes a bucket's copy, and first those of the buckets below it.
+    /// Creates a bucket's shadow, after those of the buckets below it.
     mutating func clone(_ id: Int32, _ deviceClass: Int32, depth: Int) throws -> Int32 {
         guard depth <= 1000 else { throw CrushEditError(.loop, "the hierarchy is too deep or has a cycle") }
         guard let name = map.itemNames[id], let className = map.classNames[deviceClass] else {
@@ -115,7 +115,8 @@ private struct ShadowBuilder {
         return -1 - Int32(truncatingIfNeeded: lowestFree)
     }
 
-    /// Gives a copy the weight sets of its original; where its items are copies, the sums of theirs.
+    /// Copies a bucket's weight sets to its shadow. An item that is itself a shadow bucket gets the sum of
+    /// its own weight set.
     private mutating func copyArguments(of original: CrushBucket, to copy: CrushBucket, origins: [Int]) {
         for (key, args) in map.chooseArgs {
             let sets = args[bucket: original.id]?.weightSets ?? []
@@ -123,7 +124,7 @@ private struct ShadowBuilder {
             var copies: [[UInt32]] = []
             var sums: [UInt32] = []
             for (position, set) in sets.enumerated() {
-                // Of several positions Ceph keeps the last one's sum only.
+                // If there are several positions, Ceph keeps only the last position's sum.
                 sums = [UInt32](repeating: 0, count: sets.count)
                 let weights = zip(copy.items, origins).map { item, origin in
                     if item >= 0 { return set.indices.contains(origin) ? set[origin] : 0 }

@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// No envelope: magic, sizes, buckets, rules, names, and then the optional fields that each release added
-/// (`CrushWrapper::encode`).
+/// The encoding has no envelope. It consists of magic, sizes, buckets, rules, names, and then the optional
+/// fields that each release added (`CrushWrapper::encode`).
 extension CrushMap: CephCodable {
     public static let magic: UInt32 = 0x0001_0000
 
@@ -14,7 +14,7 @@ extension CrushMap: CephCodable {
         let bucketCount = try decoder.integer(Int32.self)
         let ruleCount = try decoder.integer(UInt32.self)
         maxDevices = try decoder.decode("max_devices")
-        // An absent bucket or rule is four bytes.
+        // Even an empty bucket or rule slot takes four bytes, which bounds the counts.
         let slots = decoder.remaining / 4
         guard bucketCount >= 0, Int(bucketCount) <= slots, Int(ruleCount) <= slots else {
             throw decoder.failure(
@@ -38,7 +38,9 @@ extension CrushMap: CephCodable {
             tunables.msrCollisionTries = try decoder.decode("msr_collision_tries")
             unknownTail = decoder.rest()
         }
-        guard repairChooseArgs(limit: 1 << 22) else { throw decoder.failure("weight sets of wrong sizes") }
+        guard repairChooseArgs(limit: 1 << 22) else {
+            throw decoder.failure("the weight sets do not match the bucket sizes")
+        }
         finalize()
         guard maxDevices <= Self.deviceLimit else {
             throw decoder.failure(
@@ -49,7 +51,7 @@ extension CrushMap: CephCodable {
     private static func slot(_ index: Int, from decoder: inout CephDecoder) throws -> CrushBucket? {
         guard let bucket = try CrushBucket.decodeSlot(from: &decoder) else { return nil }
         guard Int(bucket.id) == -1 - index else {
-            throw decoder.failure("bucket \(bucket.id) is where bucket \(-1 - index) belongs")
+            throw decoder.failure("bucket \(bucket.id) is in the slot of bucket \(-1 - index)")
         }
         return bucket
     }
@@ -58,8 +60,8 @@ extension CrushMap: CephCodable {
         try decoder.integer(UInt32.self) != 0
     }
 
-    /// Names by 32-bit or, from some old releases, 64-bit keys: no name is empty, so a length of zero is the
-    /// upper half of a key.
+    /// Decodes a name map. Keys have 32 bits, or 64 in some old releases. No name is empty, so a length of
+    /// zero must be the upper half of a 64-bit key.
     private static func names(_ decoder: inout CephDecoder) throws -> CephMap<Int32, String> {
         var pairs: [(Int32, String)] = []
         for _ in 0..<(try decoder.count(minimumSize: 8)) {
@@ -125,7 +127,7 @@ extension CrushMap: CephCodable {
         encoder.integer(Int32(truncatingIfNeeded: buckets.count))
         encoder.integer(UInt32(truncatingIfNeeded: rules.count))
         encoder.integer(maxDevices)
-        // A reader without weight set support gets the only weight set instead of the weights.
+        // For a reader without weight set support, the map's only weight set replaces the bucket weights.
         let merged = isLuminous ? nil : chooseArgs.first?.value
         for (index, bucket) in buckets.enumerated() {
             let replaced = merged?.buckets[Int32(truncatingIfNeeded: index)]?.weightSets.first
@@ -166,9 +168,9 @@ extension CrushMap: CephRecord {
 }
 
 extension CrushMap {
-    /// Drops arguments of buckets that are gone or not straw2, and gives weight sets the buckets' sizes
-    /// (`CrushWrapper::update_choose_args`; some old releases wrote such maps).
-    /// - Parameter limit: how many weights may be made; a hostile map could ask for very many.
+    /// Drops the arguments of buckets that no longer exist or are not straw2, and resizes weight sets to
+    /// match their buckets (`CrushWrapper::update_choose_args`). Some old releases wrote such maps.
+    /// - Parameter limit: the maximum number of weights to allocate, as a defence against hostile maps.
     /// - Returns: whether the repair stayed within the limit.
     @discardableResult
     mutating func repairChooseArgs(limit: Int = .max) -> Bool {

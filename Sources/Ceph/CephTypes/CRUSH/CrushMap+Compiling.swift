@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension CrushMap {
-    /// Reads a map's text, as `crushtool -c` does: the same text gives the same bytes.
-    /// - Throws: ``CrushTextError`` with the line.
+    /// Compiles a map's text, producing the same bytes as `crushtool -c`.
+    /// - Throws: ``CrushTextError`` with the line number.
     public init(text: String) throws {
         var parser = try CrushTextParser(text)
         var compiler = CrushCompiler()
@@ -11,14 +11,14 @@ extension CrushMap {
     }
 }
 
-/// Makes a map of the definitions in a text.
+/// Builds a map from the definitions in a text.
 private struct CrushCompiler {
-    /// A text says which tunables differ from the legacy ones.
+    /// A text lists only the tunables that differ from the legacy values.
     var map = CrushMap(tunables: .legacy)
     private var items: [String: Int32] = [:]
     private var types: [String: Int32] = [:]
     private var ruleNames: Set<String> = []
-    /// Ids that the text gives to buckets, shadows too; others must not get them.
+    /// The ids that the text assigns to buckets and shadow buckets, which must not be assigned automatically.
     private var usedIDs: Set<Int32> = []
     private var lastFreeID: Int32 = -1
     private var bucketWeights: [Int32: UInt32] = [:]
@@ -56,13 +56,14 @@ private struct CrushCompiler {
         CrushTextError(line: line, reason: reason)
     }
 
-    /// Runs an edit, whose errors get the line.
+    /// Runs an edit, and adds the line number to any error.
     private func at<R>(_ line: Int, _ body: () throws -> R) throws -> R {
         do { return try body() } catch let error as CrushEditError { throw failure(line, error.reason) }
     }
 
-    /// Where a bucket holds one that is defined after it, the two are swapped (`adjust_bucket_item_place`: one pass
-    /// over the pairs, by names and the original positions).
+    /// Swaps any bucket with a later bucket that it contains, so that definitions precede their use. Like
+    /// `adjust_bucket_item_place`, this makes one pass over all pairs, using names and the original
+    /// positions.
     private func inOrderOfUse(_ definitions: [CrushText.Definition]) -> [CrushText.Definition] {
         var result = definitions
         var buckets: [CrushText.Bucket] = []
@@ -128,7 +129,7 @@ private struct CrushCompiler {
             throw failure(bucket.type.line, "bucket type '\(bucket.type.text)' is not defined")
         }
         guard let type = UInt16(exactly: type) else {
-            throw failure(line, "no bucket can have a type as high as \(type)")
+            throw failure(line, "bucket type \(type) is out of range")
         }
         guard items[name] == nil else { throw failure(line, "bucket or device '\(name)' is already defined") }
         guard let algorithm = CrushBucket.Algorithm(named: bucket.algorithm.text) else {

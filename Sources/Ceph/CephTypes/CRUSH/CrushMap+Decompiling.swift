@@ -13,7 +13,8 @@ extension CrushMap {
 /// Writes a map's text.
 private struct CrushTextWriter {
     let map: CrushMap
-    /// Since quincy rules have no sizes, and weights two digits more.
+    /// Whether to use the format of quincy and later: rules have no sizes, and weights have two more
+    /// decimals.
     private let isModern: Bool
     var output = "# begin crush map\n"
 
@@ -51,7 +52,7 @@ private struct CrushTextWriter {
         {
             value == unless ? "" : "tunable \(name) \(value)\n"
         }
-        // All but the last are ints in Ceph.
+        // Ceph prints all tunables except the last as signed integers.
         func int(_ value: UInt32) -> Int32 { Int32(bitPattern: value) }
         output += line("choose_local_tries", int(mine.chooseLocalTries), legacy.chooseLocalTries)
         output += line(
@@ -76,12 +77,13 @@ private struct CrushTextWriter {
 
     private func typeName(_ id: Int32) -> String { map.typeNames[id] ?? (id == 0 ? "device" : "type\(id)") }
 
-    /// A weight (Ceph takes it for signed) in decimal, as a float has it.
+    /// Formats a weight in decimal. As in Ceph, it is treated as signed and converted to single precision.
     private func decimal(_ weight: UInt32) -> String {
         CephNumber.fixed(Double(Float(Int32(bitPattern: weight)) / 0x10000), precision: isModern ? 5 : 3)
     }
 
-    /// Every bucket once, after all that it holds: a text defines things before it uses them.
+    /// Returns each bucket once, after all buckets that it contains, because definitions must precede their
+    /// use.
     private func bucketsFromTheLeaves() throws -> [CrushBucket] {
         var order: [CrushBucket] = []
         var finished: Set<Int32> = []
@@ -111,7 +113,7 @@ private struct CrushTextWriter {
     }
 
     private mutating func write(_ bucket: CrushBucket) {
-        // Shadow buckets have names that no text can have.
+        // Skip shadow buckets, whose names are not valid in the text format.
         if let name = map.itemNames[bucket.id], !CrushMap.isValidName(name) { return }
         let unchanging = "\t\t# do not change unnecessarily\n"
         output += "\(typeName(Int32(bucket.type))) \(itemName(bucket.id)) {\n\tid \(bucket.id)\(unchanging)"

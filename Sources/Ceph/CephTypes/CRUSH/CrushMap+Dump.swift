@@ -32,7 +32,7 @@ extension CrushMap: CephDumpable {
         }
     }
 
-    /// The types in order, with a name for type 0 where it has none (but others have).
+    /// The bucket types in order. If type 0 has no name but other types do, it is named `unnamedDevice`.
     func namedTypes(unnamedDevice: String) -> [(Int32, String)] {
         var types = typeNames.filter { $0.key >= 0 }.map { ($0.key, $0.value) }
         if let first = types.first, first.0 != 0 { types.insert((0, unnamedDevice), at: 0) }
@@ -66,7 +66,7 @@ extension CrushMap: CephDumpable {
         for number in rules.indices { dumpRule(number, to: &formatter) }
     }
 
-    /// One rule as an object section; nothing if there is no such rule.
+    /// Dumps one rule as an object section; does nothing if there is no such rule.
     public func dumpRule(_ number: Int, to formatter: inout CephFormatter) {
         guard let rule = rule(number) else { return }
         formatter.object("rule") { formatter in

@@ -16,7 +16,7 @@ extension CrushMap {
 
     private func checkName(_ name: String) throws {
         guard Self.isValidName(name) else {
-            throw CrushEditError(.invalid, "'\(name)' is no valid name ([A-Za-z0-9_-.]+)")
+            throw CrushEditError(.invalid, "'\(name)' is not a valid name ([A-Za-z0-9_-.]+)")
         }
     }
 
@@ -37,8 +37,8 @@ extension CrushMap {
         return nil
     }
 
-    /// Puts an item (with a name) into the lowest bucket that a location names. Buckets that do not exist are
-    /// made, up to the first that does.
+    /// Inserts a named item into the lowest bucket of a location. Missing buckets are created, up to the
+    /// first one that exists.
     public mutating func insertItem(
         _ item: Int32, weight: Float, name: String, at location: Location, initializingWeightSets: Bool = true
     ) throws {
@@ -82,7 +82,7 @@ extension CrushMap {
                 itemNames[current] = name
                 continue
             }
-            guard let bucket = bucket(id) else { throw CrushEditError(.invalid, "'\(name)' is no bucket") }
+            guard let bucket = bucket(id) else { throw CrushEditError(.invalid, "'\(name)' is not a bucket") }
             guard !subtree(id, contains: current) else {
                 throw CrushEditError(.invalid, "item \(current) already exists beneath \(id)")
             }
@@ -109,7 +109,7 @@ extension CrushMap {
         }
     }
 
-    /// Takes an item out of a bucket, its weight sets and ids.
+    /// Removes an item from a bucket, including its weight sets and ids.
     private mutating func take(_ item: Int32, from id: Int32) {
         guard let bucket = bucket(id), let place = bucket.items.firstIndex(of: item) else { return }
         let version = tunables.strawCalcVersion
@@ -125,7 +125,7 @@ extension CrushMap {
         }
     }
 
-    /// Whether a rule starts from a bucket or its shadows, or a class's tree has it.
+    /// Whether a rule starts from the bucket or one of its shadows, or the bucket belongs to a shadow tree.
     public func isInUse(_ id: Int32) -> Bool {
         if shadowBuckets.contains(where: { $0.value.contains { $0.value == id } }) { return true }
         for taken in rules.lazy.compactMap(\.self).flatMap(\.takenItems) {
@@ -145,10 +145,10 @@ extension CrushMap {
         }
     }
 
-    /// Takes an item out of every bucket.
-    /// - Parameter unlinkOnly: leaves the item, which is then in no bucket.
-    /// - Throws: ``CrushEditError/Code/notEmpty`` for a bucket that holds something, `busy` for one that a
-    ///   rule starts from, `notFound`.
+    /// Removes an item from every bucket.
+    /// - Parameter unlinkOnly: whether to keep the item in the map, without a parent.
+    /// - Throws:
+    ///   ``CrushEditError/Code/notEmpty`` for a bucket that has items, `busy` for a bucket that a rule starts from, or `notFound`.
     public mutating func removeItem(_ item: Int32, unlinkOnly: Bool = false) throws {
         try checkRemovable(item, unlinkOnly: unlinkOnly)
         if item < 0, !unlinkOnly, isInUse(item) { throw CrushEditError(.busy, "bucket \(item) is in use") }
@@ -159,13 +159,13 @@ extension CrushMap {
             found = true
         }
         if try removeLastInstance(item, unlinkOnly: unlinkOnly) { found = true }
-        guard found else { throw CrushEditError(.notFound, "item \(item) is nowhere") }
+        guard found else { throw CrushEditError(.notFound, "item \(item) is not in any bucket") }
     }
 
-    /// Takes an item out of one subtree.
+    /// Removes an item from one subtree.
     public mutating func removeItem(_ item: Int32, under ancestor: Int32, unlinkOnly: Bool = false) throws {
         if !unlinkOnly, isInUse(item) { throw CrushEditError(.busy, "item \(item) is in use") }
-        guard bucket(ancestor) != nil else { throw CrushEditError(.invalid, "\(ancestor) is no bucket") }
+        guard bucket(ancestor) != nil else { throw CrushEditError(.invalid, "\(ancestor) is not a bucket") }
         var found = false
         for id in subtree(of: ancestor) where bucket(id)?.items.contains(item) ?? false {
             adjustWeight(of: item, to: 0, in: id, updatingWeightSets: true)
@@ -177,7 +177,7 @@ extension CrushMap {
         _ = try removeLastInstance(item, unlinkOnly: unlinkOnly)
     }
 
-    /// Forgets an item that no bucket holds any more.
+    /// Deletes an item from the map if no bucket contains it any more.
     private mutating func removeLastInstance(_ item: Int32, unlinkOnly: Bool) throws -> Bool {
         guard !isHeld(item), item >= 0 || !isInUse(item) else { return false }
         if item < 0, !unlinkOnly {
@@ -194,7 +194,7 @@ extension CrushMap {
         return true
     }
 
-    /// Moves a bucket with all that it holds.
+    /// Moves a bucket with its subtree.
     public mutating func moveBucket(_ id: Int32, to location: Location) throws {
         guard id < 0, let name = itemNames[id], let bucket = bucket(id) else {
             throw CrushEditError(id < 0 ? .notFound : .invalid, "there is no bucket \(id)")
@@ -263,14 +263,14 @@ extension CrushMap {
         return changed
     }
 
-    /// Exchanges what two buckets hold, and their names.
+    /// Swaps the items and names of two buckets.
     public mutating func swapBuckets(_ one: Int32, _ two: Int32) throws {
         guard let first = bucket(one), let second = bucket(two), one != two,
             !subtree(one, contains: two), !subtree(two, contains: one)
         else { throw CrushEditError(.invalid, "buckets \(one) and \(two) cannot be swapped") }
         adjustWeight(of: one, to: second.weight)
         adjustWeight(of: two, to: first.weight)
-        // Ceph puts the first one's items in by rising id.
+        // Ceph reinserts the first bucket's items in ascending order of id.
         let kept = zip(first.items, first.itemWeights).sorted { $0.0 < $1.0 }
         let moved = zip(second.items, second.itemWeights)
         for item in first.items { take(item, from: one) }

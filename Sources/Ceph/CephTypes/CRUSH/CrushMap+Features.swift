@@ -8,7 +8,7 @@ extension CrushRule {
         steps.contains { operations.contains($0.operation) }
     }
 
-    /// Whether the rule has indep steps or sets numbers of tries.
+    /// Whether the rule has indep steps or sets retry counts.
     public var isV2: Bool {
         uses(.chooseIndep, .chooseLeafIndep, .setChooseTries, .setChooseLeafTries)
     }
@@ -31,7 +31,7 @@ extension CrushTunables {
     public var areNonDefaultMSR: Bool {
         msrDescents != Self.defaultMSRTries || msrCollisionTries != Self.defaultMSRTries
     }
-    /// Whether the numbers of tries differ from argonaut's.
+    /// Whether the retry counts differ from argonaut's.
     public var areNonDefault: Bool {
         chooseLocalTries != 2 || chooseLocalFallbackTries != 5 || chooseTotalTries != 19
     }
@@ -51,8 +51,8 @@ extension CrushMap {
     public var hasV4Buckets: Bool { existingBuckets.contains { $0.algorithm == .straw2 } }
     public var hasNonStraw2Buckets: Bool { existingBuckets.contains { $0.algorithm != .straw2 } }
 
-    /// Whether there are weight sets that cannot be written in place of the buckets' weights for old readers: of single
-    /// pools, with more than one position, or with ids.
+    /// Whether the map has weight sets that cannot replace the bucket weights for old readers: sets for
+    /// individual pools, sets with several positions, or sets with ids.
     public var hasIncompatibleChooseArgs: Bool {
         guard let first = chooseArgs.first else { return false }
         guard chooseArgs.count == 1, first.key == CrushChooseArgs.defaultIndex else { return true }

@@ -3,7 +3,7 @@ import CephEncoding
 // Queries on the hierarchy. They terminate even on an imported map with cycles or missing buckets.
 
 extension CrushMap {
-    /// Buckets that no bucket holds, by rising id.
+    /// The buckets that have no parent, in ascending order of id.
     public var roots: [Int32] {
         var held: Set<Int32> = []
         for bucket in existingBuckets { for item in bucket.items where item < 0 { held.insert(item) } }
@@ -22,7 +22,7 @@ extension CrushMap {
     /// Whether any bucket holds an item.
     public func isHeld(_ item: Int32) -> Bool { existingBuckets.contains { $0.items.contains(item) } }
 
-    /// The bucket that holds an item, shadow buckets apart; of several, the one with the highest id.
+    /// The non-shadow bucket that contains an item. If several do, the one with the highest id.
     public func parent(of item: Int32) -> Int32? {
         existingBuckets.first { $0.items.contains(item) && !isShadow($0.id) }?.id
     }
@@ -43,7 +43,7 @@ extension CrushMap {
         CrushParents(self).location(of: item)
     }
 
-    /// The items right below a bucket; a device has none.
+    /// The direct children of a bucket; empty for a device.
     public func children(of item: Int32) -> [Int32] { bucket(item)?.items ?? [] }
 
     /// All items of a subtree with its root, each once, in depth-first order.
@@ -63,7 +63,7 @@ extension CrushMap {
         root == item || subtree(of: root).contains(item)
     }
 
-    /// The devices below an item (itself, if it is one), by number.
+    /// The devices below an item, sorted by id. For a device, the result is the device itself.
     public func devices(below root: Int32) -> CephSet<Int32> {
         CephSet(subtree(of: root).filter { $0 >= 0 }.sorted())
     }
@@ -74,7 +74,7 @@ extension CrushMap {
         return itemClasses.elements.filter { $0.key >= 0 && $0.value == id }.map(\.key)
     }
 
-    /// The highest items of a type in a subtree (0: devices), in order.
+    /// The topmost items of a type in a subtree, in order. Type 0 means devices.
     public func descendants(of root: Int32, type: Int32, withShadows: Bool = false) -> [Int32] {
         var found: [Int32] = []
         var seen: Set<Int32> = []
@@ -94,8 +94,8 @@ extension CrushMap {
         return found
     }
 
-    /// The item and the class that a shadow bucket is made of (`default~ssd`); the class is nil for any other
-    /// item. Nil if there is no such item, bucket or class.
+    /// Splits a shadow bucket such as `default~ssd` into its original bucket and its class. For any other
+    /// item, the class is nil. Returns nil if the item, bucket or class does not exist.
     public func splitShadow(_ item: Int32) -> (item: Int32, deviceClass: Int32?)? {
         guard let name = itemNames[item] else { return nil }
         guard let tilde = name.firstIndex(of: "~") else { return (item, nil) }
@@ -108,7 +108,7 @@ extension CrushMap {
     /// The shadow bucket of a bucket for a class.
     public func shadow(of bucket: Int32, deviceClass: Int32) -> Int32? { shadowBuckets[bucket]?[deviceClass] }
 
-    /// An item's weight: a bucket's own, a device's in the first bucket that holds it.
+    /// The weight of a bucket, or of a device in the first bucket that contains it.
     public func weight(of item: Int32) -> UInt32? {
         for bucket in existingBuckets {
             if bucket.id == item { return bucket.weight }
@@ -117,9 +117,10 @@ extension CrushMap {
         return nil
     }
 
-    /// The share of each device in what a rule places, the sum over all starting points
+    /// Each device's share of the data that a rule places, summed over the rule's starting points
     /// (`get_rule_weight_osd_map`).
-    /// - Parameter asOneTree: whether the starting points make up one tree, as for releases since reef; otherwise each
+    /// - Parameter asOneTree: whether the starting points make up one tree, as for releases since reef;
+    ///   otherwise each
     ///   is normalized separately.
     public func deviceShares(ofRule number: Int, asOneTree: Bool = false) -> CephMap<Int32, Float>? {
         guard let rule = rule(number) else { return nil }

@@ -1,13 +1,13 @@
 import CephEncoding
 
 extension CrushMap {
-    /// Adds a rule that puts each copy under another bucket of a type (`add_simple_rule`).
+    /// Adds a rule that places each replica in a different failure domain (`add_simple_rule`).
     /// - Parameters:
     ///   - rootName: the name of the item to start from.
-    ///   - failureDomain: a type's name; empty: devices.
-    ///   - deviceClass: empty: any device.
+    ///   - failureDomain: the name of a bucket type; empty for devices.
+    ///   - deviceClass: the device class to use; empty for any.
     ///   - isFirstN: true for firstn, as replicated pools use; false for indep.
-    ///   - number: nil for the lowest that is free.
+    ///   - number: nil for the lowest free number.
     /// - Returns: the rule's number.
     @discardableResult
     public mutating func addSimpleRule(
@@ -68,8 +68,8 @@ extension CrushMap {
         ruleNames[Int32(number)] = new
     }
 
-    /// Gives a device a class.
-    /// - Returns: whether it is a new one.
+    /// Sets a device's class.
+    /// - Returns: whether the class changed.
     public mutating func setDeviceClass(of device: Int32, to name: String) throws -> Bool {
         guard device >= 0 else { throw CrushEditError(.invalid, "id \(device) is negative") }
         if let old = className(of: device), old != name {
@@ -85,8 +85,8 @@ extension CrushMap {
         return true
     }
 
-    /// Takes a device's class away.
-    /// - Returns: whether it had one.
+    /// Removes a device's class.
+    /// - Returns: whether the device had a class.
     public mutating func removeDeviceClass(of device: Int32) throws -> Bool {
         guard itemNames.contains(device) else {
             throw CrushEditError(.notFound, "osd.\(device) does not have a name")
@@ -97,7 +97,7 @@ extension CrushMap {
         return true
     }
 
-    /// Rules that start from a class's tree.
+    /// The rules that start from a shadow tree of this class.
     public func rules(usingClass deviceClass: Int32) -> [Int] {
         rules.indices.filter { number in
             (rules[number]?.takenItems ?? []).contains { taken in

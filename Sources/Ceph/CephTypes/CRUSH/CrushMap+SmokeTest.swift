@@ -1,8 +1,8 @@
 /// Why a CRUSH map would crash or hang the OSDs and clients that compute placements with it.
 package enum CrushHazard: Hashable, Sendable {
-    /// A bucket that a rule reaches has an item that is not a bucket of the map.
+    /// A bucket that a rule reaches refers to a bucket that does not exist.
     case missingBucket(Int32, in: Int32)
-    /// A bucket that a rule reaches is below itself.
+    /// A bucket that a rule reaches is its own ancestor.
     case cycle(through: Int32)
     /// A rule takes too long to find this many devices.
     case endless(rule: Int, devices: Int)
@@ -14,17 +14,18 @@ extension CrushMap {
 
     /// Tests rules, and returns the first hazard found.
     ///
-    /// Ceph's monitor does this in a child process, and sees whether that dies or takes too long. Here the work is
-    /// counted, so that the result does not depend on the host.
+    /// Ceph's monitor runs this test in a child process, and checks whether the process crashes or times out.
+    /// This implementation counts the work instead, so the result does not depend on the host.
     /// - Parameters:
-    ///   - trials: the rules, each with the number of devices that it is to find.
-    ///   - effort: items that a rule may look at for one input: about the tenth of a second that Ceph allows. A sound MSR rule in
-    ///     a cluster that still lacks hosts needs millions. All rules together get four times as many.
+    ///   - trials: the rules, each with the number of devices that it must find.
+    ///   - effort: the number of items that a rule may examine for one input, which corresponds roughly to
+    ///   Ceph's limit of 0.1 s. A valid MSR rule needs millions while the cluster still lacks hosts. All
+    ///   rules together may examine four times as many.
     package func smokeTest(_ trials: [(rule: Int, devices: Int)], effort: Int = 1 << 24) -> CrushHazard? {
         if let hazard = brokenHierarchy(under: trials.compactMap { rule($0.rule) }) { return hazard }
         let (mapper, workspace) = (CrushMapper(self, effortLimit: effort), CrushWorkspace())
         let weights = [UInt32](repeating: 0x10000, count: max(0, Int(maxDevices)))
-        // The monitor does nothing else meanwhile, so a costly map is tried with fewer inputs.
+        // The test blocks the monitor, so an expensive map is tested with fewer inputs.
         for input in Self.smokeInputs where workspace.spent <= effort / 16 {
             for (rule, devices) in trials {
                 let before = workspace.spent
@@ -38,7 +39,8 @@ extension CrushMap {
         return nil
     }
 
-    /// Walks down from where the rules start. Ceph's mapper trusts what it finds there, and a few inputs may miss the fault.
+    /// Checks the hierarchy below the rules' starting points. Ceph's mapper does not validate it, and a few
+    /// sample inputs may miss the defect.
     private func brokenHierarchy(under rules: [CrushRule]) -> CrushHazard? {
         let starts = rules.flatMap(\.steps).filter { $0.operation == .take }.map(\.argument1)
         var (entered, left) = (Set<Int32>(), Set<Int32>())

@@ -1,12 +1,12 @@
 import CephEncoding
 
-// Changing weights. A bucket's weight is the sum of its items', so every change goes up the tree; weight
-// sets keep the same property.
+// Weight changes. A bucket's weight is the sum of its items' weights, so every change propagates up the tree.
+// The same holds for weight sets.
 
 extension CrushMap {
     /// Sets an item's weight in every bucket that holds it.
     /// - Parameter updatingWeightSets: whether weight sets get the new weight too.
-    /// - Returns: in how many buckets it is.
+    /// - Returns: the number of buckets that contain the item.
     @discardableResult
     public mutating func adjustWeight(of item: Int32, to weight: UInt32, updatingWeightSets: Bool = true)
         -> Int
@@ -29,7 +29,7 @@ extension CrushMap {
     }
 
     /// Sets an item's weight in one bucket.
-    /// - Returns: whether it is there.
+    /// - Returns: whether the bucket contains the item.
     @discardableResult
     public mutating func adjustWeight(
         of item: Int32, to weight: UInt32, in bucketID: Int32, updatingWeightSets: Bool = true
@@ -37,7 +37,8 @@ extension CrushMap {
         adjustWeight(of: item, to: weight, in: bucketID, updatingWeightSets, depth: 0)
     }
 
-    /// The sums of the bucket's weight sets go up the tree even where the item is not in it.
+    /// The sums of the bucket's weight sets propagate up the tree even if the bucket does not contain the
+    /// item.
     private mutating func adjustWeight(
         of item: Int32, to weight: UInt32, in bucketID: Int32, _ updatingWeightSets: Bool, depth: Int
     ) -> Bool {
@@ -70,9 +71,9 @@ extension CrushMap {
         }
     }
 
-    /// Sets an item's weights (one a position) in a set of arguments, and the sums above it. Buckets that have
-    /// no weight set get one with their own weights.
-    /// - Returns: the number of changes; 0 if no bucket holds the item.
+    /// Sets an item's weights, one per position, in a set of arguments, and updates the sums above it. A
+    /// bucket without a weight set gets one that is initialized from its own weights.
+    /// - Returns: the number of changes; 0 if no bucket contains the item.
     @discardableResult
     public mutating func adjustChooseArgs(_ key: Int64, of item: Int32, to weights: [UInt32]) -> Int {
         adjustChooseArgs(key, of: item, to: weights, depth: 0)
@@ -118,8 +119,8 @@ extension CrushMap {
         return changed
     }
 
-    /// Makes a set of arguments with the buckets' own weights.
-    /// - Returns: false if there is one with that key.
+    /// Creates a set of arguments from the buckets' own weights.
+    /// - Returns: false if a set with that key exists.
     @discardableResult
     public mutating func createChooseArgs(_ key: Int64, positions: Int) -> Bool {
         guard !chooseArgs.contains(key), positions > 0 else { return false }
@@ -133,7 +134,7 @@ extension CrushMap {
     }
 
     /// Sets the weight of every device below a bucket.
-    /// - Returns: how many there are.
+    /// - Returns: the number of devices.
     @discardableResult
     public mutating func adjustSubtreeWeight(
         of root: Int32, to weight: UInt32, updatingWeightSets: Bool = true
@@ -150,7 +151,7 @@ extension CrushMap {
         return changed
     }
 
-    /// Sets all buckets' weights to the sums of what they hold.
+    /// Recomputes each bucket's weight as the sum of its items' weights.
     public mutating func reweight() throws {
         for root in nonShadowRoots {
             var finished: Set<Int32> = []
@@ -169,7 +170,7 @@ extension CrushMap {
         for weight in weights {
             let (sum, overflows) = total.addingReportingOverflow(weight)
             guard !overflows else {
-                throw CrushEditError(.outOfRange, "the weights of bucket \(id) add up to too much")
+                throw CrushEditError(.outOfRange, "the total weight of bucket \(id) overflows")
             }
             total = sum
         }
@@ -177,7 +178,7 @@ extension CrushMap {
         withBucket(id) { $0.setAll(weights, total: total, strawCalcVersion: version) }
     }
 
-    /// Puts the sums of weight sets into those above; only the first position's, as Ceph does.
+    /// Propagates the sums of weight sets up the tree. As in Ceph, only the first position is updated.
     private mutating func sumChooseArgs(_ key: Int64, _ id: Int32, depth: Int) -> UInt32 {
         guard depth <= 1000, let owner = bucket(id), var argument = chooseArgs[key]?[bucket: id],
             let first = argument.weightSets.first
@@ -193,8 +194,9 @@ extension CrushMap {
 }
 
 extension CrushBucket {
-    /// Sets the items' weights as `crush_reweight_bucket` does: the derived data of list and tree buckets is left
-    /// unchanged, and a uniform bucket takes the mean of the buckets in it, if most of its items are such.
+    /// Sets the items' weights as `crush_reweight_bucket` does: the derived data of list and tree buckets is
+    /// left unchanged, and a uniform bucket takes the mean weight of its child buckets, if most of its items
+    /// are buckets.
     fileprivate mutating func setAll(
         _ new: [UInt32], total: UInt32, strawCalcVersion: UInt8
     ) {

@@ -4,7 +4,7 @@ import NIOCore
 /// The CRUSH map (Ceph's `CrushWrapper`): the hierarchy of devices, the rules that choose among them, and
 /// the names of everything.
 public struct CrushMap: Hashable, Sendable {
-    /// A device number beyond this is refused: a map lists every device up to its last, named or not.
+    /// The limit on device ids. A map's dump lists every id up to the highest, whether it has a name or not.
     public static let deviceLimit: Int32 = 1 << 20
 
     /// The bucket with id `b` is at index `-1 - b`.
@@ -12,23 +12,23 @@ public struct CrushMap: Hashable, Sendable {
     public var rules: [CrushRule?]
     /// One more than the highest device number.
     public var maxDevices: Int32
-    /// Type 0 is that of devices.
+    /// The names of the bucket types by id. Type 0 is the device type.
     public var typeNames: CephMap<Int32, String>
     /// The names of devices and buckets. Shadow buckets are named `bucket~class`.
     public var itemNames: CephMap<Int32, String>
     public var ruleNames: CephMap<Int32, String>
     public var tunables: CrushTunables
-    /// Device (or shadow bucket) to class.
+    /// The class id of each device and shadow bucket.
     public var itemClasses: CephMap<Int32, Int32>
     public var classNames: CephMap<Int32, String>
-    /// Bucket to class to shadow bucket, which has that class's devices alone.
+    /// The shadow buckets, by original bucket and class. A shadow bucket contains only devices of its class.
     public var shadowBuckets: CephMap<Int32, CephMap<Int32, Int32>>
     /// The weight sets by pool, or under ``CrushChooseArgs/defaultIndex``.
     public var chooseArgs: CephMap<Int64, CrushChooseArgs>
     /// The trailing bytes written by a newer release.
     public var unknownTail = ByteBuffer()
 
-    /// An empty map with today's tunables.
+    /// Creates an empty map, by default with the current tunables.
     public init(tunables: CrushTunables = .default) {
         buckets = []
         rules = []
@@ -51,15 +51,15 @@ extension CrushMap {
         return id < 0 && index < buckets.count ? buckets[index] : nil
     }
 
-    /// All buckets, by falling id.
+    /// All buckets, in descending order of id.
     public var existingBuckets: some Sequence<CrushBucket> { buckets.lazy.compactMap(\.self) }
 
     public func rule(_ number: Int) -> CrushRule? { rules.indices.contains(number) ? rules[number] : nil }
 
-    /// The lowest rule for pools of `type`.
+    /// The lowest-numbered rule for pools of `type`.
     public func firstRule(type: UInt8) -> Int? { rules.firstIndex { $0?.type == type } }
 
-    /// The first rule with this set, type and a range of sizes that has `size`.
+    /// The first rule with this ruleset and type whose size range includes `size`.
     public func findRule(ruleset: Int, type: UInt8, size: Int) -> Int? {
         rules.firstIndex { rule in
             guard let rule else { return false }
@@ -70,7 +70,7 @@ extension CrushMap {
 
     public func itemExists(_ id: Int32) -> Bool { itemNames.contains(id) }
 
-    /// The item with a name; where several have it, the one with the highest id, as in Ceph.
+    /// The item with this name. If several items have it, the one with the highest id, as in Ceph.
     public func item(named name: String) -> Int32? { itemNames.elements.last { $0.value == name }?.key }
     public func type(named name: String) -> Int32? { typeNames.elements.last { $0.value == name }?.key }
     public func rule(named name: String) -> Int? {
@@ -83,12 +83,12 @@ extension CrushMap {
     /// The name of a device's or shadow bucket's class.
     public func className(of item: Int32) -> String? { itemClasses[item].flatMap { classNames[$0] } }
 
-    /// The arguments of a pool, else the default ones.
+    /// The arguments for a pool, or the default arguments if it has none.
     public func chooseArgs(forPool pool: Int64) -> CrushChooseArgs? {
         chooseArgs[pool] ?? chooseArgs[CrushChooseArgs.defaultIndex]
     }
 
-    /// `[A-Za-z0-9_.-]+`
+    /// Whether a name matches `[A-Za-z0-9_.-]+`.
     public static func isValidName(_ name: String) -> Bool {
         !name.isEmpty
             && name.utf8.allSatisfy { byte in
@@ -105,7 +105,7 @@ extension CrushMap {
     /// Whether an item belongs to a shadow tree: its name contains a `~`.
     public func isShadow(_ item: Int32) -> Bool { itemNames[item]?.utf8.contains(UInt8(ascii: "~")) ?? false }
 
-    /// Sets ``maxDevices`` by what the buckets hold and what has a name.
+    /// Recomputes ``maxDevices`` from the devices that are in a bucket or have a name.
     public mutating func finalize() {
         var last: Int32 = -1
         for bucket in existingBuckets { last = max(last, bucket.items.max() ?? -1) }

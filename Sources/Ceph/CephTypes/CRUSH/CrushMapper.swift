@@ -1,18 +1,18 @@
 /// Maps inputs to devices by a CRUSH map's rules (`crush_do_rule` in src/crush/mapper.c).
 ///
-/// The map is laid out in flat memory once; after that a mapping allocates nothing. A mapper may be shared
-/// by threads, each with a ``CrushWorkspace`` of its own.
+/// The map is laid out in flat memory once; after that a mapping allocates nothing. A mapper may be shared by
+/// threads, each with a ``CrushWorkspace`` of its own.
 ///
-/// - Note: `@unchecked`: its memory is not written after `init`.
+/// - Note: `@unchecked Sendable` is safe because the memory is not written after `init`.
 public final class CrushMapper: @unchecked Sendable {
     /// The marker for a position of an indep result that could not be filled.
     public static let none: Int32 = 0x7fff_ffff
     /// The marker for a position that is not decided yet. It never appears in a result.
     static let undefined: Int32 = 0x7fff_fffe
 
-    /// The number of items examined before a mapping gives up: far more than any sane map needs, so that a hostile one
-    /// (with billions of tries, say) cannot hang its reader. A workspace in which mappings gave up lowers the limit for
-    /// later ones.
+    /// The number of items that a mapping examines before it gives up. Valid maps need far fewer; the limit
+    /// keeps a hostile map, for example one with billions of tries, from hanging its reader. A workspace
+    /// lowers the limit each time a mapping gives up.
     public static let effortLimit = 1 << 25
 
     let buckets: CrushStorage<CrushFlatBucket>
@@ -83,7 +83,7 @@ public final class CrushMapper: @unchecked Sendable {
         logarithms.free()
     }
 
-    /// The weight sets of a pool, else the default ones; nil: the buckets' own weights.
+    /// The weight sets for a pool, or the default sets if it has none; nil to use the buckets' own weights.
     public func arguments(forPool pool: Int64) -> CrushMapperArguments? {
         arguments[pool] ?? arguments[CrushChooseArgs.defaultIndex]
     }
@@ -91,13 +91,13 @@ public final class CrushMapper: @unchecked Sendable {
     /// The weight sets with exactly this key.
     public func arguments(exactly index: Int64) -> CrushMapperArguments? { arguments[index] }
 
-    /// The items that a rule gives for an input.
+    /// Returns the items that a rule selects for an input.
     /// - Parameters:
-    ///   - resultMax: how many are wanted at most.
-    ///   - weights: a device's share of the mappings it would get, 16.16 fixed point: `0x10000` all, 0 none (it
-    ///     is out). A device without a weight is out.
-    ///   - arguments: from ``arguments(forPool:)`` of this mapper.
-    /// - Returns: devices; ``none`` for a position of an indep rule that could not be filled.
+    ///   - resultMax: the maximum number of items.
+    ///   - weights: for each device, the share of its mappings that it accepts, in 16.16 fixed point:
+    ///   `0x10000` for all, 0 for none (out). A device without an entry is out.
+    ///   - arguments: the result of this mapper's ``arguments(forPool:)``.
+    /// - Returns: the devices, with ``none`` for each position of an indep rule that could not be filled.
     public func map(
         rule: Int, x: Int32, resultMax: Int, weights: [UInt32], arguments: CrushMapperArguments? = nil,
         workspace: CrushWorkspace
@@ -114,7 +114,7 @@ public final class CrushMapper: @unchecked Sendable {
 
     /// Maps an input to devices without allocating.
     /// - Parameter result: the output buffer; its size is the maximum number of items.
-    /// - Returns: how many were written.
+    /// - Returns: the number of items written.
     public func map(
         rule: Int, x: Int32, into result: UnsafeMutableBufferPointer<Int32>,
         weights: UnsafeBufferPointer<UInt32>,

@@ -1,6 +1,7 @@
-/// The bucket that holds each item.
+/// An index from each item to its parent bucket.
 ///
-/// ``CrushMap/parent(of:)`` looks through all buckets each time. That is too slow where thousands of OSDs fail at once.
+/// ``CrushMap/parent(of:)`` scans all buckets on each call, which is too slow when thousands of OSDs fail at
+/// once.
 public struct CrushParents: Sendable {
     private let crush: CrushMap
     private var parents: [Int32: Int32] = [:]
@@ -32,7 +33,7 @@ public struct CrushParents: Sendable {
         ancestors(of: item).map { (crush.typeNames[Int32($0.type)] ?? "", crush.itemNames[$0.id] ?? "") }
     }
 
-    /// `root=default,rack=r1,host=h1`: where an item is, from the top.
+    /// An item's CRUSH location from the root down, such as `root=default,rack=r1,host=h1`.
     public func locationText(of item: Int32) -> String {
         location(of: item).reversed().map { "\($0.type)=\($0.name)" }.joined(separator: ",")
     }

@@ -1,4 +1,4 @@
-/// The records of this directory.
+/// The record types of the CRUSH map.
 enum CrushRecords {
     static let all: [any CephRecord.Type] = [CrushMap.self]
 }

@@ -2,10 +2,10 @@ import CephEncoding
 
 /// A placement rule: a short program of steps (`struct crush_rule` in src/crush/crush.h).
 public struct CrushRule: Hashable, Sendable {
-    /// The pools that a rule is for, as `pg_pool_t` numbers them.
+    /// The rule types, which are numbered like the pool types in `pg_pool_t`.
     public static let replicated: UInt8 = 1
     public static let erasure: UInt8 = 3
-    /// For the same pools, with multi-step retry.
+    /// The rule types for multi-step retry.
     public static let msrFirstN: UInt8 = 4
     public static let msrIndep: UInt8 = 5
 
@@ -24,7 +24,8 @@ public struct CrushRule: Hashable, Sendable {
         public static let noop = Operation(rawValue: 0)
         /// Start at item `argument1`.
         public static let take = Operation(rawValue: 1)
-        /// Choose `argument1` items of type `argument2`; not positive: that many less than wanted.
+        /// Choose `argument1` items of type `argument2`. A count of zero or less is added to the requested
+        /// result size.
         public static let chooseFirstN = Operation(rawValue: 2)
         public static let chooseIndep = Operation(rawValue: 3)
         public static let emit = Operation(rawValue: 4)
@@ -55,7 +56,7 @@ public struct CrushRule: Hashable, Sendable {
         }
     }
 
-    /// The rule's own number, except in maps from before luminous.
+    /// The ruleset. It equals the rule's number, except in maps from before luminous.
     public var ruleset: UInt8
     public var type: UInt8
     public var minSize: UInt8
@@ -85,7 +86,7 @@ extension CrushRule.Step: CephCodable {
     }
 }
 
-/// Step count u32, the mask (four bytes), the steps.
+/// Encoded as a u32 step count, the four-byte mask and the steps.
 extension CrushRule: CephCodable {
     public init(from decoder: inout CephDecoder) throws {
         let count = try decoder.count(minimumSize: 12)

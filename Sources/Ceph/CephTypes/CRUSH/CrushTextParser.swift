@@ -16,7 +16,7 @@ public struct CrushTextError: Error, Equatable, Sendable, CustomStringConvertibl
     public var description: String { "line \(line): \(reason)" }
 }
 
-/// A CRUSH map's text in pieces, as they were written.
+/// The syntax tree of a CRUSH map's text.
 struct CrushText {
     struct Word {
         let text: String
@@ -125,7 +125,8 @@ struct CrushTextParser {
         lastLine = line
     }
 
-    /// All definitions: tunables, devices and types, then buckets and rules, then choose_args.
+    /// Parses all definitions, in their required order: tunables, devices and types; buckets and rules;
+    /// choose_args.
     mutating func definitions() throws -> [CrushText.Definition] {
         var definitions: [CrushText.Definition] = []
         var stage = 0
@@ -195,7 +196,7 @@ struct CrushTextParser {
         skip("class") ? try name("a class") : nil
     }
 
-    /// Digits, with a minus if the type has one.
+    /// Parses an integer, which may be negative if the type is signed.
     private mutating func integer<T: FixedWidthInteger>(_ what: String, _ type: T.Type = T.self) throws -> T {
         guard let word = peek(), !word.text.hasPrefix("+"), let value = T(word.text) else {
             throw failure(expected: what)
@@ -213,7 +214,7 @@ struct CrushTextParser {
         return value
     }
 
-    /// A decimal number, neither negative nor too big for a weight.
+    /// Parses a decimal weight, rejecting negative and oversized values.
     private mutating func weight() throws -> Float {
         guard let word = peek(), let value = Float(word.text), value >= 0, value < 65536 else {
             throw failure(expected: "a weight between 0 and 65535")
@@ -287,7 +288,7 @@ struct CrushTextParser {
         } else {
             throw failure(expected: "'replicated', 'erasure', 'msr_firstn' or 'msr_indep'")
         }
-        // Texts of quincy and later have no sizes.
+        // Rules have no sizes since quincy.
         let minSize = skip("min_size") ? try notNegative("a size") : 1
         let maxSize = skip("max_size") ? try notNegative("a size") : 100
         var rule = CrushText.Rule(
@@ -309,7 +310,7 @@ struct CrushTextParser {
         case "choose": return try choose(firstN: .chooseFirstN, indep: .chooseIndep)
         case "chooseleaf": return try choose(firstN: .chooseLeafFirstN, indep: .chooseLeafIndep)
         case "choosemsr": return try choice(.chooseMSR)
-        default: throw CrushTextError(line: keyword.line, reason: "there is no step '\(keyword.text)'")
+        default: throw CrushTextError(line: keyword.line, reason: "unknown step '\(keyword.text)'")
         }
     }
 

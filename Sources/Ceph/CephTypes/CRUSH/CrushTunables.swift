@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// The switches that change how CRUSH chooses. Each release added some, after what older ones wrote.
+/// The settings that change CRUSH's choices. Each release appended its new tunables to the encoding.
 public struct CrushTunables: Hashable, Sendable {
     public var chooseLocalTries: UInt32
     public var chooseLocalFallbackTries: UInt32
@@ -22,7 +22,7 @@ public struct CrushTunables: Hashable, Sendable {
     /// Uniform, list, straw and straw2.
     public static let hammerBucketAlgorithms: UInt32 = legacyBucketAlgorithms | 1 << 5
 
-    /// A release's set, as `ceph osd crush tunables` names it.
+    /// A named set of tunables, as accepted by `ceph osd crush tunables`.
     public enum Profile: String, CaseIterable, Sendable {
         case jewel
         case hammer
@@ -31,7 +31,7 @@ public struct CrushTunables: Hashable, Sendable {
         case argonaut
     }
 
-    /// A profile leaves the straw calculation alone.
+    /// Creates the tunables of a profile. Profiles do not include the straw calculation version.
     public init(_ profile: Profile, strawCalcVersion: UInt8) {
         let isArgonaut = profile == .argonaut
         chooseLocalTries = isArgonaut ? 2 : 0
@@ -50,7 +50,7 @@ public struct CrushTunables: Hashable, Sendable {
     /// The tunables of a new map.
     public static let `default` = CrushTunables(.jewel, strawCalcVersion: 1)
 
-    /// The profile that these are, whatever the straw calculation.
+    /// The profile that these tunables match, ignoring the straw calculation version.
     public var profile: Profile? {
         Profile.allCases.first { CrushTunables($0, strawCalcVersion: strawCalcVersion) == self }
     }

@@ -1,20 +1,21 @@
-/// Scratch memory for ``CrushMapper``, to be used again for mapping after mapping by one thread.
+/// Scratch memory for ``CrushMapper``, which one thread reuses for many mappings.
 public final class CrushWorkspace {
     /// The mapper whose buckets the permutations belong to.
     private(set) var mapper: CrushMapper?
-    /// A permutation of each uniform (or retried) bucket's positions, as far as `done` says, for input `input`.
+    /// The cached permutation of each uniform or retried bucket. It is valid for `input`, and its first
+    /// `done` entries are computed.
     private(set) var permutations: UnsafeMutablePointer<UInt32>
     private(set) var done: UnsafeMutablePointer<UInt32>
     private(set) var input: UnsafeMutablePointer<UInt32>
     /// One hash per item of the largest bucket.
     private(set) var hashes: UnsafeMutablePointer<UInt32>
-    /// Vectors of `width` items, as many as the mapper needs.
+    /// The scratch vectors, each of `width` items.
     private(set) var vectors: UnsafeMutablePointer<Int32>
     private(set) var width = 0
     /// The number of items that the next mapping may examine. It shrinks each time a mapping gives up; otherwise a
     /// hostile map could take a second for every PG.
     private(set) var patience = 0
-    /// How many items all mappings have looked at.
+    /// The total number of items that all mappings have examined.
     private(set) var spent = 0
 
     public init() {
@@ -42,7 +43,7 @@ public final class CrushWorkspace {
         grow(for: mapper, width: width)
     }
 
-    /// Notes that a mapping has ended, and could have looked at `left` more items.
+    /// Records that a mapping has finished with a remaining budget of `left` items.
     @inline(__always)
     func finish(left: Int) {
         spent &+= patience &- left

@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// Checks whether devices could have been chosen by a rule (`CrushWrapper::verify_upmap`). A large cluster has ten
-/// thousand upmaps under a few rules, so what a rule reaches is looked up once.
+/// Checks whether devices could have been chosen by a rule (`CrushWrapper::verify_upmap`). A large cluster
+/// has ten thousand upmaps under a few rules, so the buckets that each rule can reach are cached.
 package struct UpmapRules {
     private struct Domain: Hashable {
         let rule: Int
@@ -9,7 +9,7 @@ package struct UpmapRules {
     }
 
     private let crush: CrushMap
-    /// Each device's bucket of a type, below the starting points of a rule.
+    /// For each rule and bucket type, the bucket that contains each device.
     private var buckets: [Domain: [Int32: Int32]] = [:]
     private var devicesBelow: [Int32: Set<Int32>] = [:]
 
@@ -46,7 +46,7 @@ package struct UpmapRules {
         return true
     }
 
-    /// Distinct devices by their bucket of a type; those without one are left out.
+    /// Groups distinct devices by their bucket of a type, omitting devices that have no such bucket.
     private mutating func domains(of devices: [Int32], _ domain: Domain) -> [Int32: Set<Int32>] {
         let known = buckets[domain] ?? crush.buckets(ofType: domain.type, inRule: domain.rule)
         buckets[domain] = known
@@ -77,8 +77,8 @@ package struct UpmapRules {
 }
 
 extension CrushMap {
-    /// The bucket of a type above each device that a rule can reach (with device classes, a shadow bucket); of several, the
-    /// first.
+    /// Maps each device that a rule can reach to its ancestor of a type, which is a shadow bucket if the rule
+    /// uses a device class. If there are several, the first is used.
     public func buckets(ofType type: Int32, inRule number: Int) -> [Int32: Int32] {
         var found: [Int32: Int32] = [:]
         for root in CephSet(rule(number)?.takenItems ?? []) {

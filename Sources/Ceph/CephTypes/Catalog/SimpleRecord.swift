@@ -81,7 +81,8 @@ extension SimpleRecord {
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        // `fields` is mutating for the decoder's sake; encoding and dumping leave the copy unchanged.
+        // `fields` is mutating only because the decoder needs that; encoding and dumping leave the copy
+        // unchanged.
         var copy = self
         encoder.versioned(Self.versions, compatible: Self.compatible, tail: unknownTail) { copy.fields(&$0) }
     }

@@ -91,7 +91,7 @@ extension StoredBytes: CephRecord {
     }
 }
 
-// The stored values of these services have no dump in Ceph; field names follow the records inside.
+// Ceph has no dump format for these stored values, so the field names follow the records that they contain.
 
 extension AuthVersion: CephRecord {
     public static let cephTypeName = "AuthMonitor version"

@@ -1,4 +1,4 @@
-/// The records of this directory.
+/// The record types for monitors, managers, file systems and health.
 enum ClusterRecords {
     static let all: [any CephRecord.Type] = [
         MonMap.self, LatestMonMap.self, MonInfo.self, CompatSet.self, ScrubResult.self,

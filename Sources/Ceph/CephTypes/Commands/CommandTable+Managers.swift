@@ -109,7 +109,7 @@ extension CommandTable {
          mgr rw forget the expected failure period of a drive
         """
 
-    /// Commands of the monitors themselves, of keys, and of the whole cluster.
+    /// Commands for the monitors, for authentication and for the cluster as a whole.
     static let cluster = """
         pg map pgid:Pgid
          pg r print the up and acting OSD sets of a PG

@@ -119,7 +119,7 @@ extension CommandTable {
          mds rw exchange the names of two file systems, and optionally their ids
         """
 
-    /// Commands of the monitor map.
+    /// Monmap commands.
     static let monitorMap = """
         mon dump epoch:Int?,range=0
          mon r print the monmap, at the current or a given epoch

@@ -1,6 +1,6 @@
 // The table format is described in CommandTable.swift.
 extension CommandTable {
-    /// Commands of OSDs, pools and cache tiers.
+    /// Commands for OSDs, pools and cache tiers.
     static let osds = """
         osd in ids:String*
          osd rw mark OSDs in, so that data is placed on them again

@@ -1,6 +1,6 @@
 // The table format is described in CommandTable.swift.
 extension CommandTable {
-    /// Commands of configuration, managers and gateways.
+    /// Commands for configuration, managers and NVMe-oF gateways.
     static let settings = """
         config-key get key:String
          config-key r print the value stored under a key
@@ -86,7 +86,7 @@ extension CommandTable {
          mgr rw turn incremental gateway beacons (beacon-diff) on or off
         """
 
-    /// Commands that one monitor answers: on its admin socket, or with `ceph tell`.
+    /// Commands for an individual monitor, sent to its admin socket or with `ceph tell`.
     static let told = """
         !noforward !hidden injectargs injected_args:String*
          mon rw change options of this monitor until it restarts, given as --NAME=VALUE

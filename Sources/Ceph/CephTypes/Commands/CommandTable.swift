@@ -1,28 +1,30 @@
 import CephEncoding
 
-/// The commands of Ceph's monitors and managers, release by release, in the order of `get_command_descriptions`.
+/// The commands of Ceph's monitors and managers, release by release, in the order of
+/// `get_command_descriptions`.
 ///
-/// The tables beside this file are text, which is short to read and quick to load. A line that begins with no
-/// space declares a command, and the next one names its module, the permissions it needs, and its help:
+/// The tables in this directory are text, which is compact and loads quickly. An unindented line declares a
+/// command, and the next line gives its module, the permissions it needs, and its help:
 ///
 ///     [+RELEASE] [-RELEASE] [!FLAG]… WORDS [PARAMETER]…
 ///      MODULE PERMISSIONS HELP
 ///
-/// `+reef` stands before what exists since 18, and `-reef` before what 18 no longer has: a whole command, a parameter
-/// or a choice (`+reef:eio`). A parameter is `NAME:TYPE`, with `*` for a list and `?` if it may be
-/// left out, and then further attributes of Ceph's grammar: `pg_num:Int?,range=0`.
+/// `+reef` marks something that exists since release 18, and `-reef` something that was removed by then. A
+/// mark can apply to a command, a parameter or a choice (`+reef:eio`). A parameter is `NAME:TYPE`, with `*`
+/// for a list and `?` if it is optional, and then further attributes of Ceph's grammar:
+/// `pg_num:Int?,range=0`.
 ///
-/// Everything but the help must equal Ceph's. The help is written for this project and must not be empty, because
-/// `ceph -h` omits commands without help.
+/// Everything but the help must equal Ceph's. The help is written for this project and must not be empty,
+/// because `ceph -h` omits commands without help.
 public enum CommandTable {
-    /// All commands of a level, those of managers first.
+    /// All commands of a release, starting with the manager's.
     public static let all = PerRelease { level in
         [managers, cluster, fileSystems, monitorMap, placement, osds, settings, told].flatMap {
             parse($0, at: level)
         }
     }
 
-    /// What every manager answers. It is used until a manager describes its own commands.
+    /// The commands that every manager has. They are used until a manager reports its own list.
     public static let ofManagers = PerRelease { level in parse(managers, at: level) }
 
     private static func parse(_ text: String, at level: CephRelease) -> [CommandDescription] {
@@ -40,7 +42,7 @@ public enum CommandTable {
         return commands
     }
 
-    /// - Returns: nil for a command that the level does not have.
+    /// - Returns: nil if the release does not have the command.
     private static func declaration(_ line: Substring, at level: CephRelease) -> CommandDescription? {
         var flags: CommandDescription.Flags = []
         var signature = ""

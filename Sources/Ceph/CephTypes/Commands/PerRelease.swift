@@ -1,14 +1,14 @@
 import CephEncoding
 import Synchronization
 
-/// Something of which each release of Ceph has its own form, made when it is first asked for.
+/// A value that differs between Ceph releases. Each release's value is created on first use.
 public final class PerRelease<Value: Sendable>: Sendable {
     private let make: @Sendable (CephRelease) -> Value
     private let made = Mutex<[CephRelease: Value]>([:])
 
     public init(_ make: @escaping @Sendable (CephRelease) -> Value) { self.make = make }
 
-    /// - Parameter level: one that is newer than all known releases has the newest one's form.
+    /// - Parameter level: the release. An unknown newer release gets the value of the newest known one.
     public subscript(level: CephRelease) -> Value {
         let level = min(level, .newest)
         return made.withLock { made in
@@ -21,14 +21,14 @@ public final class PerRelease<Value: Sendable>: Sendable {
 }
 
 extension Substring {
-    /// Takes the marks of releases off a word of a table: `+reef:` stands before what exists since 18, `-reef:` before
-    /// what 18 no longer has.
-    /// - Returns: whether the rest of the word, or what a mark alone stands for, exists at the level.
+    /// Removes the release marks from the start of a table entry. `+reef:` marks an entry that exists since
+    /// release 18, and `-reef:` one that was removed by then.
+    /// - Returns: whether the marked entry exists in the given release.
     mutating func takeReleases(at level: CephRelease) -> Bool {
         var exists = true
         while let sign = first, sign == "+" || sign == "-" {
             let name = dropFirst().prefix { $0 != ":" }
-            // Some choices begin with a dash too.
+            // A leading dash may also be part of a choice.
             guard let release = CephRelease(name: name) else { break }
             if (level >= release) != (sign == "+") { exists = false }
             self = self[name.endIndex...].dropFirst()

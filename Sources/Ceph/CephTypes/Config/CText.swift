@@ -12,7 +12,7 @@ struct CText {
         bytes = Array(text.utf8.prefix { $0 != 0 })
     }
 
-    /// The byte ahead; zero at the end, as in C.
+    /// The next byte; zero at the end, as in C.
     var next: UInt8 { position < bytes.count ? bytes[position] : 0 }
     var isAtEnd: Bool { position >= bytes.count }
     var rest: String { String(decoding: bytes[position...], as: UTF8.self) }

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension ConfigMap {
-    /// A value and where it comes from.
+    /// An option's value and its source.
     public struct EntityValue: Hashable, Sendable {
         public let section: String
         public let option: MaskedOption

@@ -101,7 +101,7 @@ public struct ConfigMap: Hashable, Sendable {
         name == "global" ? global : name.contains(".") ? byID[name] : byType[name]
     }
 
-    /// All sections in the order that `config dump` has.
+    /// All sections, in the order of `config dump`.
     public var sections: [(name: String, section: Section)] {
         var all = [(name: "global", section: global)]
         for type in ["mon", "mgr", "osd", "mds", "client"] {

@@ -1,9 +1,9 @@
 import CephEncoding
 
 extension ConfigOption {
-    /// Reads a value as `config set` does (src/common/options.cc): first the option's own check, which may
+    /// Parses a value as `config set` does (src/common/options.cc): first the option's own check, which may
     /// change the text, then its type, then bounds and allowed values.
-    /// - Returns: the value, whose description is what is stored.
+    /// - Returns: the value, whose `description` is the text to store.
     public func parse(_ text: String) throws(ConfigValueError) -> ConfigValue {
         let value = try read(try preValidate(text))
         if let minimum, value.isLess(than: minimum) {

@@ -3,7 +3,7 @@ import CephEncoding
 /// The definition of a Ceph option (src/common/options.h): its type and bounds, its intended audience, and
 /// when a change takes effect.
 public struct ConfigOption: Hashable, Sendable {
-    /// `Option::type_t`; the raw value is what `config help` says.
+    /// `Option::type_t`; the raw value is the name that `config help` prints.
     public enum ValueType: String, Sendable, CaseIterable {
         case uint, int, str, float, bool, addr, addrvec, uuid, size, secs, millisecs
     }

@@ -37,7 +37,7 @@ extension ConfigOptionTable {
                 let marks = line[release.endIndex...].dropFirst()
                 counts = release.takeReleases(at: level) && exists
                 if counts, !change(&options[options.endIndex - 1], marks) {
-                    preconditionFailure("not a change of an option: \(line)")
+                    preconditionFailure("invalid change in the option table: \(line)")
                 }
             } else {
                 let option = declaration(line, at: level)
@@ -58,7 +58,7 @@ extension ConfigOptionTable {
         let words = line.split(separator: " ", maxSplits: 3)
         guard words.count >= 3, let type = ConfigOption.ValueType(rawValue: String(words[1])),
             let importance = ConfigOption.Level(rawValue: String(words[2]))
-        else { preconditionFailure("not a declaration of an option: \(line)") }
+        else { preconditionFailure("invalid declaration in the option table: \(line)") }
         var rest = words.count > 3 ? words[3] : ""
         while rest.hasPrefix("+") || rest.hasPrefix("-") {
             var release = rest.prefix { $0 != " " }
@@ -67,7 +67,9 @@ extension ConfigOptionTable {
         }
         var option = ConfigOption(String(words[0]), type: type, level: importance)
         option.check = checks[option.name] ?? .none
-        guard add(rest, to: &option) else { preconditionFailure("not a declaration of an option: \(line)") }
+        guard add(rest, to: &option) else {
+            preconditionFailure("invalid declaration in the option table: \(line)")
+        }
         return option
     }
 

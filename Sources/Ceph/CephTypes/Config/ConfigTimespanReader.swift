@@ -13,7 +13,7 @@ enum ConfigTimespanReader {
         return units
     }()
 
-    /// - Returns: seconds; a sum too large wraps, as Ceph's does.
+    /// - Returns: the duration in seconds. The sum wraps on overflow, as in Ceph.
     static func seconds(_ text: String) throws(ConfigValueError) -> Int64 {
         var scanner = CText(text)
         var sum: Int64 = 0

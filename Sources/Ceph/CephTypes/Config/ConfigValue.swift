@@ -11,7 +11,7 @@ public enum ConfigValue: Hashable, Sendable {
     case addresses(EntityAddressVector)
     case seconds(Int64)
     case milliseconds(Int64)
-    /// Bytes.
+    /// A size in bytes.
     case size(UInt64)
     case uuid(CephUUID)
 

@@ -5,7 +5,7 @@ import NIOCore
 ///
 /// It is encoded as a map from key to optional bufferlist; a deleted key has no value.
 public struct KeyValueVersion: Hashable, Sendable {
-    /// How many versions are kept besides the newest.
+    /// The number of versions kept in addition to the newest.
     public static let history: UInt64 = 50
 
     public var changes: CephMap<String, ByteBuffer?>

@@ -5,9 +5,9 @@ import CephEncoding
 #endif
 
 extension MonHost {
-    /// Reads `mon_host` as ``parse(_:)`` does, and looks names up (`resolve_addrs`, src/common/hostname.cc).
-    /// Each address of a name counts as a monitor.
-    /// - Throws: ``MonHostError`` for a name without an address.
+    /// Parses `mon_host` as ``parse(_:)`` does, and resolves host names (`resolve_addrs`,
+    /// src/common/hostname.cc). Each address of a name counts as a monitor.
+    /// - Throws: ``MonHostError`` if a name does not resolve.
     public static func resolve(
         _ text: some StringProtocol, forNewCluster isNew: Bool = false
     ) throws(MonHostError) -> [EntityAddressVector] {
@@ -39,7 +39,7 @@ extension MonHost {
         return name.isEmpty ? nil : (prefix, name, rest.dropFirst(name.count))
     }
 
-    /// The addresses of a name, each once, IPv6 in brackets.
+    /// Resolves a host name to its distinct addresses, with IPv6 addresses in brackets.
     private static func lookUp(_ name: Substring) -> [String] {
         var hints = addrinfo()
         hints.ai_socktype = Int32(SOCK_STREAM.rawValue)

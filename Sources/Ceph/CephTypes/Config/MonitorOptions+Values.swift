@@ -26,7 +26,9 @@ extension MonitorOptions {
     public func string(_ name: String) -> String { known(name).description }
 
     public func bool(_ name: String) -> Bool {
-        guard case .bool(let flag) = known(name) else { preconditionFailure("\(name) is no truth value") }
+        guard case .bool(let flag) = known(name) else {
+            preconditionFailure("\(name) is not a boolean option")
+        }
         return flag
     }
 
@@ -35,7 +37,7 @@ extension MonitorOptions {
         switch known(name) {
         case .int(let number), .seconds(let number), .milliseconds(let number): return Int(number)
         case .uint(let number), .size(let number): return Int(clamping: number)
-        default: preconditionFailure("\(name) is no whole number")
+        default: preconditionFailure("\(name) is not an integer option")
         }
     }
 
@@ -53,12 +55,12 @@ extension MonitorOptions {
         case .int(let number), .seconds(let number): return Double(number)
         case .milliseconds(let number): return Double(number) / 1000
         case .uint(let number), .size(let number): return Double(number)
-        default: preconditionFailure("\(name) is no number")
+        default: preconditionFailure("\(name) is not a numeric option")
         }
     }
 
     public func uuid(_ name: String) -> CephUUID {
-        guard case .uuid(let uuid) = known(name) else { preconditionFailure("\(name) is no uuid") }
+        guard case .uuid(let uuid) = known(name) else { preconditionFailure("\(name) is not a UUID option") }
         return uuid
     }
 

@@ -12,8 +12,9 @@ public struct OptionMask: Hashable, Sendable {
 
     public var isEmpty: Bool { locationType.isEmpty && deviceClass.isEmpty }
 
-    /// Reads `osd/host:box/class:ssd`, `osd.1`, `global`: a section (empty if there is none) and a mask.
-    /// - Returns: nil when a part is neither a mask nor the name of a type of daemon.
+    /// Parses a target such as `osd/host:box/class:ssd`, `osd.1` or `global` into a section, which may be
+    /// empty, and a mask.
+    /// - Returns: nil if a component is neither a mask nor a daemon type.
     public static func parse(_ who: String) -> (section: String, mask: OptionMask)? {
         var section = ""
         var mask = OptionMask()
@@ -57,7 +58,7 @@ extension OptionMask: CephDumpable {
 }
 
 extension OptionMask: CustomStringConvertible {
-    /// `host:box/class:ssd`
+    /// The mask as text, such as `host:box/class:ssd`.
     public var description: String {
         [
             locationType.isEmpty ? nil : "\(locationType):\(locationValue)",

@@ -54,7 +54,7 @@ enum SavedText {
 
     private static func decoded(_ bytes: [UInt8]) -> [UInt8] {
         if bytes.starts(with: [0xef, 0xbb, 0xbf]) { return Array(bytes.dropFirst(3)) }
-        // Windows calls UTF-16 "Unicode", and PowerShell writes it where output goes to a file.
+        // PowerShell writes UTF-16, which Windows calls "Unicode", when output is redirected to a file.
         let isLittle = bytes.starts(with: [0xff, 0xfe])
         guard isLittle || bytes.starts(with: [0xfe, 0xff]), bytes.count % 2 == 0 else { return bytes }
         let units = stride(from: 2, to: bytes.count, by: 2).map { index in

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Numbers and checks of src/erasure-code/clay.
+// Parameters and validation of the clay plug-in (src/erasure-code/clay).
 
 extension ErasureCode {
     /// The techniques that clay can use with each inner plug-in. The first is the default.
@@ -10,7 +10,7 @@ extension ErasureCode {
         "shec": ["single", "multiple"],
     ]
 
-    /// Coupled layers: a chunk is repaired with parts of `d` others.
+    /// Validates a clay (coupled-layer) profile, in which a chunk is repaired from parts of `d` other chunks.
     static func clay(_ fields: inout ProfileFields) throws(ErasureCodeError) -> ErasureCode {
         let k = try fields.int("k", default: 4)
         let m = try fields.int("m", default: 2)

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Numbers and checks of src/erasure-code/jerasure.
+// Parameters and validation of the jerasure plug-in (src/erasure-code/jerasure).
 
 extension ErasureCode {
     private enum Technique: String, CaseIterable {
@@ -12,7 +12,7 @@ extension ErasureCode {
         case blaumRoth = "blaum_roth"
         case liber8tion
 
-        /// k, m, w
+        /// The technique's default values for `k`, `m` and `w`.
         var defaults: (k: Int, m: Int, w: Int) {
             switch self {
             case .reedSolVan, .cauchyOrig, .cauchyGood: (7, 3, 8)
@@ -97,14 +97,15 @@ extension ErasureCode {
         guard w > 0, w <= 1024 else { throw fields.error("w=\(w) must be positive and at most 1024") }
     }
 
-    /// Refuses the numbers for which jerasure has no coding matrix. Ceph's plug-in does not check them, and crashes.
+    /// Rejects parameters for which jerasure has no coding matrix. Ceph's plug-in does not check them, and
+    /// crashes.
     private static func checkMatrix(
         _ technique: Technique, k: Int, m: Int, w: Int, _ fields: ProfileFields
     ) throws(ErasureCodeError) {
         switch technique {
         case .cauchyOrig, .cauchyGood:
             guard w <= 32 else { throw fields.error("\(technique.rawValue): w=\(w) must be at most 32") }
-            // cauchy_good has ready-made matrices for m=2, with one more data chunk.
+            // cauchy_good has precomputed matrices for m=2, which allow one more data chunk.
             let most = (1 << w) + (technique == .cauchyGood && m == 2 && w > 1 ? 1 : 0)
             guard k + m <= most else {
                 throw fields.error("\(technique.rawValue): k+m=\(k + m) must be at most \(most) with w=\(w)")

@@ -1,10 +1,10 @@
 import CephEncoding
 
-// Locally repairable codes whose layers are written out, as `mapping=__DD__DD layers=[["_cDD_cDD",""],…]`
+// Locally repairable codes with explicit layers, such as `mapping=__DD__DD layers=[["_cDD_cDD",""],…]`
 // (src/erasure-code/lrc/ErasureCodeLrc.cc).
 
 extension ErasureCode {
-    /// - Parameter make: makes the code of one layer.
+    /// - Parameter make: builds the code of one layer.
     static func layered(
         _ fields: inout ProfileFields, level: CephRelease,
         _ make: (CephMap<String, String>) throws(ErasureCodeError) -> ErasureCode
@@ -79,7 +79,7 @@ extension ErasureCode {
         return profile
     }
 
-    /// `[["choose","rack",2],["chooseleaf","host",5]]`
+    /// Parses rule steps such as `[["choose","rack",2],["chooseleaf","host",5]]`.
     private static func ruleSteps(_ text: String?) throws(ErasureCodeError) -> [RuleStep] {
         guard let text else { return [RuleStep(isLeaf: true, type: "host", count: 0)] }
         var steps: [RuleStep] = []

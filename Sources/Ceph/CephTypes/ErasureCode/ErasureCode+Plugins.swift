@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Numbers and checks of the other plug-ins: src/erasure-code/isa, shec, lrc.
+// Parameters and validation of the isa, shec and lrc plug-ins (src/erasure-code).
 
 extension ErasureCode {
     static func isa(_ fields: inout ProfileFields) throws(ErasureCodeError) -> ErasureCode {
@@ -73,7 +73,8 @@ extension ErasureCode {
         text.flatMap { try? CephNumberText.integer($0) }.map { Int($0) } ?? 0
     }
 
-    /// Locally repairable: every `l` chunks get one more; or layers that are written out one by one.
+    /// Validates a locally repairable code, which has either one extra chunk for every `l` chunks, or
+    /// explicit layers.
     static func locallyRepairable(
         _ fields: inout ProfileFields, level: CephRelease,
         _ makeLayer: (CephMap<String, String>) throws(ErasureCodeError) -> ErasureCode
@@ -131,13 +132,13 @@ extension ErasureCode {
             ruleSteps: steps)
     }
 
-    /// Error numbers of the plug-in's own (`MAX_ERRNO` and so on, src/erasure-code/lrc/ErasureCodeLrc.h).
+    /// The plug-in's own error numbers, which follow `MAX_ERRNO` (src/erasure-code/lrc/ErasureCodeLrc.h).
     private static let (lrcMissing, lrcAllOrNothing, lrcGenerated): (Int32, Int32, Int32) = (4101, 4112, 4113)
     private static let (lrcModulo, lrcModuloK, lrcModuloM): (Int32, Int32, Int32) = (4114, 4115, 4116)
 }
 
 extension CephMap where Key == String, Value == String {
-    /// `{k=2,m=1}`: as Ceph's messages show a map of texts.
+    /// The map as Ceph's messages print it: `{k=2,m=1}`.
     public var inBraces: String {
         "{" + map { "\($0.key)=\($0.value)" }.joined(separator: ",") + "}"
     }

@@ -1,8 +1,9 @@
 import CephEncoding
 
-/// The parameters of an erasure code that a monitor needs: the number and size of the chunks. Only OSDs compute chunks.
+/// The parameters of an erasure code that a monitor needs: the number and size of the chunks. Only OSDs
+/// compute chunks.
 ///
-/// A profile is a map of texts; building its code fills in the missing fields, as Ceph's plug-ins do
+/// A profile is a map of strings; building its code fills in the missing fields, as Ceph's plug-ins do
 /// (src/erasure-code).
 public struct ErasureCode: Hashable, Sendable {
     public var dataChunks: Int
@@ -11,10 +12,11 @@ public struct ErasureCode: Hashable, Sendable {
     public var profile: CephMap<String, String>
     /// The rule's steps after `take`; empty for one chunk per failure domain.
     public var ruleSteps: [RuleStep] = []
-    /// How many failure domains the chunks go to, and how many go to each; 0 if the profile leaves it to CRUSH.
+    /// The number of failure domains, and the number of chunks in each; 0 if the profile leaves this to
+    /// CRUSH.
     public private(set) var domains = Domains()
     private let padding: ChunkPadding
-    /// Among how many chunks a stripe is divided.
+    /// The number of chunks that a stripe is divided into.
     private let stripeChunks: Int
 
     public struct Domains: Hashable, Sendable {
@@ -22,7 +24,7 @@ public struct ErasureCode: Hashable, Sendable {
         public var chunks = 0
     }
 
-    /// A step of a rule by names: `choose` or `chooseleaf`, the type, how many.
+    /// A CRUSH rule step in symbolic form: `choose` or `chooseleaf`, a bucket type and a count.
     public struct RuleStep: Hashable, Sendable {
         public var isLeaf: Bool
         public var type: String
@@ -41,7 +43,7 @@ public struct ErasureCode: Hashable, Sendable {
         stripeChunks = dataChunks
     }
 
-    /// A code whose chunks are as large as those of another.
+    /// Creates a code that has the same chunk size as another code.
     init(
         dataChunks: Int, codingChunks: Int, profile: CephMap<String, String>, sizedAs other: ErasureCode,
         ruleSteps: [RuleStep]
@@ -111,8 +113,8 @@ extension ErasureCode {
     /// The plug-ins that a monitor loads when it starts (`osd_erasure_code_plugins`).
     public static let preloadedPlugins: Set<String> = ["jerasure", "lrc", "isa"]
 
-    /// Makes a profile's code.
-    /// - Parameter directory: where Ceph would look for plug-ins; only part of an error's text.
+    /// Builds the code that a profile describes.
+    /// - Parameter directory: Ceph's plug-in directory, which is used only in error messages.
     public init(
         profile: CephMap<String, String>, directory: String = "/usr/lib/x86_64-linux-gnu/ceph/erasure-code",
         level: CephRelease = .unknown
@@ -138,7 +140,7 @@ extension ErasureCode {
                 5,
                 "load dlopen(\(file)): \(file): cannot open shared object file: No such file or directory")
         }
-        // lrc places its groups by itself.
+        // lrc has its own placement rules for its local groups.
         guard level >= .squid, plugin != "lrc" else { return }
         domains.count = try fields.int("crush-num-failure-domains", default: 0)
         domains.chunks = try fields.int("crush-osds-per-failure-domain", default: 0)

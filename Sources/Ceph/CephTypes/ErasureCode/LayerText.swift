@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// The small part of JSON in which lrc profiles name their layers and steps: lists, texts, numbers, and objects of texts.
-/// As in Ceph, a comma may stand before the end of a list.
+/// The subset of JSON in which lrc profiles give their layers and steps: arrays, strings, numbers, and
+/// objects with string values. As in Ceph, an array may have a trailing comma.
 enum LayerText: Hashable {
     case list([LayerText])
     case text(String)
@@ -18,7 +18,7 @@ enum LayerText: Hashable {
     init(parsing text: String) throws(Failure) {
         var reader = Reader(rest: Array(text.utf8)[...])
         self = try reader.value(depth: 0)
-        guard reader.next == nil else { throw reader.failure("something follows the end") }
+        guard reader.next == nil else { throw reader.failure("unexpected trailing text") }
     }
 
     private struct Reader {
@@ -26,7 +26,7 @@ enum LayerText: Hashable {
 
         func failure(_ reason: String) -> Failure { Failure(reason: reason, column: rest.startIndex + 1) }
 
-        /// The next character that is no space.
+        /// The next character that is not white space.
         var next: UInt8? { rest.first { $0 > 0x20 } }
 
         mutating func take(_ character: Unicode.Scalar) -> Bool {
@@ -36,12 +36,12 @@ enum LayerText: Hashable {
         }
 
         mutating func value(depth: Int) throws(Failure) -> LayerText {
-            guard depth < 8 else { throw failure("too many lists in each other") }
+            guard depth < 8 else { throw failure("arrays are nested too deeply") }
             if take("[") {
                 var items: [LayerText] = []
                 while !take("]") {
                     items.append(try value(depth: depth + 1))
-                    if !take(","), next != UInt8(ascii: "]") { throw failure("no comma") }
+                    if !take(","), next != UInt8(ascii: "]") { throw failure("expected a comma") }
                 }
                 return .list(items)
             }
@@ -53,20 +53,22 @@ enum LayerText: Hashable {
         private mutating func members() throws(Failure) -> CephMap<String, String> {
             var members: CephMap<String, String> = [:]
             while !take("}") {
-                guard take("\"") else { throw failure("no name") }
+                guard take("\"") else { throw failure("expected a name") }
                 let name = try string()
-                guard take(":"), take("\"") else { throw failure("no text after \(name)") }
+                guard take(":"), take("\"") else { throw failure("expected a string after \(name)") }
                 members[name] = try string()
-                if !take(","), next != UInt8(ascii: "}") { throw failure("no comma") }
+                if !take(","), next != UInt8(ascii: "}") { throw failure("expected a comma") }
             }
             return members
         }
 
-        /// The rest of a text, without escapes: nothing in a profile needs them.
+        /// Parses the rest of a string. Escapes are not supported, because no profile needs them.
         private mutating func string() throws(Failure) -> String {
-            guard let end = rest.firstIndex(of: UInt8(ascii: "\"")) else { throw failure("no end of text") }
+            guard let end = rest.firstIndex(of: UInt8(ascii: "\"")) else {
+                throw failure("unterminated string")
+            }
             let bytes = rest[..<end]
-            guard !bytes.contains(UInt8(ascii: "\\")) else { throw failure("a backslash") }
+            guard !bytes.contains(UInt8(ascii: "\\")) else { throw failure("escapes are not supported") }
             rest = rest[(end + 1)...]
             return String(cephBytes: Array(bytes))
         }

@@ -5,7 +5,7 @@ struct ProfileFields {
     private(set) var profile: CephMap<String, String>
     /// The release whose plug-ins read the profile.
     let level: CephRelease
-    /// Since squid a profile says how many failure domains there are, and how many chunks go into each.
+    /// Whether a profile can set the number of failure domains and the chunks in each, as it can since squid.
     private var countsDomains: Bool { level >= .squid }
 
     /// The default jerasure technique. Up to 18 there is none, so every profile must name one.
@@ -52,7 +52,7 @@ struct ProfileFields {
             _ = try int("crush-osds-per-failure-domain", default: 0)
             _ = try int("crush-num-failure-domains", default: 0)
         }
-        // An empty class is written too.
+        // The device class is added to the profile even if it is empty.
         if profile["crush-device-class"] == nil { profile["crush-device-class"] = "" }
     }
 
@@ -62,7 +62,7 @@ struct ProfileFields {
     func check(dataChunks k: Int, codingChunks m: Int) throws(ErasureCodeError) {
         guard k >= 2 else { throw error("k=\(k) must be >= 2") }
         guard m >= 1 else { throw error("m=\(m) must be >= 1") }
-        // No pool can have more, because its size is a byte; the limit also prevents overflow.
+        // A pool's size is a byte, so no pool can have more chunks. The limit also prevents overflow.
         guard k <= 1024, m <= 1024 else { throw error("k=\(k) m=\(m): there can be 1024 of each") }
         // OSDs of 20.2 keep shards in a set of fixed size.
         guard level < .tentacle || k + m <= Int8.max else {
@@ -70,8 +70,8 @@ struct ProfileFields {
         }
     }
 
-    /// Checks the chunk order that a profile may give. Ceph reads it twice before a profile is accepted and counts its
-    /// positions twice then, so that every order is refused.
+    /// Checks the optional `mapping` field. Ceph parses it twice before accepting a profile and so counts its
+    /// positions twice, which makes it reject every mapping.
     func checkMapping(chunks: Int) throws(ErasureCodeError) {
         guard let mapping = profile["mapping"], !mapping.isEmpty else { return }
         let places = mapping.utf8.count

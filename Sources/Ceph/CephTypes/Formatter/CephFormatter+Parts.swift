@@ -3,7 +3,7 @@ import Dispatch
 import NIOCore
 import Synchronization
 
-// Long documents in JSON can be written in parts, by several threads.
+// Parallel rendering of long JSON documents.
 
 extension CephFormatter {
     /// Renders members of a top-level JSON object, to be inserted later with ``join(members:)``.

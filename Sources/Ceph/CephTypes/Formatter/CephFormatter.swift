@@ -10,9 +10,9 @@ public struct CephFormatter {
         case jsonPretty = "json-pretty"
         case xml
         case xmlPretty = "xml-pretty"
-        /// One row of cells under their names, drawn with `+`, `-` and `|`.
+        /// A table with one row of cells under their names, drawn with `+`, `-` and `|`.
         case table
-        /// `key::name="value"` one after the other.
+        /// A sequence of `key::name="value"` pairs.
         case tableKeyValue = "table-kv"
     }
 
@@ -25,7 +25,7 @@ public struct CephFormatter {
     private var scratch: [UInt8] = []
     /// A cache of formatted floats, by bit pattern.
     private var floats: [UInt64: String] = [:]
-    /// The release whose monitor the output imitates in its fields, names and order.
+    /// The release whose field names and order the output follows.
     public let level: CephRelease
 
     public init(_ style: Style = .json, level: CephRelease = .pacific) {
@@ -60,7 +60,7 @@ public struct CephFormatter {
         return json?.output.byteArray ?? backend?.drain() ?? []
     }
 
-    /// One value as text, in a section of its own.
+    /// Formats one value as a complete document.
     public static func format(
         _ value: some CephDumpable, as style: Style, named name: String = "", level: CephRelease = .pacific
     ) -> String {
@@ -74,14 +74,14 @@ public struct CephFormatter {
 
     // MARK: Sections
 
-    /// `"name": { … }`; in an array the name is left out (XML keeps it).
+    /// Writes `"name": { … }`. Inside an array, JSON omits the name and XML keeps it.
     public mutating func object(_ name: String, _ body: (inout CephFormatter) throws -> Void) rethrows {
         open(name, isArray: false)
         try body(&self)
         close()
     }
 
-    /// `"name": [ … ]`
+    /// Writes `"name": [ … ]`.
     public mutating func array(_ name: String, _ body: (inout CephFormatter) throws -> Void) rethrows {
         open(name, isArray: true)
         try body(&self)
@@ -98,12 +98,12 @@ public struct CephFormatter {
         backend?.close()
     }
 
-    /// An object section with the value's fields.
+    /// Writes an object section with the value's fields.
     public mutating func dump(_ name: String, _ value: some CephDumpable) {
         object(name) { value.dump(to: &$0) }
     }
 
-    /// An array of object sections.
+    /// Writes an array of object sections.
     public mutating func dump(
         _ name: String, each element: String, _ values: some Sequence<some CephDumpable>
     ) {
@@ -157,8 +157,8 @@ public struct CephFormatter {
         write(name, .string, body)
     }
 
-    /// Any value by its description, as Ceph's `dump_stream(name) << value`. Differs from ``string(_:_:)``
-    /// in XML, where the name is kept as it is, and in tables.
+    /// Writes a value's description, like Ceph's `dump_stream(name) << value`. The result differs from
+    /// ``string(_:_:)`` in XML, where the name is not sanitized, and in tables.
     public mutating func stream(_ name: String, _ value: some CustomStringConvertible) {
         write(name, .stream, value.description)
     }
@@ -208,7 +208,7 @@ public struct CephFormatter {
     }
 }
 
-/// A value that Ceph's tools can show: its fields in Ceph's order under Ceph's names.
+/// A value that Ceph's tools can dump, with Ceph's field names and order.
 public protocol CephDumpable {
     func dump(to formatter: inout CephFormatter)
 }
@@ -225,11 +225,12 @@ protocol FormatterBackend {
 
 /// How a value was dumped.
 enum FormatterValueKind {
-    /// Written as it is: numbers, booleans.
+    /// A number or boolean, which is written unquoted.
     case number
     /// `dump_string`: quoted or escaped.
     case string
-    /// `dump_stream`: like a string, but backends see it late (src/common/Formatter.cc).
+    /// `dump_stream`: a string that Ceph's backends write only when the next value arrives
+    /// (src/common/Formatter.cc).
     case stream
 }
 

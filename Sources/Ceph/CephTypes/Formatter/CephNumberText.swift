@@ -12,7 +12,7 @@ public enum CephNumberText {
         init(_ description: String) { self.description = description }
     }
 
-    /// `strict_strtoll`: a decimal number, blanks before it allowed.
+    /// `strict_strtoll`: parses a decimal number with optional leading spaces.
     public static func integer(_ text: some StringProtocol) throws(Failure) -> Int64 {
         let digits = text.drop { " \t\n\u{b}\u{c}\r".contains($0) }
         let unsigned = digits.first == "+" || digits.first == "-" ? digits.dropFirst() : digits[...]

@@ -1,5 +1,5 @@
-/// Sizes and counts as Ceph's plain output shortens them (src/include/types.h): at most five characters of a
-/// number, then the unit.
+/// Abbreviates sizes and counts as Ceph's plain output does (src/include/types.h): a number of at most five
+/// characters, then the unit.
 public enum CephUnits {
     /// `byte_u_t`: multiples of 1024: `0 B`, `2 GiB`, `1.1 MiB`.
     public static func bytes(_ count: UInt64) -> String {
@@ -15,14 +15,14 @@ public enum CephUnits {
         var whole = count
         var multiple: UInt64 = 1
         var unit = units.first ?? ""
-        // The units cannot run out: 2^64 is less than the base raised to their number.
+        // The units cannot run out, because 2^64 is below 1,000 times the largest unit.
         for larger in units.dropFirst() where whole >= base {
             whole /= base
             multiple *= base
             unit = larger
         }
         if multiple == 1 || count % multiple == 0 { return "\(whole)\(unit)" }
-        // As many digits as fit into seven characters with the unit.
+        // Use as many decimals as fit into seven characters, including the unit.
         let value = Double(count) / Double(multiple)
         for precision: Int32 in [2, 1] {
             let text = CephNumber.fixed(value, precision: precision) + unit

@@ -146,7 +146,7 @@ struct JSONWriter {
                 for _ in 0..<blanks { pen.put(" ") }
             }
             if let name {
-                // Ceph escapes values, but no names.
+                // Ceph escapes values but not names.
                 pen.put("\"")
                 pen.put(name)
                 pen.put("\"")

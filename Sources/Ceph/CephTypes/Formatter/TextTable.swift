@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// A table of plain text as Ceph prints it (src/common/TextTable.h): columns as wide as their widest cell, two
-/// blanks between them, a line of headings first.
+/// A table of plain text as Ceph prints it (src/common/TextTable.h): a line of headings, then the rows. Each
+/// column is as wide as its widest cell, and two spaces separate columns.
 public struct TextTable: Sendable {
     public enum Alignment: Sendable {
         case left
@@ -38,7 +38,7 @@ public struct TextTable: Sendable {
                 width: heading.cephBytes.count))
     }
 
-    /// Adds a row. Cells that are missing are blank, those beyond the last column are left out.
+    /// Adds a row. Missing cells are blank, and cells beyond the last column are dropped.
     public mutating func row(_ cells: [String]) {
         var cells = Array(cells.prefix(columns.count))
         cells += repeatElement("", count: columns.count - cells.count)

@@ -57,7 +57,7 @@ public indirect enum ValueTree: Hashable, Sendable {
 }
 
 extension ValueTree: CustomStringConvertible {
-    /// A scalar as it is; anything else as JSON on one line.
+    /// The text of a scalar, or one line of JSON for an object or array.
     public var description: String {
         if let text { return text }
         var formatter = CephFormatter(.json)

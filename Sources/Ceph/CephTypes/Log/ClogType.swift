@@ -16,7 +16,7 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         rawValue >= level.rawValue
     }
 
-    /// Reads a level as `log last` takes it (`LogEntry::str_to_level`).
+    /// Parses a level as `log last` accepts it (`LogEntry::str_to_level`).
     public init?(level: String) {
         switch level.lowercased() {
         case "debug": self = .debug
@@ -28,7 +28,7 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         }
     }
 
-    /// Reads a level as the log's options name it (`string_to_clog_type`).
+    /// Parses a level as the log options accept it (`string_to_clog_type`).
     public init?(option: String) {
         switch option.lowercased() {
         case "debug", "dbg": self = .debug

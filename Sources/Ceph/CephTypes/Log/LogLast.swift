@@ -29,7 +29,8 @@ public struct LogLast: Hashable, Sendable {
         entries = lines.dropFirst(max(first, 0)).filter { $0.priority.isAtLeast(level) }
     }
 
-    /// Filters by severity entries that were read from their own store keys, as since 17.2.
+    /// Selects by severity from entries that were read from their own store keys, where they are kept since
+    /// 17.2.
     public init(_ lines: [LogEntry], level: ClogType) {
         entries = lines.filter { $0.priority.isAtLeast(level) }
     }

@@ -27,7 +27,7 @@ public struct LogSummary: Hashable, Sendable {
         keys = []
     }
 
-    /// Whether a line is among those kept.
+    /// Whether the summary has an entry with this key.
     public func contains(_ key: LogEntryKey) -> Bool { keys.contains(key) }
 
     public mutating func add(_ entry: LogEntry) {
@@ -49,7 +49,7 @@ public struct LogSummary: Hashable, Sendable {
         channelBounds[entry.channel, default: Pair(0, 0)].second &+= 1
     }
 
-    /// Drops the oldest lines of each channel above `max` (`mon_log_max_summary`).
+    /// Keeps only the newest `max` entries of each channel (`mon_log_max_summary`).
     public mutating func prune(to max: Int) {
         for (channel, lines) in tailByChannel where lines.count > max {
             let surplus = lines.count - max
@@ -63,7 +63,7 @@ public struct LogSummary: Hashable, Sendable {
 
     /// The entries of all channels, ordered by sequence number.
     public var orderedTail: [LogEntry] {
-        // Sorted by number already within each channel; numbers are unique in what Ceph writes.
+        // Each channel is already sorted by sequence number, and Ceph never writes duplicate numbers.
         tailByChannel.values.joined().sorted { $0.first < $1.first }.map(\.second)
     }
 }

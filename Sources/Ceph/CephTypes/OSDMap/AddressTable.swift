@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// A `std::unordered_map<entity_addr_t, utime_t>`: addresses with a time each, found by hash.
+/// A hash table from addresses to times, equivalent to `std::unordered_map<entity_addr_t, utime_t>`.
 ///
-/// Ceph shows the blocklist in the order in which libstdc++ happens to walk such a table, which depends on
-/// what was inserted when. So that our output equals Ceph's, this table is laid out like libstdc++'s: one
-/// linked list in which the elements of a bucket stand together, a new bucket at its front, a new element
-/// at the front of its bucket.
+/// Ceph prints the blocklist in libstdc++'s iteration order, which depends on the order of insertion. To
+/// produce the same output, this table has libstdc++'s layout: one linked list in which each bucket's
+/// elements are adjacent. A new bucket goes to the front of the list, and a new element to the front of its
+/// bucket.
 public struct AddressTable: Sendable {
     private struct Node: Sendable {
         let address: EntityAddress
@@ -16,14 +16,14 @@ public struct AddressTable: Sendable {
     }
 
     private static let end: Int32 = -1
-    /// In `before`: the bucket is empty; its first node is the list's first.
+    /// The markers in `before` for an empty bucket, and for the bucket whose first node starts the list.
     private static let empty: Int32 = -3
     private static let head: Int32 = -2
 
     private var nodes: [Node] = []
     private var unused: [Int32] = []
     private var first = Self.end
-    /// By bucket: the node before the bucket's first.
+    /// For each bucket, the node before its first node.
     private var before: [Int32] = [Self.empty]
     private var nextResize = 0
     public private(set) var count = 0
@@ -39,8 +39,8 @@ public struct AddressTable: Sendable {
 
     public func contains(_ address: EntityAddress) -> Bool { find(address, Self.hash(address)) != nil }
 
-    /// Adds an address that is not there yet; an existing entry keeps its time (`std::unordered_map::insert`).
-    /// - Parameter expected: how many elements are about to come with it.
+    /// Adds an address if it is absent; an existing entry keeps its time (`std::unordered_map::insert`).
+    /// - Parameter expected: the number of elements in the batch that is being inserted.
     public mutating func insert(_ address: EntityAddress, _ time: UTime, expecting expected: Int = 1) {
         let hash = Self.hash(address)
         guard find(address, hash) == nil else { return }
@@ -132,7 +132,7 @@ public struct AddressTable: Sendable {
 
     // MARK: Growing
 
-    /// libstdc++'s list of bucket counts, as far as doubling reaches them from 13.
+    /// The bucket counts that libstdc++ reaches by doubling from 13.
     private static let bucketCounts = [
         13, 29, 59, 127, 257, 541, 1109, 2357, 5087, 10273, 20753, 42043, 85229, 172_933, 351_061, 712_697,
         1_447_153, 2_938_679, 5_967_347, 12_117_689, 24_607_243, 49_969_847, 101_473_717,
@@ -162,8 +162,8 @@ public struct AddressTable: Sendable {
         }
     }
 
-    /// `std::hash<entity_addr_t>`: the struct's words (type, nonce, 28 bytes of socket address) by
-    /// exclusive or, then Jenkins' integer hash (`blobhash` in src/include/hash.h).
+    /// `std::hash<entity_addr_t>`: XORs the struct's words (type, nonce, 28 bytes of socket address), then
+    /// applies Jenkins' integer hash (`blobhash` in src/include/hash.h).
     static func hash(_ address: EntityAddress) -> UInt32 {
         var words = address.rawKind ^ address.nonce ^ UInt32(address.socket.family)
         for (index, byte) in address.socket.bytes.enumerated() {
@@ -202,7 +202,7 @@ extension AddressTable: Sequence {
 }
 
 extension AddressTable: Equatable {
-    /// Whether both hold the same; the order may differ.
+    /// Compares the entries, ignoring their order.
     public static func == (left: AddressTable, right: AddressTable) -> Bool {
         left.count == right.count && left.allSatisfy { right[$0.address] == $0.time }
     }

@@ -1,4 +1,4 @@
-/// Hashes of names (src/common/ceph_hash.cc): Robert Jenkins' of 1996, and that of Linux's directory cache.
+/// Ceph's string hashes (src/common/ceph_hash.cc): Robert Jenkins' hash of 1996, and the Linux dcache hash.
 public enum CephStringHash {
     private static let golden: UInt32 = 0x9e37_79b9
 
@@ -22,7 +22,7 @@ public enum CephStringHash {
             mix(&a, &b, &c)
             index += 12
         }
-        // The lowest byte of the last word is for the length.
+        // The lowest byte of the last word is reserved for the length.
         c &+= UInt32(truncatingIfNeeded: bytes.count)
         a &+= word(index, 4)
         b &+= word(index + 4, 4)

@@ -3,7 +3,7 @@ import CephEncoding
 /// `creating_pgs_t`: the PGs that are waiting to be created (src/mon/CreatingPGs.h), in the store under
 /// `osd_pg_creating` / `creating`.
 public struct CreatingPGs: Hashable, Sendable {
-    /// One PG that OSDs have been told to create.
+    /// A PG whose creation has been requested from the OSDs.
     public struct PG: Hashable, Sendable {
         public var createEpoch: UInt32 = 0
         public var createStamp = UTime.zero
@@ -23,7 +23,7 @@ public struct CreatingPGs: Hashable, Sendable {
     public struct Pool: Hashable, Sendable {
         public var created: UInt32 = 0
         public var modified = UTime.zero
-        /// The seeds of the PGs that are left: first, and one more than the last.
+        /// The half-open range of PG seeds that remain to be created.
         public var start: UInt64 = 0
         public var end: UInt64 = 0
 
@@ -32,11 +32,11 @@ public struct CreatingPGs: Hashable, Sendable {
         public var isDone: Bool { start >= end }
     }
 
-    /// Maps up to this one have been searched for new pools.
+    /// The last epoch that was scanned for new pools.
     public var lastScanEpoch: UInt32 = 0
     public var pgs: CephMap<PGID, PG> = [:]
     public var queue: CephMap<Int64, Pool> = [:]
-    /// Pools of which at least one PG has been created.
+    /// The pools that have at least one created PG.
     public var createdPools: CephSet<Int64> = []
     public var unknownTail = UnknownTail.none
 

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `HitSet::Params`: how a cache pool remembers which objects were used (src/osd/HitSet.h).
+/// `HitSet::Params`: the parameters with which a cache pool tracks object accesses (src/osd/HitSet.h).
 public enum HitSetParams: Hashable, Sendable {
     case none
     case explicitHash

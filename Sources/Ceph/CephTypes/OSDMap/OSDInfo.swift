@@ -1,7 +1,6 @@
 import CephEncoding
 
-/// `osd_info_t`: in which epochs an OSD was alive (src/osd/OSDMap.h).
-/// On the wire: version u8 (1), six u32.
+/// `osd_info_t`: the epochs in which an OSD was up (src/osd/OSDMap.h). On the wire: version u8 (1), six u32.
 public struct OSDInfo: Hashable, Sendable {
     /// The last interval that ended with a clean shutdown.
     public var lastCleanBegin: UInt32 = 0
@@ -32,7 +31,7 @@ extension OSDInfo: CephRecord {
         lostAt = try decoder.integer()
     }
 
-    /// Reads the ``encodedSize`` bytes at `offset`, which must be there.
+    /// Reads ``encodedSize`` bytes at `offset`. The caller must check the bounds.
     init(raw bytes: UnsafeRawBufferPointer, at offset: Int) {
         func field(_ number: Int) -> UInt32 {
             UInt32(

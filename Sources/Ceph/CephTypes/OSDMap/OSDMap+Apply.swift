@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// Why an incremental does not fit a map.
+/// The reason why an incremental cannot be applied to a map.
 public enum OSDMapApplyError: Error, Equatable, Sendable {
     case otherCluster(CephUUID)
     case notNext(epoch: UInt32, after: UInt32)
@@ -14,7 +14,7 @@ public enum OSDMapApplyError: Error, Equatable, Sendable {
 
 extension OSDMap {
     /// Advances this map to the next epoch (`OSDMap::apply_incremental`).
-    /// - Throws: ``OSDMapApplyError``; the map is then as it was.
+    /// - Throws: ``OSDMapApplyError``, in which case the map is unchanged.
     public mutating func apply(_ incremental: Incremental) throws(OSDMapApplyError) {
         if incremental.epoch != 1 && incremental.fsid != fsid {
             throw .otherCluster(incremental.fsid)
@@ -113,8 +113,8 @@ extension OSDMap {
         for (osd, weight) in incremental.newWeight {
             osdWeights[Int(osd)] = weight
             guard weight != OSDWeight.out else { continue }
-            // An OSD with a weight exists (this is how `ceph osd new` makes one), and marking it in clears `autoout`
-            // and `new`.
+            // Setting a weight makes an OSD exist, which is how `ceph osd new` creates one. Marking it in
+            // clears `autoout` and `new`.
             osdStates[Int(osd)].insert(.exists)
             osdStates[Int(osd)].subtract([.autoOut, .new])
             osdXInfos[Int(osd)].oldWeight = 0

@@ -34,7 +34,7 @@ extension OSDMap {
             if version >= 5 { poolNames = try decoder.field("pool_name") { try $0.mapByShortNumber() } }
             if version >= 4 { poolMax = try decoder.decode("pool_max") }
         }
-        // An old bug wrote 0 (Ceph's issue 2307).
+        // An old Ceph bug wrote a `pool_max` of 0 (Ceph tracker issue 2307).
         if let last = pools.last?.key { poolMax = max(poolMax, Int32(clamping: last)) }
     }
 
@@ -113,7 +113,7 @@ extension OSDMap {
 }
 
 extension CephDecoder {
-    /// A map whose keys were u32 before `PGID64`.
+    /// Decodes a map whose keys were u32 before `PGID64`.
     mutating func mapByShortNumber<Value: CephDecodable>() throws -> CephMap<Int64, Value> {
         var pairs: [(key: Int64, value: Value)] = []
         for _ in 0..<(try count(minimumSize: 4)) {

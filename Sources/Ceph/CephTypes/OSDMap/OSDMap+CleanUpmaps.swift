@@ -1,7 +1,8 @@
 import CephEncoding
 
-// Upmaps (`pg_upmap`, `pg_upmap_items`, `pg_upmap_primaries`) outlive the hierarchy they were made for. Each commit
-// removes those that are no longer valid (`OSDMap::check_pg_upmaps`, `clean_pg_upmaps`).
+// Upmaps (`pg_upmap`, `pg_upmap_items`, `pg_upmap_primaries`) can become invalid when the CRUSH hierarchy or
+// the pools change. Each commit removes those that are no longer valid (`OSDMap::check_pg_upmaps`,
+// `clean_pg_upmaps`).
 
 extension OSDMap.Incremental {
     /// Whether the valid upmaps of `map` stay valid in the next map, because nothing that they depend on changes.
@@ -14,8 +15,8 @@ extension OSDMap.Incremental {
     }
 
     /// - Parameters:
-    ///   - next: the map that this incremental makes as it is now.
-    ///   - withPrimaries: whether chosen primaries are checked too, as since 20.
+    ///   - next: the map that results from this incremental in its current state.
+    ///   - withPrimaries: whether to check `pg_upmap_primaries` too, as release 20 does.
     public mutating func cleanUpmaps(next: OSDMap, withPrimaries: Bool = false) {
         var check = UpmapCheck(next)
         let primaries = withPrimaries ? next.pgUpmapPrimaries.keys : []
@@ -73,7 +74,7 @@ private struct UpmapCheck {
         rules = UpmapRules(map.crush)
     }
 
-    /// Whether a PG is gone, or about to be merged.
+    /// Whether a PG no longer exists, or is about to be merged.
     func isGoing(_ pg: PGID) -> Bool {
         guard let pool = map.pools[pg.pool] else { return true }
         return pg.seed >= pool.pgNumPending || pool.isMerging(pg)
@@ -134,7 +135,7 @@ extension PGPool {
         }
     }
 
-    /// The PG that a seed falls into when there are only `oldCount`.
+    /// The parent PG of a seed when the pool had only `oldCount` PGs.
     private static func parent(ofSeed seed: UInt32, oldCount: UInt32) -> UInt32 {
         guard oldCount > 1 else { return 0 }
         return stableMod(seed, oldCount, UInt32.max >> UInt32((oldCount - 1).leadingZeroBitCount))

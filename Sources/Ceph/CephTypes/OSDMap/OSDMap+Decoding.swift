@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-// Reading an OSD map, `OSDMap::decode` in src/osd/OSDMap.cc. An outer envelope holds one section for clients, one for
-// OSDs, and a checksum of all bytes before and after it.
+// Decodes an OSD map (`OSDMap::decode` in src/osd/OSDMap.cc). An outer envelope holds one section for
+// clients, one for OSDs, and a checksum of all other bytes.
 
 extension OSDMap: CephDecodable {
     public init(from decoder: inout CephDecoder) throws {
@@ -119,7 +119,7 @@ struct OSDMapTails: Hashable, Sendable {
     var osd = UnknownTail.none
 }
 
-/// An envelope that is no record of its own.
+/// The unknown tail of an inner envelope that has no record type of its own.
 private struct PartEnd: TailKeeping { var unknownTail = UnknownTail.none }
 
 extension CephDecoder {
@@ -161,14 +161,14 @@ extension OSDState: CephCodable {
 }
 
 extension CephDecoder {
-    /// States by OSD number, as u32 or (before luminous) u8.
+    /// Decodes the OSD states, which are u32 or, before luminous, u8.
     mutating func osdStates(wide: Bool) throws -> [OSDState] {
         wide
             ? try integers(UInt32.self).map(OSDState.init(rawValue:))
             : try integers(UInt8.self).map { OSDState(rawValue: UInt32($0)) }
     }
 
-    /// ``OSDInfo``s, which all have one size.
+    /// Decodes an array of ``OSDInfo``, whose elements have a fixed size.
     mutating func osdInfos() throws -> [OSDInfo] {
         let count = try count(minimumSize: OSDInfo.encodedSize)
         return try withBytes(count * OSDInfo.encodedSize) { bytes in
@@ -176,7 +176,7 @@ extension CephDecoder {
         }
     }
 
-    /// Sets of OSDs by PG.
+    /// Decodes a map from PGs to lists of OSDs.
     mutating func osdSets() throws -> CephMap<PGID, [Int32]> {
         var sets: [(key: PGID, value: [Int32])] = []
         for _ in 0..<(try count(minimumSize: PGID.encodedSize + 4)) {
@@ -186,7 +186,7 @@ extension CephDecoder {
         return CephMap(inAnyOrder: sets)
     }
 
-    /// A CRUSH map after its length. Like Ceph, this looks at no more than the map reads.
+    /// Decodes a length-prefixed CRUSH map. As in Ceph, any bytes after the map's end are ignored.
     mutating func crushMap() throws -> CrushMap {
         let length = try count()
         return try limited(to: length) { try CrushMap(from: &$0) }

@@ -26,18 +26,18 @@ extension OSDMap {
             detail: orphans.map { "osd.\($0) exists in crush map but not in osdmap" })
     }
 
-    /// Whether no OSD below an item is up (`OSDMap::subtree_is_down`); a bucket with nothing below it is down.
+    /// Whether no OSD below an item is up (`OSDMap::subtree_is_down`); an empty bucket counts as down.
     public func isSubtreeDown(_ item: Int32) -> Bool {
         // A hostile hierarchy may have cycles, so each item is visited once.
         crush.subtree(of: item).allSatisfy { $0 < 0 || isDown($0) }
     }
 }
 
-/// Finds the buckets of which all OSDs are down, and remembers them.
+/// Finds and caches the buckets whose OSDs are all down.
 public struct DownSubtrees {
     private let map: OSDMap
     private let parents: CrushParents
-    /// By type, the highest bucket last in the report: as a std::set of ids.
+    /// The down buckets by type. Each set is sorted by id, which is their order in the report.
     private var down: CephMap<Int32, CephSet<Int32>> = [:]
     private var up: Set<Int32> = []
     /// The cached results for the OSDs of a bucket, by bucket and type.
@@ -45,7 +45,8 @@ public struct DownSubtrees {
 
     public init(_ map: OSDMap, _ parents: CrushParents) { (self.map, self.parents) = (map, parents) }
 
-    /// Whether an OSD and all around it are down, up to a bucket of at least `type` (`containing_subtree_is_down`).
+    /// Whether an OSD is in an entirely down bucket of at least the given type
+    /// (`containing_subtree_is_down`).
     public mutating func isAllDown(around osd: Int32, upTo type: Int32) -> Bool {
         guard map.isDown(osd), let parent = parents[osd] else { return false }
         if let known = known[Pair(parent, type)] { return known }
@@ -75,7 +76,7 @@ public struct DownSubtrees {
         }
     }
 
-    /// Whether all below is down (`subtree_type_is_down`): a bucket with nothing below it is.
+    /// Whether all OSDs below an item are down (`subtree_type_is_down`). An empty bucket counts as down.
     private mutating func isDown(_ item: Int32, type: Int32, depth: Int) -> Bool {
         if item >= 0 { return map.isDown(item) }
         if down[type]?.contains(item) ?? false { return true }
@@ -109,13 +110,13 @@ public struct DownSubtrees {
         }
     }
 
-    /// Adds without overflow: buckets that are linked in several ways count their OSDs repeatedly.
+    /// Adds without overflow. A bucket that is linked in several places counts its OSDs repeatedly.
     private static func sum(_ left: Int, _ right: Int) -> Int {
         let (sum, overflow) = left.addingReportingOverflow(right)
         return overflow ? .max : sum
     }
 
-    /// How many OSDs each such bucket has, the lower types first.
+    /// The number of OSDs in each down bucket, computed from the lowest type up.
     private var deviceCounts: [Int32: Int] {
         var counts: [Int32: Int] = [:]
         for (_, buckets) in down {

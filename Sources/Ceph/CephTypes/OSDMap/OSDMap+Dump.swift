@@ -27,7 +27,7 @@ extension OSDMap: CephDumpable {
         dumpStretchMode(to: &formatter)
     }
 
-    /// All pools, as `osd dump` writes them; `osd pool ls detail` has another name for their numbers.
+    /// Dumps all pools as `osd dump` does. `osd pool ls detail` uses a different label for the pool id.
     public func dumpPools(to formatter: inout CephFormatter, numberedAs label: String = "pool") {
         let mapper = formatter.level >= .reef ? PGMapper(self) : nil
         formatter.array("pools") { list in

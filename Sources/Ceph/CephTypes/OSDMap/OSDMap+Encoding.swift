@@ -6,15 +6,16 @@ extension OSDMap: CephEncodable {
     /// that all programs produce the same bytes and checksum.
     public func encode(into encoder: inout CephEncoder) {
         let given = encoder.features
-        // No other feature changes a map: its CRUSH map uses the encoding that all of its readers know.
+        // No other feature affects the encoding. The CRUSH map is encoded in a form that all readers of this
+        // map support.
         encoder.features.formIntersection(Self.significantFeatures)
         var writer = OSDMapWriter()
         _ = encodeWithCRC(into: &encoder, &writer)
         encoder.features = given
     }
 
-    /// The map's bytes for these features, and the checksum that they carry (nil for the oldest encodings).
-    /// - Parameter features: some of ``encodingFeatures``.
+    /// Returns the map's encoding for these features, and its checksum (nil for the oldest encodings).
+    /// - Parameter features: a subset of ``encodingFeatures``.
     public func encodedWithCRC(features: CephFeatures) -> (bytes: ByteBuffer, crc: UInt32?) {
         var writer = OSDMapWriter()
         return encodedWithCRC(features: features, &writer)
@@ -85,7 +86,7 @@ extension OSDMap: CephEncodable {
         }
     }
 
-    /// The flags with the release that OSDs must have, as those before luminous look for it.
+    /// The flags including the required OSD release, which readers from before luminous expect there.
     private var flagsBeforeLuminous: OSDMapFlags {
         if requireOSDRelease >= .luminous { return flags.union([.requireLuminous, .recoveryDeletes]) }
         if requireOSDRelease == .kraken { return flags.union(.requireKraken) }
@@ -151,8 +152,8 @@ extension CephEncoder {
     /// Whether the reader supports `pg_upmap_primaries`. In 16.2 the feature bit means something else.
     var writesUpmapPrimaries: Bool { features.contains(.serverReef) && level >= .reef }
 
-    /// Writes version 8 of the outer envelope of OSD maps and incrementals: `front`, the checksum of all
-    /// but itself, and `behind`.
+    /// Writes version 8 of the outer envelope of OSD maps and incrementals: `front`, a checksum of all other
+    /// bytes, and `behind`.
     /// - Returns: the checksum.
     mutating func checksummed(
         tail: UnknownTail, _ front: (inout CephEncoder) -> Void, behind: (inout CephEncoder) -> Void
@@ -165,7 +166,7 @@ extension CephEncoder {
             body.integer(UInt32(0))
             behind(&body)
         }
-        // The length before it is part of what is summed, so the sum comes last.
+        // The checksum covers the envelope's length field, so it is computed last.
         let origin = buffer.readerIndex
         let crc = buffer.withUnsafeReadableBytes { bytes in
             let head = UnsafeRawBufferPointer(rebasing: bytes[(start - origin)..<(place - origin)])
@@ -184,7 +185,7 @@ extension CephEncoder {
         }
     }
 
-    /// All addresses of each program, or for those before nautilus its v1 address alone.
+    /// Encodes address vectors, or only their v1 addresses for readers from before nautilus.
     mutating func addresses(_ list: [EntityAddressVector], vectors: Bool) {
         guard !vectors else { return encode(list) }
         count(list.count)

@@ -63,7 +63,7 @@ extension OSDMap {
     /// The features with which monitors encode this map. They follow from the required OSD release, so that every
     /// program produces the same bytes (`get_encoding_features`).
     public var encodingFeatures: CephFeatures {
-        // Features share bits, of which only the first says which release it is.
+        // A feature's mask includes shared incarnation bits, so use only the bit that identifies the release.
         func bit(_ number: UInt64) -> CephFeatures { CephFeatures(rawValue: 1 << number) }
         var features = Self.significantFeatures
         if requireOSDRelease < .tentacle { features.subtract(bit(50)) }
@@ -77,8 +77,8 @@ extension OSDMap {
         return features
     }
 
-    /// The rule that places a pool's PGs: the one with its number. Before quincy it is the first with that set, the
-    /// pool's type, and sizes that include the pool's.
+    /// The CRUSH rule of a pool. Since quincy, the pool gives the rule's number. Before, it gives a ruleset,
+    /// and the rule is the first one that matches that set and the pool's type and size.
     public func ruleNumber(of pool: PGPool) -> Int? {
         let number = Int(pool.crushRule)
         guard requireOSDRelease < .quincy else { return crush.rule(number) == nil ? nil : number }

@@ -40,8 +40,9 @@ extension OSDMap {
 }
 
 extension OSDMap.Incremental {
-    /// Sets and clears the pools' fullness flags according to their OSDs. A pool that has reached its quota stays full.
-    /// - Parameter next: the map that this incremental makes as it is now.
+    /// Sets and clears the pools' fullness flags according to their OSDs. A pool that has reached its quota
+    /// stays full.
+    /// - Parameter next: the map that results from this incremental in its current state.
     public mutating func updateFullFlags(next: OSDMap) {
         let kinds: PGPool.Flags = [.full, .backfillFull, .nearFull]
         let found = next.fullPools()

@@ -3,7 +3,7 @@ import CephEncoding
 extension OSDMap {
     /// The options that decide what is reported (src/common/options).
     public struct HealthOptions: Sendable {
-        /// `osd_failsafe_full_ratio`; more than 1 is per cent.
+        /// `osd_failsafe_full_ratio`. A value above 1 is a percentage.
         public var failsafeFullRatio: Float = 0.97
         /// `mon_warn_on_legacy_crush_tunables` and `mon_crush_min_required_version`.
         public var warnsOnLegacyTunables = true
@@ -18,19 +18,20 @@ extension OSDMap {
         public var warnsOnNoRedundancy = true
         /// `mon_warn_on_degraded_stretch_mode`
         public var warnsOnDegradedStretchMode = true
-        /// The cluster's release: each has checks of its own.
+        /// The cluster's release, which determines the checks that run.
         public var level = CephRelease.pacific
-        /// `mon_stretch_max_bucket_weight_delta`, since 20; before, sites must be equal.
+        /// `mon_stretch_max_bucket_weight_delta`, since release 20. Earlier releases require equal site
+        /// weights.
         public var maxSiteWeightDelta = 0.0
-        /// `public_network`: where OSDs should be reached, since 18; empty for anywhere.
+        /// `public_network`, against which OSD addresses are checked since release 18; empty for no check.
         public var publicNetwork = ""
-        /// The OSDs that have FileStore, where that is to be reported (`mon_warn_on_filestore_osds`, 17 and 18).
+        /// The FileStore OSDs to warn about (`mon_warn_on_filestore_osds`, releases 17 and 18).
         public var fileStoreOSDs: Set<Int32> = []
 
         public init() {}
     }
 
-    /// The map's health checks, as the monitors report it (`OSDMap::check_health`).
+    /// The map's health checks, as the monitors report them (`OSDMap::check_health`).
     public func healthChecks(_ options: HealthOptions = HealthOptions()) -> HealthCheckMap {
         var checks = HealthCheckMap()
         addDownChecks(to: &checks)
@@ -174,8 +175,8 @@ extension OSDMap {
         checks.add("OSD_UPGRADE_FINISHED", .warning, text, count: 0, detail: [text])
     }
 
-    /// The newest release that all up OSDs support, if the map does not require it yet. A 16.2 OSD has reef's bit too,
-    /// so a release counts only together with all earlier ones.
+    /// The newest release that all up OSDs support, if the map does not require it yet. A 16.2 OSD also sets
+    /// reef's feature bit, so a release counts only together with all earlier ones.
     private func releaseToRequire(upTo level: CephRelease) -> CephRelease? {
         let features = upOSDFeatures
         let releases: [(bit: CephFeatures, release: CephRelease)] = [

@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension OSDMap {
-    /// The map as text, as a release's `OSDMap::print` has it (`osdmaptool --print`). The monitor's reply to
-    /// `ceph osd dump` is the same without the empty lines.
+    /// The map as text, as `OSDMap::print` writes it in the given release (`osdmaptool --print`). The
+    /// monitor's reply to `ceph osd dump` is the same without the empty lines.
     public func printed(at level: CephRelease = .pacific) -> String {
         var lines = ["epoch \(epoch)", "fsid \(fsid)", "created \(created)", "modified \(modified)"]
         lines.append("flags \(flags.names(at: level))")
@@ -82,7 +82,7 @@ extension OSDMap {
         return line
     }
 
-    /// `operator<<(entity_addrvec_t)`: no addresses give no text.
+    /// Formats addresses as `operator<<(entity_addrvec_t)` does; an empty vector gives an empty string.
     private static func printed(_ addresses: EntityAddressVector) -> String {
         addresses.addresses.isEmpty ? "" : addresses.description
     }

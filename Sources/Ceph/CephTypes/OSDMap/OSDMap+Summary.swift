@@ -32,7 +32,7 @@ extension OSDMap {
         return text
     }
 
-    /// One line about the map, as the log has it: `e70: 4 total, 1 up, 2 in`.
+    /// The one-line summary for the log: `e70: 4 total, 1 up, 2 in`.
     public var onelineSummary: String {
         "e\(epoch): \(osdCount) total, \(upOSDCount) up, \(inOSDCount) in"
     }

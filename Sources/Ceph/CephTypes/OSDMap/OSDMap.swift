@@ -15,7 +15,7 @@ public struct OSDMap: Equatable, Sendable {
 
     public var pools: CephMap<Int64, PGPool> = [:]
     public var poolNames: CephMap<Int64, String> = [:]
-    /// The highest pool number ever.
+    /// The highest pool id ever assigned.
     public var poolMax: Int32 = 0
 
     /// One more than the highest number that an OSD may have.
@@ -35,7 +35,7 @@ public struct OSDMap: Equatable, Sendable {
 
     public var crush = CrushMap()
     public var crushVersion: UInt32 = 1
-    /// By CRUSH node, and by device class: flags for all OSDs below.
+    /// The flags set on CRUSH nodes and device classes, which apply to all of their OSDs.
     public var crushNodeFlags: CephMap<Int32, OSDState> = [:]
     public var deviceClassFlags: CephMap<Int32, OSDState> = [:]
 
@@ -52,7 +52,7 @@ public struct OSDMap: Equatable, Sendable {
     public var rangeBlocklist: CephMap<EntityAddress, UTime> = [:]
     public var erasureCodeProfiles: CephMap<String, CephMap<String, String>> = [:]
 
-    /// By pool: snapshots that are being removed; those that this very epoch added and finished.
+    /// The snapshots that are being removed, by pool, followed by those that this epoch added and purged.
     public var removedSnapsQueue: CephMap<Int64, SnapIntervalSet> = [:]
     public var newRemovedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
     public var newPurgedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
@@ -73,15 +73,16 @@ public struct OSDMap: Equatable, Sendable {
     /// Whether crimson OSDs may boot. Added in reef.
     public var allowCrimson = false
 
-    /// Whether the incrementals come from 18.2.0 or a little later, which wrote ``pgUpmapPrimaries`` for every reader,
-    /// before there was a feature for it.
+    /// Whether the incrementals come from an early 18.2 release, which encoded ``pgUpmapPrimaries`` for every
+    /// reader because no feature bit existed for it yet.
     var writesPrimariesForAll = false
     /// The unknown fields that newer releases append.
     var tails = OSDMapTails()
 
-    /// The checksum that the encoding carried, or nil: encodings before hammer have none.
+    /// The checksum from the encoding; nil before hammer, whose predecessors have none.
     public var crc: UInt32?
-    /// Whether the encoding's own checksum was right; nil where it had none. Ceph refuses a map with a wrong checksum.
+    /// Whether the encoded checksum was correct; nil if there was none. Ceph rejects a map with a wrong
+    /// checksum.
     public internal(set) var verifiedCRC: Bool?
 
     public init() {}
@@ -99,7 +100,7 @@ extension OSDMap {
     public mutating func setMaxOSD(_ count: Int32) {
         let count = min(max(count, 0), Self.osdLimit)
         func resize<T>(_ array: inout [T], _ filler: T) {
-            // Even adding nothing would copy an array that another map shares.
+            // Even appending zero elements would copy an array that another map shares.
             guard array.count != Int(count) else { return }
             if array.count > count { array.removeLast(array.count - Int(count)) }
             array.append(contentsOf: repeatElement(filler, count: Int(count) - array.count))
@@ -160,7 +161,7 @@ extension OSDMap {
     }
 }
 
-/// An array's element, or a substitute where it has none: old maps may lack what came later.
+/// Array access with a fallback value, because old maps may lack arrays that were added later.
 extension Array {
     func element(_ index: Int32, default substitute: @autoclosure () -> Element) -> Element {
         index >= 0 && Int(index) < count ? self[Int(index)] : substitute()

@@ -39,7 +39,7 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
         .pgLogHardLimit,
     ]
 
-    /// Flag and name in the order in which Ceph lists them.
+    /// The flags and their names, in the order in which Ceph lists them.
     public static let named: [(flag: OSDMapFlags, name: String)] = [
         (.pauseRead, "pauserd"), (.pauseWrite, "pausewr"), (.pauseRecovery, "pauserec"), (.noUp, "noup"),
         (.noDown, "nodown"), (.noOut, "noout"), (.noIn, "noin"), (.noBackfill, "nobackfill"),
@@ -51,17 +51,18 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
         (.pgLogHardLimit, "pglog_hardlimit"),
     ]
 
-    /// `noup,sortbitwise`
+    /// The flag names, such as `noup,sortbitwise`.
     public var names: String { names(at: .pacific) }
 
-    /// The names as a release's programs have them.
+    /// The flag names as the given release prints them.
     public func names(at level: CephRelease) -> String {
         var names = Self.named.filter { contains($0.flag) }.map(\.name)
         if contains(.noAutoscale) && level >= .quincy { names.append("noautoscale") }
         return names.joined(separator: ",")
     }
 
-    /// The names in alphabetical order, as C++'s set has them; bits without a name make one empty name.
+    /// The names in alphabetical order, as in Ceph's std::set. All unnamed bits together yield one empty
+    /// name.
     public func nameSet(at level: CephRelease) -> [String] {
         let bits = (0..<32).map { OSDMapFlags(rawValue: 1 << UInt32($0)) }.filter(contains)
         return Set(bits.map { $0.names(at: level) }).sorted()

@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-// Reading an incremental, `OSDMap::Incremental::decode` and `decode_classic` in src/osd/OSDMap.cc.
+// Decodes an incremental (`OSDMap::Incremental::decode` and `decode_classic` in src/osd/OSDMap.cc).
 
 extension OSDMap.Incremental: CephDecodable {
     public init(from decoder: inout CephDecoder) throws {
@@ -127,7 +127,7 @@ extension OSDMap.Incremental: CephDecodable {
         }
     }
 
-    /// The release that OSDs must have was a flag before luminous.
+    /// Converts the required OSD release from the flag that expressed it before luminous.
     private mutating func takeLegacyRequirement() {
         guard newFlags >= 0 else { return }
         let flags = OSDMapFlags(rawValue: UInt32(newFlags))
@@ -212,7 +212,7 @@ extension OSDMap.Incremental: CephDecodable {
 }
 
 extension CephDecoder {
-    /// States by OSD, u8 each as before luminous.
+    /// Decodes the state changes by OSD, which are u8 before luminous.
     fileprivate mutating func narrowStates() throws -> CephMap<Int32, OSDState> {
         try CephMap<Int32, UInt8>(from: &self).mapValues { OSDState(rawValue: UInt32($0)) }
     }

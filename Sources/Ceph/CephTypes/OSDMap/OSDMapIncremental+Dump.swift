@@ -151,7 +151,7 @@ extension OSDMap.Incremental: CephDumpable {
         formatter.strings("old_range_blocklist", each: "addr", oldRangeBlocklist.map(\.description))
     }
 
-    /// Ceph closes the section of the purged snapshots last, so all that follows them is inside.
+    /// Ceph closes the purged snapshots section last, so all later fields are nested in it.
     private func dumpTail(to formatter: inout CephFormatter) {
         formatter.array("new_purged_snaps") { list in
             list.dumpSnapPools(newPurgedSnaps)

@@ -1,12 +1,13 @@
 import CephEncoding
 
-// How a monitor collects changes: on top of the committed map, several in one incremental.
+// Edits to a pending incremental, in which a monitor collects several changes on top of the committed map.
 
 extension OSDMap.Incremental {
-    /// A pool as it will be: with the changes that are pending, or as `map` has it.
+    /// The pool with its pending changes, or as it is in `map` if it has none.
     public func pool(_ number: Int64, in map: OSDMap) -> PGPool? { newPools[number] ?? map.pools[number] }
 
-    /// Changes a pool on top of what is pending (`get_new_pool`). Does nothing where there is none.
+    /// Changes a pool on top of its pending changes (`get_new_pool`). Does nothing if the pool does not
+    /// exist.
     public mutating func withPool(_ number: Int64, of map: OSDMap, _ body: (inout PGPool) -> Void) {
         guard var pool = pool(number, in: map) else { return }
         body(&pool)
@@ -28,7 +29,7 @@ extension OSDMap.Incremental {
         return true
     }
 
-    /// Takes back pending bits (`pending_osd_state_clear`).
+    /// Cancels pending state changes (`pending_osd_state_clear`).
     /// - Returns: whether any was pending.
     @discardableResult
     public mutating func clearPendingState(_ osd: Int32, _ bits: OSDState) -> Bool {
@@ -38,24 +39,24 @@ extension OSDMap.Incremental {
         return true
     }
 
-    /// How many fewer OSDs will be up than in `map`.
+    /// The net number of OSDs that this incremental marks down.
     public func netMarkedDown(in map: OSDMap) -> Int {
         newState.count { $0.value.contains(.up) && map.isUp($0.key) } - newUpClient.count
     }
 
-    /// How many fewer OSDs will be in than in `map`.
+    /// The net number of OSDs that this incremental marks out.
     public func netMarkedOut(in map: OSDMap) -> Int {
         newWeight.count { osd, weight in weight == OSDWeight.out && !map.isOut(osd) }
             - newWeight.count { osd, weight in weight != OSDWeight.out && map.isOut(osd) }
     }
 
-    /// The OSD that will get a UUID.
+    /// The OSD to which this incremental assigns the UUID.
     public func osd(withUUID uuid: CephUUID) -> Int32? { newUUID.first { $0.value == uuid }?.key }
 
     /// Whether a profile is pending, so that commands that need it must wait.
     public func addsProfile(_ name: String) -> Bool { newErasureCodeProfiles.contains(name) }
 
-    /// Sets a profile, and takes back its removal.
+    /// Sets an erasure code profile, and cancels any pending removal of it.
     public mutating func setProfile(_ name: String, _ profile: CephMap<String, String>) {
         newErasureCodeProfiles[name] = profile
     }
@@ -83,7 +84,7 @@ extension OSDMap.Incremental {
 }
 
 extension OSDMap {
-    /// The map that an incremental will make, should it be committed as it is.
+    /// The map that results from applying the incremental.
     public func applying(_ incremental: Incremental) throws(OSDMapApplyError) -> OSDMap {
         var next = self
         try next.apply(incremental)

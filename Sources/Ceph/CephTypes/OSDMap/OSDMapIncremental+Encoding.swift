@@ -2,8 +2,8 @@ import CephEncoding
 import NIOCore
 
 extension OSDMap.Incremental: CephEncodable {
-    /// Writes the incremental for a peer with `encoder.features`. One that has been written before is
-    /// written with no more features than then, as Ceph does it for older peers.
+    /// Encodes the incremental for a peer with `encoder.features`. As in Ceph, an incremental that was
+    /// encoded before never gains features when it is re-encoded.
     public func encode(into encoder: inout CephEncoder) {
         let given = encoder.features
         if !encodeFeatures.isEmpty { encoder.features.formIntersection(encodeFeatures) }
@@ -11,8 +11,8 @@ extension OSDMap.Incremental: CephEncodable {
         encoder.features = given
     }
 
-    /// The incremental's bytes for exactly these features, which they name, and the checksum that they carry (nil for
-    /// the oldest encodings).
+    /// Returns the encoding for exactly these features, which it records, and its checksum (nil for the
+    /// oldest encodings).
     public func encodedWithCRC(features: CephFeatures) -> (bytes: ByteBuffer, crc: UInt32?) {
         var encoder = CephEncoder(features: features, level: .newest)
         let crc = encodeWithCRC(into: &encoder)

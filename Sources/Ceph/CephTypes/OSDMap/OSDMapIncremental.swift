@@ -10,7 +10,7 @@ extension OSDMap {
         /// The epoch of the resulting map.
         public var epoch: UInt32 = 0
         public var modified = UTime.zero
-        /// -1 for no change, as in the next two.
+        /// This field and the next two are -1 if unchanged.
         public var newPoolMax: Int64 = -1
         public var newFlags: Int32 = -1
         public var newMaxOSD: Int32 = -1
@@ -26,7 +26,7 @@ extension OSDMap {
         public var newErasureCodeProfiles: CephMap<String, CephMap<String, String>> = [:]
         public var oldErasureCodeProfiles: [String] = []
 
-        /// OSDs that come up, by their number.
+        /// The client addresses of the OSDs that come up, by id.
         public var newUpClient: CephMap<Int32, EntityAddressVector> = [:]
         public var newUpCluster: CephMap<Int32, EntityAddressVector> = [:]
         public var newHeartbeatBackUp: CephMap<Int32, EntityAddressVector> = [:]
@@ -36,13 +36,13 @@ extension OSDMap {
         public var newWeight: CephMap<Int32, UInt32> = [:]
         public var newPrimaryAffinity: CephMap<Int32, UInt32> = [:]
         public var newUpThru: CephMap<Int32, UInt32> = [:]
-        /// First and last epoch.
+        /// The first and last epoch of each OSD's new last clean interval.
         public var newLastCleanInterval: CephMap<Int32, Pair<UInt32, UInt32>> = [:]
         public var newLost: CephMap<Int32, UInt32> = [:]
         public var newUUID: CephMap<Int32, CephUUID> = [:]
         public var newXInfo: CephMap<Int32, OSDXInfo> = [:]
 
-        /// An empty set, or -1, takes the entry away.
+        /// Changes to pg_temp and primary_temp. An empty set, or -1, removes the entry.
         public var newPGTemp: CephMap<PGID, [Int32]> = [:]
         public var newPrimaryTemp: CephMap<PGID, Int32> = [:]
         public var newPGUpmap: CephMap<PGID, [Int32]> = [:]
@@ -64,7 +64,7 @@ extension OSDMap {
         public var newLastInChange = UTime.zero
         public var clusterSnapshot = ""
 
-        /// Below 0 for no change.
+        /// The new ratios; negative if unchanged.
         public var newNearFullRatio: Float = -1
         public var newFullRatio: Float = -1
         public var newBackfillFullRatio: Float = -1
@@ -89,11 +89,11 @@ extension OSDMap {
         /// The unknown fields that newer releases append.
         var tails = OSDMapTails()
 
-        /// The checksum that the encoding carried, and that of the full map that this one makes; nil where
-        /// the encoding is older than they are.
+        /// The checksums of this incremental and of the resulting full map; nil if the encoding predates
+        /// them.
         public var crc: UInt32?
         public var fullCRC: UInt32?
-        /// Whether the encoding's own checksum was right; nil where it had none.
+        /// Whether the encoded checksum was correct; nil if there was none.
         public internal(set) var verifiedCRC: Bool?
 
         public init(epoch: UInt32 = 0, fsid: CephUUID = .zero) {

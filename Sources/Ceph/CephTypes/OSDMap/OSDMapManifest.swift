@@ -1,7 +1,8 @@
 import CephEncoding
 
-/// `osdmap_manifest_t`: the pinned full maps. Those between them are pruned, and made from incrementals on demand
-/// (src/mon/OSDMonitor.h, doc/dev/mon-osdmap-prune.rst). It is stored in `osdmap/osdmap_manifest`.
+/// `osdmap_manifest_t`: the pinned full maps. The full maps between them are pruned, and rebuilt from
+/// incrementals on demand (src/mon/OSDMonitor.h, doc/dev/mon-osdmap-prune.rst). It is stored in
+/// `osdmap/osdmap_manifest`.
 package struct OSDMapManifest: Hashable, Sendable {
     package var pinned: CephSet<UInt64> = []
 

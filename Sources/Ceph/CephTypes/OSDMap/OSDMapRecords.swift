@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// The records of this directory.
+/// The record types of the OSD map.
 enum OSDMapRecords {
     static let all: [any CephRecord.Type] = [
         UTime.self, CephUUID.self, EntityName.self, EntityAddress.self, EntityAddressVector.self,

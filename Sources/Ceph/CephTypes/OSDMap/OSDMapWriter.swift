@@ -27,7 +27,7 @@ public struct OSDMapWriter {
         return result
     }
 
-    /// Writes a part of `map`, or copies it.
+    /// Encodes a part of `map`, or copies its previous encoding if it is unchanged.
     mutating func part<Part: Equatable>(
         _ part: KeyPath<OSDMap, Part>, of map: OSDMap, into encoder: inout CephEncoder,
         _ write: (inout CephEncoder, Part) -> Void

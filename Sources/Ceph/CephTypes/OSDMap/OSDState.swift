@@ -25,7 +25,7 @@ public struct OSDState: OptionSet, Hashable, Sendable {
         (3, "new"), (9, "nodown"), (10, "noin"), (11, "noout"), (8, "noup"), (12, "stop"), (1, "up"),
     ]
 
-    /// The names of the bits in alphabetical order, as C++'s set has them; `???` for all without a name.
+    /// The names of the bits in alphabetical order, as in Ceph's std::set. Unnamed bits appear as `???`.
     public var names: [String] {
         let unknown = rawValue >> UInt32(Self.byName.count) == 0 ? [] : ["???"]
         return unknown + Self.byName.lazy.filter { rawValue >> $0.bit & 1 != 0 }.map(\.name)

@@ -31,7 +31,7 @@ extension OSDXInfo: CephRecord, TailKeeping {
         }
     }
 
-    /// Bytes of version 4 with its envelope.
+    /// The encoded size of version 4, including its envelope.
     private static let currentSize = 46
 
     /// A fast path that decodes version 4 in one piece; nil for any other version.
@@ -104,7 +104,7 @@ extension OSDXInfo: CephRecord, TailKeeping {
         encoder.versioned(4, compatible: 1, tail: unknownTail) { $0.raw(bytes) }
     }
 
-    /// Rounded as C++ does it: 1 comes out as 2^32, of which 32 bits are 0.
+    /// The probability as a u32, converted as in Ceph: 1.0 becomes 2^32, which truncates to 0.
     private var wireProbability: UInt32 {
         let scaled = (laggyProbability * Self.wholeProbability).rounded(.towardZero)
         return UInt32(truncatingIfNeeded: Int64(exactly: scaled) ?? 0)

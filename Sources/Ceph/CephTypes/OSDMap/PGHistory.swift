@@ -18,7 +18,7 @@ public struct PGHistory: Hashable, Sendable {
     public var lastDeepScrub = EVersion.zero
     public var lastDeepScrubStamp = UTime.zero
     public var lastCleanScrubStamp = UTime.zero
-    /// For how long, from the interval's start, the interval before it may still serve reads.
+    /// How long the previous interval may still serve reads, measured from the start of this interval.
     public var priorReadableUntil = Span()
     public var unknownTail = UnknownTail.none
 
@@ -63,7 +63,7 @@ extension PGHistory: CephRecord, TailKeeping {
         }
         if version >= 6 { lastCleanScrubStamp = try body.decode("last_clean_scrub_stamp") }
         if version >= 7 { lastEpochMarkedFull = try body.decode("last_epoch_marked_full") }
-        // Before they were kept, the best guess is the present interval.
+        // Older encodings lack these fields, so use the current interval as the best estimate.
         lastIntervalStarted =
             version >= 8 ? try body.decode("last_interval_started") : min(lastEpochStarted, sameIntervalSince)
         lastIntervalClean =

@@ -2,7 +2,7 @@ import CephEncoding
 
 /// `pg_t`: a placement group, by pool and placement seed (src/osd/osd_types.h).
 ///
-/// On the wire: version u8 (1), pool u64, seed u32, and an i32 that once preferred an OSD and is -1 now.
+/// On the wire: version u8 (1), pool u64, seed u32, and the obsolete preferred OSD i32, always -1.
 public struct PGID: Hashable, Sendable {
     public var pool: Int64
     public var seed: UInt32
@@ -16,12 +16,12 @@ public struct PGID: Hashable, Sendable {
 extension PGID: CephRecord {
     public static let cephTypeName = "pg_t"
 
-    /// Bytes on the wire.
+    /// The encoded size in bytes.
     public static let encodedSize = 17
 
     public init(from decoder: inout CephDecoder) throws {
         let version = try decoder.integer(UInt8.self)
-        guard version == 1 else { throw decoder.failure("a pg_t of version \(version), this one knows 1") }
+        guard version == 1 else { throw decoder.failure("expected pg_t version 1, found \(version)") }
         pool = try decoder.integer()
         seed = try decoder.integer()
         try decoder.skip(4)
@@ -64,7 +64,7 @@ extension PGID: CustomStringConvertible {
     /// `3.1b`: the pool in decimal, the seed in hexadecimal.
     public var description: String { "\(UInt64(bitPattern: pool)).\(String(seed, radix: 16))" }
 
-    /// Reads what ``description`` writes.
+    /// Parses the format of ``description``.
     public init?(_ text: some StringProtocol) {
         let parts = text.split(separator: ".", omittingEmptySubsequences: false)
         guard parts.count == 2, let pool = Int64(parts[0]), pool >= 0,

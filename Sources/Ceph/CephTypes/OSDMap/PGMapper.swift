@@ -51,14 +51,14 @@ public final class PGMapper {
         let hashesPool: Bool
     }
 
-    /// - Parameter crush: a mapper of the same map's CRUSH map, if there is one already.
+    /// - Parameter crush: an existing mapper for this map's CRUSH map, to reuse.
     public init(_ map: OSDMap, crush: CrushMapper? = nil) {
         self.map = map
         self.crush = crush ?? CrushMapper(map.crush)
         weights = map.osdWeights
     }
 
-    /// The PG's placement, or one without OSDs where its pool does not exist.
+    /// The PG's placement, which has no OSDs if its pool does not exist.
     public func placement(of pg: PGID) -> PGPlacement {
         locate(pg)
         return placement
@@ -233,11 +233,11 @@ extension OSDMap {
     /// The placement of one PG. For many PGs, use a ``PGMapper``.
     public func placement(of pg: PGID) -> PGPlacement { PGMapper(self).placement(of: pg) }
 
-    /// The PG of an object, with a 32-bit seed; ``PGPool/actualPG(_:)`` gives the one it falls into. Nil where the pool
-    /// does not exist.
+    /// The raw PG of an object, with a 32-bit seed; ``PGPool/actualPG(_:)`` folds it onto an existing PG. Nil
+    /// if the pool does not exist.
     /// - Parameters:
-    ///   - key: hashed in place of the name (object locators have it), unless empty.
-    ///   - hash: taken as the seed, if it is there.
+    ///   - key: the object locator key. Unless it is empty, it is hashed instead of the name.
+    ///   - hash: an explicit seed, which overrides the name and key.
     public func pg(
         ofObject name: String, pool number: Int64, key: String = "", namespace: String = "",
         hash: UInt32? = nil

@@ -1,6 +1,7 @@
 import CephEncoding
 
-// The encoding of pg_pool_t, `pg_pool_t::encode` and `decode` in src/osd/osd_types.cc. Version 5 brought the envelope.
+// The encoding of pg_pool_t, `pg_pool_t::encode` and `decode` in src/osd/osd_types.cc. Version 5 added the
+// envelope.
 
 extension PGPool: CephRecord, TailKeeping {
     public static let cephTypeName = "pg_pool_t"
@@ -39,7 +40,7 @@ extension PGPool: CephRecord, TailKeeping {
         objectHash = try body.decode("object_hash")
         pgNum = try body.decode("pg_num")
         pgpNum = try body.decode("pgp_num")
-        try body.skip(8)  // lpg_num, lpgp_num: localized groups are gone
+        try body.skip(8)  // lpg_num, lpgp_num: obsolete localized PG counts
         lastChange = try body.decode("last_change")
         snapSeq = try body.decode("snap_seq")
         snapEpoch = try body.decode("snap_epoch")
@@ -52,7 +53,7 @@ extension PGPool: CephRecord, TailKeeping {
             auid = try body.decode("auid")
             return
         }
-        // Both counts stand together, in front of both lists.
+        // Both counts precede both lists.
         let snapCount = try body.count()
         let removedCount = Int(try body.integer(UInt32.self))
         auid = try body.decode("auid")
@@ -126,13 +127,13 @@ extension PGPool: CephRecord, TailKeeping {
         pgNumTarget = try body.decode("pg_num_target")
         pgpNumTarget = try body.decode("pgp_num_target")
         pgNumPending = try body.decode("pg_num_pending")
-        // 14.1 kept here what pg_merge_meta_t has now.
+        // 14.1 stored two fields here that are now part of pg_merge_meta_t.
         lastPGMergeMeta.lastEpochStarted = try body.decode("pg_num_dec_last_epoch_started")
         lastPGMergeMeta.lastEpochClean = try body.decode("pg_num_dec_last_epoch_clean")
         lastForceOpResend = try body.decode("last_force_op_resend")
         autoscaleMode = try body.decode("pg_autoscale_mode")
         if version >= 29 { lastPGMergeMeta = try body.decode("last_pg_merge_meta") }
-        // Since 31 a byte says whether the pool is stretched.
+        // Since version 31, a byte says whether the stretch mode fields follow.
         let hasPeeringCrush =
             version >= 31 ? try body.decode("peering_crush_data", as: Bool.self) : version == 30
         if hasPeeringCrush { try decodePeeringCrush(&body) }
@@ -261,7 +262,7 @@ extension PGPool: CephRecord, TailKeeping {
         body.integer(pgNumTarget)
         body.integer(pgpNumTarget)
         body.integer(pgNumPending)
-        body.integer(UInt64(0))  // where 14.1 had two epochs of the last merge
+        body.integer(UInt64(0))  // two merge epochs, used only by 14.1
         body.integer(lastForceOpResend)
         body.integer(autoscaleMode)
         body.encode(lastPGMergeMeta)

@@ -84,7 +84,8 @@ extension PGPool {
         formatter.ints("grade_table", each: "value", gradeTable)
     }
 
-    /// How much a hit counts, newest hit set first: a million, less by the decay rate for each older one.
+    /// The weight of a hit in each hit set, newest first. It starts at one million and falls by the decay
+    /// rate for each older set.
     public var gradeTable: [UInt32] {
         // Cap the count, so that an invalid map with thousands of pools cannot exhaust memory.
         let count = min(hitSetCount, 1 << 12)

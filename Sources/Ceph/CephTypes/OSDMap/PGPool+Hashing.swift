@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension PGPool {
-    /// All bits that a PG's number can have, for `stableMod`.
+    /// The mask that covers all of the pool's PG numbers, for `stableMod`.
     public var pgNumMask: UInt32 { Self.mask(pgNum) }
     public var pgpNumMask: UInt32 { Self.mask(pgpNum) }
 
@@ -10,7 +10,7 @@ extension PGPool {
         return UInt32.max >> UInt32((count - 1).leadingZeroBitCount)
     }
 
-    /// `ceph_stable_mod`: a remainder that moves few numbers when `count` grows.
+    /// `ceph_stable_mod`: a modulo operation under which few numbers change their result when `count` grows.
     @inline(__always)
     static func stableMod(_ number: UInt32, _ count: UInt32, _ mask: UInt32) -> UInt32 {
         number & mask < count ? number & mask : number & (mask >> 1)
@@ -27,7 +27,7 @@ extension PGPool {
         switch ObjectHash(rawValue: objectHash) {
         case .linux: CephStringHash.linux(bytes)
         case .rjenkins: CephStringHash.rjenkins(bytes)
-        // As C's -1 («unknown hash»).
+        // Ceph returns -1 for an unknown hash.
         case nil: .max
         }
     }
@@ -37,7 +37,7 @@ extension PGPool {
         PGID(pool: raw.pool, seed: Self.stableMod(raw.seed, pgNum, pgNumMask))
     }
 
-    /// CRUSH's input for a PG (`raw_pg_to_pps`). Where the flag `hashpspool` is not set, PG 1.1 maps to the same OSDs
+    /// CRUSH's input for a PG (`raw_pg_to_pps`). Without the `hashpspool` flag, PG 1.1 maps to the same OSDs
     /// as PG 2.0.
     public func placementSeed(_ raw: PGID) -> UInt32 {
         let seed = Self.stableMod(raw.seed, pgpNum, pgpNumMask)

@@ -1,13 +1,12 @@
 import CephEncoding
 
-// A pool's snapshots are taken of the whole pool, or managed by clients; never both
-// (src/osd/osd_types.cc).
+// A pool has either pool snapshots or self-managed snapshots, never both (src/osd/osd_types.cc).
 
 extension PGPool {
     public var isPoolSnapsMode: Bool { flags.contains(.poolSnaps) }
     public var isUnmanagedSnapsMode: Bool { flags.contains(.selfManagedSnaps) }
 
-    /// The number of a snapshot of the pool.
+    /// The id of the pool snapshot with this name.
     public func snapshot(named name: String) -> UInt64? { snaps.first { $0.value.name == name }?.key }
 
     /// Takes a snapshot of the pool.
@@ -17,15 +16,16 @@ extension PGPool {
         snaps[snapSeq] = PoolSnapInfo(snapID: snapSeq, stamp: stamp, name: name)
     }
 
-    /// Removes a snapshot of the pool, which also consumes a snapshot id.
-    /// - Parameter takesNumber: up to 19.2 a removal used up a number of its own.
+    /// Removes a snapshot of the pool.
+    /// - Parameter takesNumber: whether the removal consumes a snapshot id, as it does up to 19.2.
     public mutating func removeSnapshot(_ number: UInt64, takesNumber: Bool = true) {
         snaps[number] = nil
         if takesNumber { snapSeq &+= 1 }
     }
 
     /// Allocates an id for a self-managed snapshot.
-    /// - Parameter isLegacy: before octopus the mode showed by snapshot 1 being removed.
+    /// - Parameter isLegacy: whether to mark the self-managed mode as before octopus, by recording snapshot 1
+    ///   as removed.
     public mutating func addUnmanagedSnapshot(isLegacy: Bool) -> UInt64 {
         if snapSeq == 0 {
             if isLegacy { removedSnaps.insert(1) }

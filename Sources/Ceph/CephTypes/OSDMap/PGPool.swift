@@ -10,9 +10,9 @@ public struct PGPool: Hashable, Sendable {
     public var size: UInt8 = 0
     public var minSize: UInt8 = 0
     public var crushRule: UInt8 = 0
-    /// A ``ObjectHash``.
+    /// An ``ObjectHash``.
     public var objectHash: UInt8 = 0
-    /// An ``AutoscaleMode``; 255 where there is none yet.
+    /// An ``AutoscaleMode``; 255 if it is not set.
     public var autoscaleMode: UInt8 = 255
 
     public var pgNum: UInt32 = 0
@@ -25,7 +25,8 @@ public struct PGPool: Hashable, Sendable {
     public var lastPGMergeMeta = PGMergeMeta()
 
     public var lastChange: UInt32 = 0
-    /// The last epochs that forced clients to send again: all, those before nautilus, before luminous.
+    /// The last epochs that forced clients to resend their operations: for all clients, for those before
+    /// nautilus, and for those before luminous.
     public var lastForceOpResend: UInt32 = 0
     public var lastForceOpResendPreNautilus: UInt32 = 0
     public var lastForceOpResendPreLuminous: UInt32 = 0
@@ -39,7 +40,7 @@ public struct PGPool: Hashable, Sendable {
     public var quotaMaxBytes: UInt64 = 0
     public var quotaMaxObjects: UInt64 = 0
 
-    /// Pools that are tiers of this one; the pool it is a tier of, and those it reads and writes through (or -1).
+    /// The tiers of this pool, followed by its base pool and its read and write tiers (-1 for none).
     public var tiers: CephSet<UInt64> = []
     public var tierOf: Int64 = -1
     public var readTier: Int64 = -1
@@ -77,8 +78,8 @@ public struct PGPool: Hashable, Sendable {
     public var options = PoolOptions()
     public var applicationMetadata: CephMap<String, CephMap<String, String>> = [:]
 
-    /// For a stretch cluster: how many buckets a peering set must span, how many it should, of which type, and one that
-    /// must be among them.
+    /// For a stretch pool: the minimum and target numbers of buckets that a peering set spans, the type of
+    /// those buckets, and a bucket that must be included.
     public var peeringCrushBucketCount: UInt32 = 0
     public var peeringCrushBucketTarget: UInt32 = 0
     public var peeringCrushBucketBarrier: UInt32 = 0
@@ -177,10 +178,10 @@ extension PGPool {
                 ("eio", .quincy), ("bulk", .unknown), ("crimson", .reef), ("ec_optimizations", .tentacle),
             ]
 
-        /// `hashpspool,creating`
+        /// The flag names, such as `hashpspool,creating`.
         public var names: String { names(at: .pacific) }
 
-        /// The names as a release's programs have them.
+        /// The flag names as the given release prints them.
         public func names(at level: CephRelease) -> String {
             (0..<64).filter { rawValue >> UInt64($0) & 1 != 0 }
                 .map { bit in

@@ -1,7 +1,8 @@
 import CephEncoding
 
-/// `PastIntervals`: which OSDs may have written to a PG since it was last known to be clean (src/osd/osd_types.h). The
-/// number in front says which encoding follows: 0 none, 2 the compact one (1, the full one, was never released).
+/// `PastIntervals`: the OSDs that may have written to a PG since it was last known to be clean
+/// (src/osd/osd_types.h). A leading type byte selects the encoding: 0 for none, 2 for compact. Type 1, the
+/// full encoding, was never released.
 public struct PastIntervals: Hashable, Sendable {
     public struct Interval: Hashable, Sendable {
         public var first: UInt32
@@ -38,7 +39,7 @@ extension PastIntervals: CephRecord {
             switch try body.decode("type", as: UInt8.self) {
             case 0: return nil
             case 2: return try body.decode("intervals", as: Compact.self)
-            case let type: throw body.failure("expected the form of past intervals (0 or 2), found \(type)")
+            case let type: throw body.failure("expected a past intervals type (0 or 2), found \(type)")
             }
         }
     }

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `pool_opts_t`: settings of a pool that few pools have, by number (src/osd/osd_types.h).
+/// `pool_opts_t`: a pool's optional settings, keyed by number (src/osd/osd_types.h).
 public struct PoolOptions: Hashable, Sendable {
     public enum Value: Hashable, Sendable {
         case string(String)
@@ -8,7 +8,7 @@ public struct PoolOptions: Hashable, Sendable {
         case double(Double)
     }
 
-    /// `pool_opts_t::key_t`; a newer Ceph may have given a number that has no name here.
+    /// `pool_opts_t::key_t`. A newer release may write a key that has no name here.
     public struct Key: RawRepresentable, Hashable, Sendable, CephOrdered {
         public let rawValue: Int32
         public init(rawValue: Int32) { self.rawValue = rawValue }
@@ -31,7 +31,7 @@ extension PoolOptions.Key {
     /// The percentage of operations that are reads.
     static let readRatio = Self(rawValue: 24)
 
-    /// The options up to those of 20.2. `kind` is the type of its values.
+    /// The type of an option's value. The table below lists the options up to 20.2.
     public enum Kind: Sendable { case string, int, double }
 
     private static let table: [(name: String, kind: Kind)] = [
@@ -129,7 +129,7 @@ extension PoolOptions.Value {
 }
 
 extension PoolOptions: CustomStringConvertible {
-    /// ` pg_autoscale_bias 4 pg_num_min 16`, with a blank in front of each.
+    /// The options as text, each with a leading space: ` pg_autoscale_bias 4 pg_num_min 16`.
     public var description: String {
         Key.byName.compactMap { name, key in
             switch values[key] {

@@ -1,6 +1,6 @@
 import CephEncoding
 
-// The records that CephEncoding itself holds, with the names and dumps that Ceph's tools give them.
+// Record conformances for the types of CephEncoding, with the names and dumps that Ceph's tools give them.
 
 extension UTime: CephRecord {
     public static let cephTypeName = "utime_t"

@@ -6,16 +6,16 @@ struct ReadBalance {
     /// The ratio of the busiest OSD's load to its fair share, for the acting sets and for the up sets.
     var actingScore: Float = 0
     var stableScore: Float = 0
-    /// Why there is no score, or a doubtful one.
+    /// The reason why the score is missing or unreliable.
     var message = ""
     var hasScore = false
     var details = Details.none
 
     enum Details {
         case none
-        /// Each OSD should be primary for as many PGs as any other, as far as its affinity lets it.
+        /// Every OSD should be primary for the same number of PGs, as far as its primary affinity allows.
         case fair(Fair)
-        /// By size: an OSD with more PGs should be primary for fewer of them.
+        /// An OSD that holds more PGs should be primary for fewer of them.
         case bySize(Load)
     }
 
@@ -153,12 +153,12 @@ extension OSDMap {
     }
 }
 
-/// How many of a pool's PGs each OSD holds, and for how many it is primary.
+/// The number of a pool's PGs that each OSD holds, and the number for which it is primary.
 private struct PoolCensus {
     var groups: CephMap<Int32, Int> = [:]
     var primaries: CephMap<Int32, Int> = [:]
     var actingPrimaries: CephMap<Int32, Int> = [:]
-    /// The first PG of which no OSD may be primary.
+    /// The first PG that has no OSD eligible to be primary.
     var groupWithoutLeader: UInt32?
 
     init(pool: PGPool, number: Int64, _ mapper: PGMapper) {
@@ -184,11 +184,11 @@ private struct AffinitySums {
     var weight: Float = 0
     var affinity: Float = 0
     var weightedAffinity: Float = 0
-    /// OSDs that may be primary.
+    /// The number of OSDs that are eligible to be primary.
     var leaders = 0
     var mostPrimaries = 0
     var mostActingPrimaries = 0
-    /// Primaries for each unit of affinity, the most of any OSD.
+    /// The highest ratio of primary PGs to primary affinity on any OSD.
     var worstShare: Float = 0
     var leadsWithoutAffinity = false
 

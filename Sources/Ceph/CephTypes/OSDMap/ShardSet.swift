@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `shard_id_set`: numbers of shards below 128 (`bitset_set` in src/common/bitset_set.h). On the wire two words
-/// of 64 bits, each as a varint.
+/// `shard_id_set`: a set of shard ids below 128 (`bitset_set` in src/common/bitset_set.h). On the wire two
+/// words of 64 bits, each as a varint.
 public struct ShardSet: Hashable, Sendable {
     private var low: UInt64 = 0
     private var high: UInt64 = 0
@@ -47,7 +47,8 @@ extension ShardSet: CustomStringConvertible {
     }
 }
 
-// `denc_varint`: seven bits a byte, the lowest first; all bytes but the last have the highest bit.
+// `denc_varint`: seven bits per byte, least significant first. Every byte except the last has its high bit
+// set.
 
 extension CephDecoder {
     fileprivate mutating func varint() throws -> UInt64 {

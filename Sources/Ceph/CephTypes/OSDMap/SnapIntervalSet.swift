@@ -1,11 +1,11 @@
 import CephEncoding
 
-/// `interval_set<snapid_t>`: disjoint runs of snapshot numbers in order (src/include/interval_set.h).
-/// On the wire: count u32, then first number u64 and length u64 of each.
+/// `interval_set<snapid_t>`: sorted, disjoint ranges of snapshot ids (src/include/interval_set.h). On the
+/// wire: count u32, then first id u64 and length u64 of each.
 public struct SnapIntervalSet: Hashable, Sendable {
     public struct Interval: Hashable, Sendable {
         public var start: UInt64
-        /// How many numbers, at least one.
+        /// The number of ids in the interval, at least one.
         public var length: UInt64
 
         public init(start: UInt64, length: UInt64) {
@@ -13,7 +13,7 @@ public struct SnapIntervalSet: Hashable, Sendable {
             self.length = length
         }
 
-        /// The first number after the interval.
+        /// The first id after the interval.
         public var end: UInt64 { start &+ length }
     }
 
@@ -39,7 +39,7 @@ public struct SnapIntervalSet: Hashable, Sendable {
         return index < intervals.count && intervals[index].start <= snap
     }
 
-    /// Adds `length` numbers from `start` on; some may be there already.
+    /// Adds `length` ids starting at `start`. The range may overlap existing intervals.
     public mutating func insert(_ start: UInt64, length: UInt64 = 1) {
         guard length > 0 else { return }
         let (sum, overflow) = start.addingReportingOverflow(length)
@@ -86,7 +86,7 @@ extension SnapIntervalSet: CephCodable {
         try self.init(count: decoder.count(minimumSize: 16), from: &decoder)
     }
 
-    /// Reads `count` intervals without a count before them.
+    /// Decodes `count` intervals that have no count prefix.
     init(count: Int, from decoder: inout CephDecoder) throws {
         guard count <= decoder.remaining / 16 else {
             throw decoder.failure("\(count) intervals, but only \(decoder.remaining) bytes are left")
@@ -118,7 +118,7 @@ extension SnapIntervalSet: CephCodable {
 }
 
 extension SnapIntervalSet: CustomStringConvertible {
-    /// `[1~3,a~1]`: first number and length of each, in hexadecimal.
+    /// The intervals as `[1~3,a~1]`: the first id and length of each, in hexadecimal.
     public var description: String {
         "["
             + intervals.map { "\(String($0.start, radix: 16))~\(String($0.length, radix: 16))" }.joined(

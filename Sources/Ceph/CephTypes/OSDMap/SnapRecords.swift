@@ -1,18 +1,18 @@
 import CephEncoding
 import NIOCore
 
-/// Keys and values of the store's prefix `osd_snap` (src/mon/OSDMonitor.cc): which snapshots of which pools
-/// are gone.
+/// Keys and values of the store's prefix `osd_snap` (src/mon/OSDMonitor.cc), which records the removed and
+/// purged snapshots of each pool.
 ///
 /// | key | value |
 /// | --- | --- |
 /// | `purged_snap_POOL_LAST` | first, one after the last (each u64), epoch u32 |
 /// | `purged_epoch_EPOCH` (since octopus) | the epoch's snapshots by pool |
-/// | `removed_snap_POOL_LAST` (mimic and nautilus) | as of `purged_snap` |
+/// | `removed_snap_POOL_LAST` (mimic and nautilus) | as for `purged_snap` |
 /// | `removed_epoch_POOL_EPOCH` (mimic and nautilus) | the epoch's snapshots of the pool |
 ///
-/// POOL is decimal, LAST has 16 and EPOCH 8 hexadecimal digits. A range is found by its last snapshot, so
-/// that the first key not before a snapshot's is the only one that can hold it.
+/// POOL is decimal, LAST has 16 and EPOCH 8 hexadecimal digits. A range is keyed by its last snapshot, so
+/// only the first key at or after a snapshot's id can contain that snapshot.
 public enum SnapKey: Hashable, Sendable {
     case purgedSnap(pool: Int64, last: UInt64)
     case purgedEpoch(UInt32)
@@ -21,7 +21,7 @@ public enum SnapKey: Hashable, Sendable {
 
     public static let prefix = "osd_snap"
 
-    /// Reads what ``description`` writes.
+    /// Parses the format of ``description``.
     public init?(_ key: some StringProtocol) {
         let parts = key.split(separator: "_", omittingEmptySubsequences: false)
         guard parts.count >= 3 else { return nil }
@@ -91,7 +91,7 @@ public struct SnapRange: Hashable, Sendable, CephRecord {
     }
 }
 
-/// A value of the prefix, read by its key.
+/// A value under the `osd_snap` prefix, decoded according to its key.
 public enum SnapValue: Hashable, Sendable {
     case range(SnapRange)
     case byPool(CephMap<Int64, SnapIntervalSet>)

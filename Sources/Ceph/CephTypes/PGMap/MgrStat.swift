@@ -1,14 +1,14 @@
 import CephEncoding
 import NIOCore
 
-/// A version of the `mgrstat` service (src/mon/MgrStatMonitor.cc): the manager's last report. Its health checks are
-/// stored separately, under `health` / `mgrstat`.
+/// A version of the `mgrstat` service (src/mon/MgrStatMonitor.cc): the manager's last report. Its health
+/// checks are stored separately, under `health` / `mgrstat`.
 ///
-/// On disk: the digest, the service map, the progress events by id and, since tentacle, how available the pools were,
-/// one after the other without an envelope.
+/// On disk: the digest, the service map, the progress events by id and, since tentacle, the pool availability
+/// statistics, concatenated without an envelope.
 public struct MgrStat: Equatable, Sendable {
     public var digest: PGMapDigest
-    /// An encoded `ServiceMap`; empty where nothing has been stored yet.
+    /// An encoded `ServiceMap`; empty if nothing has been stored yet.
     public var serviceMap: ByteBuffer
     /// The progress events; nil in stores that predate them.
     public var progressEvents: CephMap<String, ProgressEvent>?
@@ -52,7 +52,7 @@ extension MgrStat: CephCodable {
 }
 
 extension CephDecoder {
-    /// The bytes of the next envelope, with its head: version u8, compat u8, length u32.
+    /// Reads the next envelope as raw bytes, including its header: version u8, compat u8, length u32.
     fileprivate mutating func envelope() throws -> ByteBuffer {
         let start = offset
         try skip(2)

@@ -3,7 +3,7 @@ import CephEncoding
 /// `osd_stat_t` (src/osd/osd_types.h): the statistics that an OSD reports, or the sum over OSDs.
 public struct OSDStat: Equatable, Sendable {
     public var statfs = StoreStatFS()
-    /// OSDs that it exchanges heartbeats with.
+    /// The OSD's heartbeat peers.
     public var heartbeatPeers: [Int32] = []
     public var snapTrimQueueLength: Int32 = 0
     public var numSnapTrimming: Int32 = 0
@@ -11,13 +11,13 @@ public struct OSDStat: Equatable, Sendable {
     /// Ages of waiting operations, in milliseconds.
     public var opQueueAges = Pow2Histogram()
     public var perf = ObjectStorePerfStat()
-    /// Alerts of the object store, name and text, by OSD (its own are under -1).
+    /// The object store alerts, as text by name, for each OSD. An OSD's own report uses the key -1.
     public var alerts: CephMap<Int32, CephMap<String, String>> = [:]
     public var upFrom: UInt32 = 0
-    /// Number of the report; its upper half is ``upFrom``.
+    /// The report's sequence number. Its upper 32 bits are ``upFrom``.
     public var seq: UInt64 = 0
     public var numPGs: UInt32 = 0
-    // 1 or 0 in an OSD's own report, so that a sum counts its OSDs.
+    // The number of OSDs in the sum; 1 or 0 in a single OSD's report.
     public var numOSDs: UInt32 = 0
     public var numPerPoolOSDs: UInt32 = 0
     public var numPerPoolOmapOSDs: UInt32 = 0
@@ -116,7 +116,7 @@ extension OSDStat: CephRecord, TailKeeping {
 
     public func encode(into encoder: inout CephEncoder) {
         encoder.versioned(14, compatible: 2, tail: unknownTail) { body in
-            // For readers that know sizes in KiB only.
+            // Older readers expect the sizes in KiB.
             body.integer(statfs.kb)
             body.integer(statfs.kbUsedRaw)
             body.integer(statfs.kbAvailable)

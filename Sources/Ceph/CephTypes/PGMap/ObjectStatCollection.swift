@@ -1,7 +1,8 @@
 import CephEncoding
 
-/// `object_stat_collection_t` (src/osd/osd_types.h): an ``ObjectStatSum`` in an envelope. Before jewel objects
-/// had categories, each with a sum of its own; Ceph reads and drops those, and writes none.
+/// `object_stat_collection_t` (src/osd/osd_types.h): an ``ObjectStatSum`` in an envelope. Before jewel
+/// objects had categories, each with a sum of its own. Ceph discards those when decoding, and no longer
+/// encodes them.
 public struct ObjectStatCollection: Hashable, Sendable {
     public var sum = ObjectStatSum()
 

@@ -40,8 +40,8 @@ public struct ObjectStatSum: Hashable, Sendable {
     public var numOmapBytes: Int64 = 0
     public var numOmapKeys: Int64 = 0
     public var numObjectsRepaired: Int64 = 0
-    /// How many PGs of a cache tier are flushing (high, low) and evicting (some, full). On the wire between
-    /// `num_promote` and `num_objects_pinned`.
+    /// The number of cache tier PGs in each flush mode (high, low) and evict mode (some, full). Encoded
+    /// between `num_promote` and `num_objects_pinned`.
     private var modes: SIMD4<Int32> = .zero
 
     public init() {}
@@ -68,10 +68,10 @@ public struct ObjectStatSum: Hashable, Sendable {
 
 extension ObjectStatSum {
     private static let counters = 36
-    /// Counters on the wire before ``modes``.
+    /// The number of counters that are encoded before ``modes``.
     private static let beforeModes = 28
 
-    /// Gives all the 64-bit counters to `body` as one array.
+    /// Passes all the 64-bit counters to `body` as one array.
     private mutating func withCounters<R>(_ body: (UnsafeMutableBufferPointer<Int64>) throws -> R) rethrows
         -> R
     {
@@ -117,7 +117,7 @@ extension ObjectStatSum: CephRecord {
         self = try decoder.versioned(upTo: 20, compatSince: 3, lengthSince: 3, ObjectStatSum.init(version:_:))
     }
 
-    /// How many counters each version has, from version 3 on; 1 and 2 had a size in KiB as well.
+    /// The number of counters in each version from 3 on. Versions 1 and 2 also had a size in KiB.
     private static func counters(in version: UInt8) -> Int {
         switch version {
         case ...1: 10
@@ -159,7 +159,7 @@ extension ObjectStatSum: CephRecord {
                 for index in Self.beforeModes..<count { counters[index] = try decoder.integer() }
             }
         }
-        // Writers before 16 did not count them; each clone may have one.
+        // Versions before 16 did not count legacy snapsets, so assume one per clone.
         if version < 16 { numLegacySnapsets = numObjectClones }
     }
 

@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `objectstore_perf_stat_t` (src/osd/osd_types.h): an object store's latencies in nanoseconds. Version 1 has them in
-/// milliseconds, and is what is written: 16.2 does not advertise the feature for version 2.
+/// `objectstore_perf_stat_t` (src/osd/osd_types.h): an object store's latencies in nanoseconds. Version 1 has
+/// milliseconds, and is the version written here, because 16.2 does not advertise the feature for version 2.
 public struct ObjectStorePerfStat: Hashable, Sendable {
     public var commitLatency: UInt64 = 0
     public var applyLatency: UInt64 = 0

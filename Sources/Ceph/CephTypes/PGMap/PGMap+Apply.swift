@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension PGMap {
-    /// An incremental that does not follow the map it should be applied to.
+    /// An error for an incremental whose version does not directly follow the map's.
     public struct VersionGap: Error, Equatable {
         public let map: UInt64
         public let incremental: UInt64
@@ -12,12 +12,11 @@ extension PGMap {
         }
     }
 
-    /// Makes this map the next version (`apply_incremental`).
+    /// Advances the map to the next version (`apply_incremental`).
     /// - Parameters:
-    ///   - smoothing: over how many versions rates are averaged (`mon_stat_smooth_intervals`).
-    ///   - deltaReset: seconds; a pool's rate is not spread over more than twice that
-    ///     (`mon_delta_reset_interval`).
-    /// - Throws: ``VersionGap`` if it is not the next version; the map is unchanged then.
+    ///   - smoothing: the number of versions over which rates are averaged (`mon_stat_smooth_intervals`).
+    ///   - deltaReset: `mon_delta_reset_interval` in seconds. A pool's rate covers at most twice this time.
+    /// - Throws: ``VersionGap`` if the incremental is not the next version. The map is then unchanged.
     public mutating func apply(_ change: Incremental, smoothing: Int = 6, deltaReset: UInt32 = 10) throws {
         guard change.version == version &+ 1 else {
             throw VersionGap(map: version, incremental: change.version)
@@ -118,7 +117,7 @@ extension PGMap {
         }
     }
 
-    /// One pool's change since `old`; ``stamp`` is the new one already.
+    /// Updates one pool's rates from its change since `old`. ``stamp`` must already be the new time.
     private mutating func updateDelta(pool key: Int32, from old: PoolStat, smoothing: Int, longest: UTime) {
         let pool = Int64(key)
         var sum = digest.poolDelta[pool] ?? Pair(PoolStat(), .zero)

@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension PGMap {
-    /// The digest that the manager reports to the monitors (`encode_digest`): the sums, with those that need an OSD
-    /// map, in the order in which Ceph would write them.
+    /// The digest that the manager reports to the monitors (`encode_digest`). It has all sums, including
+    /// those that need an OSD map, in the order in which Ceph would write them.
     public func makeDigest(for map: OSDMapFacts) -> PGMapDigest {
         var result = digest
         result.availableByRule = [:]
@@ -57,8 +57,8 @@ extension PGMap {
         return purged
     }
 
-    /// The `pgmap` section of the manager's status, in the section that is open: the digest's summary with the
-    /// states of each pool before it.
+    /// Dumps the `pgmap` section of the manager's status into the current section: each pool's PG states,
+    /// then the digest's summary.
     public func dumpSummary(to formatter: inout CephFormatter) {
         formatter.array("pgs_by_pool_state") { pools in
             for (pool, states) in numPGByPoolState.hashOrder {

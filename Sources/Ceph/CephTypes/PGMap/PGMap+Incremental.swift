@@ -3,8 +3,8 @@ import CephEncoding
 extension PGMap {
     /// `PGMap::Incremental`: the changes from one version of the map to the next.
     ///
-    /// Ceph has encoded none since kraken; what is written here is jewel's encoding, with reports as they are written
-    /// today.
+    /// Ceph has not encoded these since kraken. This type writes jewel's encoding, with the PG and OSD
+    /// reports in their current encoding.
     public struct Incremental: Equatable, Sendable {
         public var version: UInt64 = 0
         public var pgUpdates: CephMap<PGID, PGStat> = [:]
@@ -24,7 +24,7 @@ extension PGMap {
 
         public init(version: UInt64 = 0) { self.version = version }
 
-        /// Takes an OSD's report, with the epoch of its OSD map.
+        /// Records an OSD's report, with the epoch of its OSD map.
         public mutating func update(_ osd: Int32, _ stat: OSDStat, epoch: UInt32 = 0) {
             osdUpdates[osd] = stat
             osdEpochs[osd] = epoch

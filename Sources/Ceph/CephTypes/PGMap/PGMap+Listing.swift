@@ -48,7 +48,7 @@ public struct StuckStates: OptionSet, Hashable, Sendable {
         }
     }
 
-    /// Since when a PG has been in any of these states; nil if it is in none.
+    /// The time since which a PG has been in any of these states; nil if it is in none.
     func since(_ stat: PGStat) -> UTime? {
         var times: [UTime] = []
         if contains(.inactive) && !stat.state.contains(.active) { times.append(stat.lastActive) }
@@ -67,7 +67,7 @@ extension PGMap {
         + " depending on utilization. See"
         + " http://docs.ceph.com/en/latest/dev/placement-group/#omap-statistics for further details.\n"
 
-    /// The PGs of a selection, in their order.
+    /// The selected PGs, sorted by id.
     public func pgs(in selection: PGSelection) -> [(key: PGID, value: PGStat)] {
         pgStats.elements.filter { selection.contains($0.key, $0.value) }.sorted { $0.key < $1.key }
     }
@@ -81,7 +81,7 @@ extension PGMap {
         return found.hashOrder
     }
 
-    /// An array of PGs with their reports.
+    /// Dumps PGs with their statistics as an array.
     public static func dump(
         _ stats: [(key: PGID, value: PGStat)], named name: String, to formatter: inout CephFormatter
     ) {

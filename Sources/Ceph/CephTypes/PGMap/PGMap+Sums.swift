@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Keeping the sums of a PGMap (src/mon/PGMap.cc). Counters wrap around: reports are not to be trusted.
+// Maintains the sums of a PGMap (src/mon/PGMap.cc). Counters wrap on overflow, because reports are untrusted.
 extension PGMap {
     /// Recomputes all sums from the reports (`calc_stats`).
     mutating func computeSums() {

@@ -52,7 +52,7 @@ extension PGMap {
         "OMAP_KEYS*", "LOG", "DISK_LOG",
     ]
 
-    /// Sums go below the PG table, without headings of their own, or stand alone.
+    /// Formats a table of sums: without headings below the PG table, or with headings as a separate table.
     private func sums(_ first: String, withHeadings: Bool, _ rows: [(name: String, sum: PoolStat)]) -> String
     {
         var table = TextTable(
@@ -121,7 +121,7 @@ extension TextTable {
 
 /// Lists of OSDs in tables.
 enum OSDList {
-    /// `[1,NONE,0]`; a brief table has the number for none.
+    /// Formats a list such as `[1,NONE,0]`. A brief table prints the raw number instead of `NONE`.
     static func text(_ osds: [Int32], brief: Bool = false) -> String {
         let names = osds.map { $0 == PGShard.noOSD && !brief ? "NONE" : String($0) }
         return "[" + names.joined(separator: ",") + "]"

@@ -18,26 +18,26 @@ public struct PGMap: Equatable, Sendable {
     // Before luminous only.
     public var fullRatio: Float = 0
     public var nearfullRatio: Float = 0
-    /// The OSD map's epoch that each OSD had when it reported.
+    /// The osdmap epoch of each OSD's last report.
     public var osdEpochs: UnorderedMap<Int32, UInt32> = [:]
 
     /// The sums; those that need an OSD map are filled in by ``makeDigest(for:)``.
     public internal(set) var digest = PGMapDigest()
-    /// The PGs of each OSD in their acting or up set.
+    /// For each OSD, the PGs that have it in their acting or up set.
     public internal(set) var pgByOSD: [Int32: CephSet<PGID>] = [:]
     /// The number of PGs that each OSD blocks.
     public internal(set) var blockedBy: UnorderedMap<Int32, Int32> = [:]
     public internal(set) var numPGByPoolState: UnorderedMap<Int64, UnorderedMap<UInt64, Int32>> = [:]
     public internal(set) var creatingPGs: CephSet<PGID> = []
     public internal(set) var creatingByOSDEpoch: CephMap<Int32, CephMap<UInt32, CephSet<PGID>>> = [:]
-    /// The changes that ``PGMapDigest/pgSumDelta`` is the sum of, oldest first, each with its span.
+    /// The recent changes, oldest first, each with its time span. Their sum is ``PGMapDigest/pgSumDelta``.
     var deltas: [Pair<PoolStat, UTime>] = []
     var poolDeltas: [Int64: [Pair<PoolStat, UTime>]] = [:]
 
     public init() {}
 
-    /// The OSD map's epoch up to which all PGs were clean and all OSDs knew the map, 0 without any: older maps can be
-    /// trimmed (jewel).
+    /// The newest osdmap epoch in which all PGs were clean and that all OSDs have seen; 0 if there is none.
+    /// Jewel trims older maps.
     public var minLastEpochClean: UInt32 {
         guard !pgStats.isEmpty else { return 0 }
         let clean = pgStats.elements.lazy.map(\.value.effectiveLastEpochClean).min() ?? 0
@@ -89,7 +89,7 @@ extension PGMap: CephRecord {
 }
 
 extension CephDecoder {
-    /// A map whose keys are PGs in their encoding before 0.48.
+    /// Decodes PG statistics whose keys have the encoding from before 0.48.
     fileprivate mutating func legacyPGStats() throws -> UnorderedMap<PGID, PGStat> {
         var stats: UnorderedMap<PGID, PGStat> = [:]
         for _ in 0..<(try count()) {
@@ -108,7 +108,7 @@ extension PGMap: CephDumpable {
         dumpOSDStats(to: &formatter)
     }
 
-    /// Versions and sums.
+    /// Dumps the versions and sums.
     public func dumpBasic(to formatter: inout CephFormatter) {
         formatter.int("version", version)
         formatter.stream("stamp", stamp)

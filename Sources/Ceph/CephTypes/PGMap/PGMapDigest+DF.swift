@@ -2,7 +2,7 @@ import CephEncoding
 
 // `ceph df` (src/mon/PGMap.cc: dump_cluster_stats, dump_pool_stats_full, dump_object_stat_sum).
 extension PGMapDigest {
-    /// `stats` and `stats_by_class` of `ceph df -f json`, in the section that is open.
+    /// Dumps `stats` and `stats_by_class` of `ceph df -f json` into the current section.
     public func dumpClusterStats(to formatter: inout CephFormatter) {
         formatter.object("stats") {
             osdSum.statfs.dumpTotals(to: &$0)
@@ -33,7 +33,7 @@ extension PGMapDigest {
         return "--- RAW STORAGE ---\n\(table)"
     }
 
-    /// `pools` of `ceph df -f json`, in the section that is open.
+    /// Dumps `pools` of `ceph df -f json` into the current section.
     /// - Parameters:
     ///   - pools: the OSD map's pools; those without a sum here are left out.
     ///   - detailed: whether to add the fields of `ceph df detail`.
@@ -169,7 +169,7 @@ private struct PoolUsage {
     }
 }
 
-/// Two digits after the point; `0` for less than a hundredth.
+/// Formats a percentage with two decimals, or as `0` if it is below 0.01.
 private func percentCell(_ percent: Float) -> String {
     Double(percent) < 0.01 ? "0" : CephNumber.fixed(Double(percent), precision: 2)
 }

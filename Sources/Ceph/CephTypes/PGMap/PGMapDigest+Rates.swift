@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Recovery, and rates of recovery, clients and cache tiers: lines of text for people, fields for programs.
+// Recovery status, and the rates of recovery, client I/O and cache tiers, as text and as structured fields.
 extension PGMapDigest {
     /// The share of objects in an unhealthy state: `184/236 objects misplaced (77.966%)`.
     struct Share {
@@ -53,7 +53,7 @@ extension PGMapDigest {
 
     var rates: Rates { Rates(pgSumDelta, over: deltaSpan) }
 
-    /// A pool's rates; nil before it has any.
+    /// A pool's rates; nil until enough reports have arrived.
     func rates(pool: Int64) -> Rates? {
         guard let delta = poolDelta[pool], let span = poolDeltaSpan[pool] else { return nil }
         return Rates(delta.first, over: span)
@@ -67,7 +67,7 @@ extension PGMapDigest.Rates {
         sum.numObjectsRecovered != 0 || sum.numBytesRecovered != 0 || sum.numKeysRecovered != 0
     }
 
-    /// `1.1 MiB/s, 2 keys/s, 13 objects/s`; empty if nothing recovers.
+    /// `1.1 MiB/s, 2 keys/s, 13 objects/s`; empty if there is no recovery.
     var recoveryText: String {
         guard recovers else { return "" }
         var text = size(perSecond(sum.numBytesRecovered)) + "/s"
@@ -89,7 +89,7 @@ extension PGMapDigest.Rates {
 // MARK: Clients
 
 extension PGMapDigest.Rates {
-    /// `41 KiB/s wr, 0 op/s rd, 11 op/s wr`; empty if no client does anything.
+    /// `41 KiB/s wr, 0 op/s rd, 11 op/s wr`; empty if there is no client I/O.
     var clientText: String {
         guard sum.numRd != 0 || sum.numWr != 0 else { return "" }
         var text = ""
@@ -126,7 +126,7 @@ extension PGMapDigest.Rates {
 // MARK: Cache tiers
 
 extension PGMapDigest.Rates {
-    /// `1 MiB/s flush, 3 op/s promote, 2 PGs flushing`; empty if no cache tier does anything.
+    /// `1 MiB/s flush, 3 op/s promote, 2 PGs flushing`; empty if there is no cache tier activity.
     var cacheText: String {
         var parts: [String] = []
         if sum.numFlush != 0 { parts.append(size(bytesPerSecond(sum.numFlushKB)) + "/s flush") }

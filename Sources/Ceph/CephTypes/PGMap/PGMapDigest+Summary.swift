@@ -2,7 +2,7 @@ import CephEncoding
 
 // The PG summaries of `ceph -s`, `ceph pg stat` and `ceph osd pool stats` (src/mon/PGMap.cc).
 extension PGMapDigest {
-    /// States, most frequent first; of equally frequent ones the last in Ceph's hash table first.
+    /// The PG states, most frequent first. Ties are in the reverse order of Ceph's hash table.
     private var statesByCount: [(state: PGState, count: Int32)] {
         let states = numPGByState.hashOrder.map { (state: PGState(rawValue: $0.key), count: $0.value) }
         return states.enumerated()
@@ -17,7 +17,7 @@ extension PGMapDigest {
         CephNumber.fixed(Double(share(count)) * 100, precision: 3) + "%"
     }
 
-    /// The `pgmap` section of `ceph -s -f json`, in the section that is open.
+    /// Dumps the `pgmap` section of `ceph -s -f json` into the current section.
     public func dumpSummary(to formatter: inout CephFormatter) {
         formatter.array("pgs_by_state") { list in
             for (state, count) in statesByCount {
@@ -42,7 +42,7 @@ extension PGMapDigest {
         rates.dumpCache(to: &formatter)
     }
 
-    /// The lines of `ceph -s` from `pools:` on, with `io:` where there is any; each ends with a line feed.
+    /// The lines of `ceph -s` from `pools:` on, including `io:` if there is I/O. Each ends with a newline.
     public var summary: String {
         let sum = pgSum.stats.sum
         var text = "    pools:   \(poolSum.count) pools, \(numPG) pgs\n"
@@ -79,7 +79,7 @@ extension PGMapDigest {
         return " \n  io:\n" + kinds.map { "\($0.0)\($0.1)\n" }.joined()
     }
 
-    /// `ceph pg stat` in one line, without a line feed.
+    /// `ceph pg stat` in one line, without a newline.
     public var onelineSummary: String {
         let states = numPGByState.hashOrder.map { "\($0.value) \(PGState(rawValue: $0.key))" }
         var text = "\(numPG) pgs: \(states.joined(separator: ", ")); "
@@ -93,7 +93,7 @@ extension PGMapDigest {
         return recovery.isEmpty ? text : text + "; \(recovery) recovering"
     }
 
-    /// The `pg_summary` of `ceph pg stat -f json`, in the section that is open.
+    /// Dumps `pg_summary` of `ceph pg stat -f json` into the current section.
     public func dumpOnelineSummary(to formatter: inout CephFormatter) {
         formatter.array("num_pg_by_state") { list in
             for (state, count) in numPGByState.hashOrder {
@@ -114,7 +114,7 @@ extension PGMapDigest {
         rates.dumpRecovery(to: &formatter)
     }
 
-    /// A pool in `ceph osd pool stats`.
+    /// One pool's entry in `ceph osd pool stats`.
     public func activity(of pool: PoolFacts) -> String {
         var lines: [String] = []
         if let sum = poolSum[Int32(truncatingIfNeeded: pool.id)] {

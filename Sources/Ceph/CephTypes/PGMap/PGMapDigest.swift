@@ -3,7 +3,7 @@ import CephEncoding
 /// `PGMapDigest` (src/mon/PGMap.h): sums over all PGs and OSDs, as the manager reports them to the monitors, which
 /// store them (`mgrstat`).
 public struct PGMapDigest: Equatable, Sendable {
-    /// How many PGs an OSD is in.
+    /// The number of PGs on an OSD.
     public struct PGCount: Hashable, Sendable {
         public var acting: Int32 = 0
         public var upNotActing: Int32 = 0
@@ -21,11 +21,11 @@ public struct PGMapDigest: Equatable, Sendable {
     public var pgSum = PoolStat()
     public var osdSum = OSDStat()
     public var osdSumByClass: CephMap<String, OSDStat> = [:]
-    /// Keys are ``PGState``'s raw values.
+    /// The number of PGs in each state, keyed by the raw value of ``PGState``.
     public var numPGByState: UnorderedMap<UInt64, Int32> = [:]
     public var numPGByOSD: UnorderedMap<Int32, PGCount> = [:]
     public var numPGByPool: CephMap<Int64, Int64> = [:]
-    /// Number of each OSD's last report; 0 for one that is gone.
+    /// The sequence number of each OSD's last report; 0 for a removed OSD.
     public var osdLastSeq: [UInt64] = []
     /// For each pool: the change over the last reports with the time it was computed, and the span that it covers.
     public var poolDelta: UnorderedMap<Int64, Pair<PoolStat, UTime>> = [:]
@@ -36,7 +36,7 @@ public struct PGMapDigest: Equatable, Sendable {
     /// Raw bytes that a CRUSH rule can still place before its first OSD is full; negative for a rule that does
     /// not exist.
     public var availableByRule: CephMap<Int32, Int64> = [:]
-    /// By pool: deleted snapshots that all its PGs have purged.
+    /// The deleted snapshots that all PGs of a pool have purged, by pool.
     public var purgedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
     /// The unavailable PGs of each pool, since tentacle.
     public var unavailablePGs: CephMap<UInt64, [PGID]> = [:]
@@ -45,7 +45,7 @@ public struct PGMapDigest: Equatable, Sendable {
 
     public init() {}
 
-    /// Whether all OSDs report their space by pool, and their omap.
+    /// Whether all OSDs report per-pool space statistics, and per-pool omap statistics.
     public var usesPerPoolStats: Bool { osdSum.numOSDs == osdSum.numPerPoolOSDs }
     public var usesPerPoolOmapStats: Bool { osdSum.numOSDs == osdSum.numPerPoolOmapOSDs }
 
@@ -63,10 +63,10 @@ public struct PGMapDigest: Equatable, Sendable {
         return osdLastSeq[Int(osd)]
     }
 
-    /// How many PGs are neither active nor unknown.
+    /// The number of PGs that are neither active nor unknown.
     var numPGInactive: Int64 { numPG &- numPGActive &- numPGUnknown }
 
-    /// The digest as Ceph writes it after reading this one: its hash tables have an order of their own.
+    /// The digest as Ceph would re-encode it, with each hash table in Ceph's iteration order.
     public func inHashOrder() -> PGMapDigest {
         var copy = self
         copy.poolSum = poolSum.inHashOrder()
@@ -101,7 +101,7 @@ extension PGMapDigest: CephRecord, TailKeeping {
 
     private init(version: UInt8, _ decoder: inout CephDecoder) throws {
         guard version >= 4 else {
-            throw decoder.failure("a PGMapDigest of version \(version), from before nautilus")
+            throw decoder.failure("PGMapDigest version \(version) predates nautilus and is not supported")
         }
         numPG = try decoder.decode("num_pg")
         numPGActive = try decoder.decode("num_pg_active")

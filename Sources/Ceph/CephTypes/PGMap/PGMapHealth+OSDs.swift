@@ -62,7 +62,7 @@ extension PGMapHealth {
                     back.append(SlowPing(time: b.longest, from: osd, to: peer, isImproving: improves))
                 }
                 if Double(f.longest) > limit {
-                    // Ceph compares with the other network's last period here.
+                    // Ceph compares with the back network's 15-minute average here.
                     let improves = f.one < f.five && f.five < b.fifteen
                     front.append(SlowPing(time: f.longest, from: osd, to: peer, isImproving: improves))
                 }
@@ -98,7 +98,7 @@ extension PGMapHealth {
             count: slowest.count)
     }
 
-    /// `osd.3 [host1,rack2] (down)`
+    /// Describes an OSD and its location: `osd.3 [host1,rack2] (down)`.
     private func place(of osd: Int32) -> String {
         let parents = (osdMap.parents[osd] ?? []).joined(separator: ",")
         return "osd.\(osd) [\(parents)]" + (osdMap.downOSDs.contains(osd) ? " (down)" : "")
@@ -166,7 +166,7 @@ extension PGMapHealth {
 }
 
 extension UTime {
-    /// A span of so many seconds.
+    /// Creates a duration from seconds.
     fileprivate init(span: Double) {
         let whole = UInt64(saturating: span)
         let fraction = UInt64(saturating: (span - Double(whole)) * 1_000_000_000)

@@ -114,7 +114,7 @@ extension PGMapHealth {
                     CephUnits.bytes(pool.quotaMaxBytes)
                 ),
             ]
-            // A pool that has reached its quota is flagged full, which the OSD map's checks say.
+            // A pool that has reached its quota is flagged full, which the OSD map's health checks report.
             for (number, quota, has, most) in quotas where quota > 0 && UInt64(bitPattern: number) < quota {
                 let line = "pool '\(pool.name)' has \(has) (max \(most))"
                 if critical > 0, Float(number) >= Float(quota) * critical {

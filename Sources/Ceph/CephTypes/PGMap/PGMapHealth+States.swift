@@ -36,7 +36,7 @@ extension PGMapHealth {
         var isError: Bool { self == .damaged || self == .recoveryFull }
     }
 
-    /// A state that is reported; `active` is reported where it is missing.
+    /// A PG state that raises a health check. For `active`, its absence raises the check.
     private struct Rule {
         let state: PGState
         let consequence: Consequence
@@ -48,7 +48,7 @@ extension PGMapHealth {
         func matches(_ stat: PGStat) -> Bool { stat.state.contains(state) != isInverted }
     }
 
-    /// In the order of the states' bits.
+    /// The rules, in the order of their state bits.
     private static let rules: [Rule] = [
         Rule(state: .active, consequence: .unavailable) { $0.lastActive },
         Rule(state: .down, consequence: .unavailable),

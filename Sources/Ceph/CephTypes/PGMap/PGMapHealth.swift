@@ -2,7 +2,7 @@ import CephEncoding
 
 /// The manager's health checks for PGs, pools and object stores (`PGMap::get_health_checks` of 16.2, src/mon/PGMap.cc).
 public struct PGMapHealth: Sendable {
-    /// One finding; its code is its key in ``checks``.
+    /// One health check. Its code is its key in ``checks``.
     public struct Check: Equatable, Sendable {
         /// `HEALTH_ERR` rather than `HEALTH_WARN`.
         public let isError: Bool
@@ -12,7 +12,7 @@ public struct PGMapHealth: Sendable {
         public let count: Int64
     }
 
-    /// Ceph's options, with its defaults; named as there without `mon_` and `osd_`.
+    /// Ceph's options with their defaults. The names omit the `mon_` and `osd_` prefixes.
     public struct Options: Equatable, Sendable {
         public var maxDetail = 50
         /// The stuck threshold in seconds.
@@ -22,7 +22,7 @@ public struct PGMapHealth: Sendable {
         public var maxPGPerOSD = 250
         public var warnOnTooFewOSDs = true
         public var poolDefaultSize = 3
-        /// Milliseconds; 0 for a ratio of the heartbeats' grace.
+        /// The threshold in milliseconds; 0 to use a fraction of the heartbeat grace.
         public var warnOnSlowPingTime = 0.0
         public var warnOnSlowPingRatio = 0.05
         /// The heartbeat grace in seconds.
@@ -31,7 +31,7 @@ public struct PGMapHealth: Sendable {
         public var pgWarnMinObjects: Int64 = 10_000
         public var pgWarnMinPoolObjects: Int64 = 1_000
         public var pgWarnMaxObjectSkew = 10.0
-        /// Percent; 0 for none.
+        /// The threshold in percent; 0 disables the check.
         public var poolQuotaWarnThreshold = 0
         public var poolQuotaCritThreshold = 0
         public var warnOnMisplaced = false
@@ -111,7 +111,7 @@ public struct PGMapHealth: Sendable {
         if detail.count < long.count && detail.count < options.maxDetail {
             detail.append("...more pgs affected")
         }
-        // Among the longest queues, report the last.
+        // If several queues are equally long, report the last.
         let most = long.map(\.value.snapTrimQueueLength).max()
         if let longest = long.last(where: { $0.value.snapTrimQueueLength == most }) {
             detail.append("longest queue on pg \(longest.key) at \(longest.value.snapTrimQueueLength)")

@@ -1,4 +1,4 @@
-/// The records of this directory.
+/// The record types for PG, pool and OSD statistics.
 enum PGMapRecords {
     static let all: [any CephRecord.Type] = [
         PGMap.self, PGMap.Incremental.self, PGMapDigest.self, PGStat.self, OSDStat.self, PoolStat.self,

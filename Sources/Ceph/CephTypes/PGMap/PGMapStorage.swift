@@ -1,8 +1,8 @@
 import CephEncoding
 import NIOCore
 
-/// The store layout of jewel's `pgmap` service (src/mon/PGMonitor.cc), apart from each version's
-/// ``PGMapStorage/Change`` under `pgmap`: every report under a key of its own, and the map's other fields.
+/// The store layout of jewel's `pgmap` service (src/mon/PGMonitor.cc). Each version is a
+/// ``PGMapStorage/Change`` under `pgmap`. Each report, and each of the map's other fields, has its own key.
 ///
 /// | prefix | key | value |
 /// | --- | --- | --- |
@@ -16,7 +16,7 @@ public enum PGMapStorage {
     public static let pgs = "pgmap_pg"
     public static let osds = "pgmap_osd"
 
-    /// One change to the store; no value erases the key.
+    /// One change to the store. A nil value erases the key.
     public struct Edit: Equatable, Sendable {
         public let prefix: String
         public let key: String
@@ -30,8 +30,8 @@ public enum PGMapStorage {
         func entries(prefix: String) throws -> [(key: String, value: ByteBuffer)]
     }
 
-    /// The value of a version: when it was made, and which reports differ from the version before. The reports
-    /// themselves are found under their keys, or are gone.
+    /// The stored value of a version: its time, and the ids of the reports that changed. The reports are
+    /// stored under their own keys, unless they were removed.
     public struct Change: Equatable, Sendable {
         public var stamp: UTime
         public var pgs: [PGID]
@@ -60,7 +60,7 @@ extension PGMapStorage.Change: CephCodable {
 }
 
 extension CephDecoder {
-    /// A bufferlist full of elements without a count.
+    /// Decodes a bufferlist of elements that has no count prefix.
     fileprivate mutating func filled<T: CephDecodable>() throws -> [T] {
         try limited(to: try count()) { body in
             var elements: [T] = []
@@ -161,7 +161,7 @@ extension PGMap {
     }
 }
 
-/// The value of a key of `pgmap_osd`; the oldest have no epoch.
+/// The value of a `pgmap_osd` key. The oldest encodings have no epoch.
 private struct OSDReport: CephDecodable {
     let stat: OSDStat
     let epoch: UInt32?

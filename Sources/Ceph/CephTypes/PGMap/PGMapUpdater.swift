@@ -3,7 +3,7 @@ import CephEncoding
 /// An OSD's report on itself and on the PGs for which it is primary (`MPGStats`).
 public struct PGReport: Equatable, Sendable {
     public var osd: Int32
-    /// The epoch of its OSD map.
+    /// The OSD's osdmap epoch.
     public var epoch: UInt32
     public var osdStat: OSDStat
     public var pgStats: [(id: PGID, stat: PGStat)]
@@ -22,10 +22,10 @@ public struct PGReport: Equatable, Sendable {
     }
 }
 
-// How a map follows the OSDs' reports and the OSD map (jewel's src/mon/PGMonitor.cc; PGMapUpdater in
+// Updates a PG map from OSD reports and osdmap changes (jewel's src/mon/PGMonitor.cc; PGMapUpdater in
 // src/mon/PGMap.cc).
 extension PGMap.Incremental {
-    /// Whether a report says anything that the map does not know yet.
+    /// Whether a report contains anything that the map does not have yet.
     public static func isNews(_ report: PGReport, in map: PGMap) -> Bool {
         // A newer OSD map epoch is also an update, because it allows old maps to be trimmed.
         if map.osdStats[report.osd] == nil || map.osdStats[report.osd] != report.osdStat { return true }
@@ -47,8 +47,8 @@ extension PGMap.Incremental {
         }
     }
 
-    /// Follows a change of the OSD map: OSDs that left or are out, pools that were made, deleted, split or
-    /// merged.
+    /// Applies an osdmap change: OSDs that were removed or marked out, pools that were created or deleted,
+    /// and PGs that were split or merged.
     public mutating func follow(_ osdMap: OSDMap, from map: PGMap) {
         followOSDs(osdMap, from: map)
         followPools(osdMap, from: map)

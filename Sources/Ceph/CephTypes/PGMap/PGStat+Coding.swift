@@ -110,7 +110,7 @@ extension PGStat: CephRecord, TailKeeping {
             state = PGState(rawValue: state.rawValue | top)
             purgedSnaps = try decoder.decode("purged_snaps")
         }
-        // Ceph leaves it alone in reports from before luminous.
+        // Ceph does not set this flag for reports from before luminous.
         manifestStatsInvalid = version >= 25 ? try decoder.decode("manifest_stats_invalid") : version >= 23
         if version >= 26 {
             availNoMissing = try decoder.decode("avail_no_missing")
@@ -180,7 +180,7 @@ extension PGStat: CephRecord, TailKeeping {
 }
 
 extension CephSet: CephOrdered {
-    /// As std::set compares: element by element, a shorter one first.
+    /// Compares lexicographically, as std::set does.
     public static func precedes(_ left: CephSet, _ right: CephSet) -> Bool {
         left.lexicographicallyPrecedes(right, by: Element.precedes)
     }
@@ -209,7 +209,7 @@ extension PGStat.ScrubReport {
         }
     }
 
-    /// Writes version 29 of a report or a later one.
+    /// Encodes the report in version 29 or later.
     fileprivate func encode(_ version: UInt8, into body: inout CephEncoder) {
         body.integer(lastDuration)
         body.encode(scheduledAt)

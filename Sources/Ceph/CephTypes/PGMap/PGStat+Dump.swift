@@ -77,7 +77,7 @@ extension PGStat: CephDumpable {
         formatter.bool("manifest_stats_invalid", manifestStatsInvalid)
     }
 
-    /// State and OSDs alone (`pg dump pgs_brief`).
+    /// Dumps only the state and OSDs (`pg dump pgs_brief`).
     public func dumpBrief(to formatter: inout CephFormatter) {
         formatter.stream("state", state)
         formatter.ints("up", each: "osd", up)

@@ -49,7 +49,7 @@ public struct PGStat: Equatable, Sendable {
     public var actingPrimary: Int32 = -1
     public var snapTrimQueueLength: UInt32 = 0
 
-    // Set where a counter in `stats` was not kept from the start.
+    // The following flags are set if a counter in `stats` was not maintained since the PG's creation.
     public var statsInvalid = false
     public var dirtyStatsInvalid = false
     public var omapStatsInvalid = false
@@ -80,7 +80,7 @@ public struct PGStat: Equatable, Sendable {
 }
 
 extension PGStat {
-    /// Scrubbing and snapshot trimming in numbers, as versions 27 to 30 have them.
+    /// Scrub and snapshot trimming statistics, added in versions 27 to 30.
     public struct ScrubReport: Hashable, Sendable {
         /// The duration of the last scrub in seconds.
         public var lastDuration: Int32 = 0

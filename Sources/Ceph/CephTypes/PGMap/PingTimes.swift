@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// `osd_stat_t::Interfaces`: round trips of heartbeats to one peer over both of an OSD's networks, in
-/// microseconds. Back is the cluster's network, front the public one.
+/// `osd_stat_t::Interfaces`: heartbeat round-trip times to one peer over both of an OSD's networks, in
+/// microseconds. "Back" is the cluster network, and "front" the public network.
 public struct PingTimes: Hashable, Sendable {
     /// Values for the last 1, 5 and 15 minutes.
     public struct Periods: Hashable, Sendable {

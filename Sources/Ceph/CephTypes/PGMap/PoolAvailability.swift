@@ -1,17 +1,17 @@
 import CephEncoding
 
-/// `PoolAvailability` (src/mon/mon_types.h): how long a pool has served its clients, and how long it could not. Monitors
-/// keep it since tentacle, where `enable_availability_tracking` asks for it.
+/// `PoolAvailability` (src/mon/mon_types.h): a pool's total uptime and downtime. Since tentacle, monitors
+/// track it if `enable_availability_tracking` is set.
 public struct PoolAvailability: Hashable, Sendable {
     public var poolName = ""
     public var startedAt = UTime.zero
     /// The total uptime in seconds.
     public var uptime: UInt64 = 0
-    /// Up to when ``uptime`` is counted.
+    /// The time up to which ``uptime`` has been counted.
     public var lastUptime = UTime.zero
     /// The total downtime in seconds.
     public var downtime: UInt64 = 0
-    /// Up to when ``downtime`` is counted.
+    /// The time up to which ``downtime`` has been counted.
     public var lastDowntime = UTime.zero
     public var failureCount: UInt64 = 0
     public var isAvailable = true
@@ -25,11 +25,11 @@ public struct PoolAvailability: Hashable, Sendable {
         (startedAt, lastUptime, lastDowntime) = (now, now, now)
     }
 
-    /// Seconds between two failures, and until one is over; 0 where there was none.
+    /// The mean times between failures and to recovery, in seconds; 0 if there was no failure.
     public var meanTimeBetweenFailures: Double { failureCount == 0 ? 0 : Double(uptime / failureCount) }
     public var meanTimeToRecover: Double { failureCount == 0 ? 0 : Double(downtime / failureCount) }
 
-    /// The share of its time in which the pool served.
+    /// The fraction of time for which the pool was available.
     public var score: Double {
         let (between, until) = (meanTimeBetweenFailures, meanTimeToRecover)
         return between > 0 ? between / (between + until) : 1

@@ -39,8 +39,7 @@ public struct PoolFacts: Equatable, Sendable {
 public struct OSDMapFacts: Sendable {
     /// The pools, sorted by id.
     public var pools: [PoolFacts] = []
-    /// By CRUSH rule: the OSDs that it may choose, each with its share of what the rule places; a rule that does
-    /// not exist has no entry.
+    /// For each existing CRUSH rule, the OSDs that it can choose and each OSD's share of the data.
     public var ruleWeights: [Int32: [Int32: Float]] = [:]
     /// Device classes of OSDs.
     public var classes: [Int32: String] = [:]
@@ -50,8 +49,8 @@ public struct OSDMapFacts: Sendable {
     public var numOSDs: Int = 0
     public var numInOSDs: Int = 0
     public var downOSDs: Set<Int32> = []
-    /// By OSD the names of the buckets above it, without its root and without the level by which reporters of
-    /// failures are counted.
+    /// The names of the buckets above each OSD, excluding the root and the level at which failure reporters
+    /// are counted.
     public var parents: [Int32: CephSet<String>] = [:]
 
     public init() {}

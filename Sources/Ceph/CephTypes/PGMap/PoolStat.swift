@@ -6,10 +6,10 @@ public struct PoolStat: Hashable, Sendable {
     public var storeStats = StoreStatFS()
     public var logSize: Int64 = 0
     public var ondiskLogSize: Int64 = 0
-    /// How many replicas or shards are up, and acting.
+    /// The number of replicas or shards that are up, and the number that are acting.
     public var up: Int32 = 0
     public var acting: Int32 = 0
-    /// How many OSDs' `store_stats` are in the sum.
+    /// The number of OSDs whose `store_stats` are in the sum.
     public var numStoreStats: Int32 = 0
 
     public init() {}
@@ -70,7 +70,8 @@ extension PoolStat {
         UInt64(bitPattern: perPool ? storeStats.allocated : countedBytes)
     }
 
-    /// - Parameter perPoolOmap: whether all OSDs report their omap by pool; if not, this is what scrubs found.
+    /// - Parameter perPoolOmap: whether all OSDs report their omap by pool; if not, the result is the omap
+    ///   size that scrubs measured.
     public func allocatedOmapBytes(perPoolOmap: Bool) -> UInt64 {
         UInt64(bitPattern: perPoolOmap ? storeStats.omapAllocated : stats.sum.numOmapBytes)
     }

@@ -3,7 +3,7 @@ import CephEncoding
 /// `ProgressEvent` (src/mon/mon_types.h): a long-running operation that the manager reports, shown by `ceph -s`.
 public struct ProgressEvent: Hashable, Sendable {
     public var message: String
-    /// From 0 to 1.
+    /// The progress, from 0 to 1.
     public var progress: Float
     /// Whether `ceph -s` shows it.
     public var isInStatus: Bool
@@ -27,7 +27,7 @@ extension ProgressEvent: CephCodable, CephDumpable, TailKeeping {
         }
     }
 
-    /// Version 2; or 1, the encoding of 14.2, for stores that a 14.2 monitor wrote.
+    /// Encodes version 2, or version 1 for stores that a 14.2 monitor wrote.
     public func encode(into encoder: inout CephEncoder) {
         let isNautilus = encoder.features.areNautilus
         encoder.versioned(isNautilus ? 1 : 2, compatible: 1, tail: unknownTail) { body in

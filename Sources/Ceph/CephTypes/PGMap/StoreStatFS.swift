@@ -28,7 +28,7 @@ public struct StoreStatFS: Hashable, Sendable {
     public var kb: UInt64 { total >> 10 }
     public var kbAvailable: UInt64 { available >> 10 }
     public var kbUsedRaw: UInt64 { usedRaw >> 10 }
-    // Signed sizes shift as such and are then seen as unsigned, as in C++.
+    // As in Ceph, signed sizes are shifted arithmetically and then reinterpreted as unsigned.
     public var kbUsedData: UInt64 { UInt64(bitPattern: allocated >> 10) }
     public var kbUsedOmap: UInt64 { UInt64(bitPattern: omapAllocated >> 10) }
     public var kbUsedInternalMetadata: UInt64 { UInt64(bitPattern: internalMetadata >> 10) }

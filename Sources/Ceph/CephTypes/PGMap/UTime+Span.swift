@@ -4,11 +4,11 @@ import CephEncoding
     import Glibc
 #endif
 
-// Arithmetic of times and spans, wrapping around as C++'s unsigned fields do.
+// Arithmetic on times and durations, which wraps on overflow like Ceph's unsigned fields.
 extension UTime {
     private static let second: UInt32 = 1_000_000_000
 
-    /// This time or span less `other`.
+    /// This time or duration minus `other`.
     func minus(_ other: UTime) -> UTime {
         var result = UTime(seconds: seconds &- other.seconds, nanoseconds: nanoseconds)
         if nanoseconds < other.nanoseconds {
@@ -19,7 +19,7 @@ extension UTime {
         return result
     }
 
-    /// This time or span plus `other`.
+    /// This time or duration plus `other`.
     func plus(_ other: UTime) -> UTime {
         let nanoseconds = UInt64(nanoseconds) + UInt64(other.nanoseconds)
         let carry = UInt32(truncatingIfNeeded: nanoseconds / UInt64(Self.second))
@@ -28,7 +28,7 @@ extension UTime {
         )
     }
 
-    /// A span in seconds.
+    /// The duration in seconds.
     var asSeconds: Double { Double(seconds) + Double(nanoseconds) / Double(Self.second) }
 
     /// As C's `ctime`, in UTC: `Mon Apr 12 11:13:22 2021`.
@@ -42,8 +42,8 @@ extension UTime {
             decoding: text.prefix { $0 != 0 && $0 != 10 }.map(UInt8.init(bitPattern:)), as: UTF8.self)
     }
 
-    /// A span in its largest unit of which there are enough (`timespan_str` in src/common/ceph_time.cc): `1.5s`,
-    /// `97s`, `42m`, `3d`.
+    /// The duration rounded to a suitable unit (`timespan_str` in src/common/ceph_time.cc): `1.5s`, `97s`,
+    /// `42m`, `3d`.
     public var roughly: String {
         if seconds < 2 {
             return CephNumber.general(Double(Float(asSeconds))) + "s"

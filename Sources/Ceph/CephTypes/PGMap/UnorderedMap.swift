@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// A key of a `std::unordered_map`, with the number that libstdc++'s hash gives it.
+/// A key of a `std::unordered_map`, which provides the same hash value as libstdc++.
 public protocol CephHashed: Hashable {
     var cephHash: UInt64 { get }
 }
@@ -20,11 +20,11 @@ extension PGID: CephHashed {
     }
 }
 
-/// A `std::unordered_map`, kept in the order in which its elements came (over the wire, or by insertion), so
-/// that it is written as it was read. On the wire: count u32, key and value each.
+/// A `std::unordered_map` that keeps its elements in decoding or insertion order, so that it re-encodes to
+/// the same bytes. On the wire: count u32, then each key and value.
 ///
-/// A C++ map iterates in another order than that, which shows in dumps and in what Ceph itself writes after
-/// reading: ``hashOrder``.
+/// A C++ map iterates in a different order, which appears in Ceph's dumps and re-encodings. ``hashOrder``
+/// reproduces that order.
 public struct UnorderedMap<Key: CephHashed, Value> {
     public typealias Element = (key: Key, value: Value)
     public private(set) var elements: [Element] = []
@@ -55,7 +55,7 @@ public struct UnorderedMap<Key: CephHashed, Value> {
         }
     }
 
-    /// The value of `key`, made from `initial` first if it is absent.
+    /// The value of `key`; if it is absent, `initial` is inserted first.
     public subscript(key: Key, default initial: @autoclosure () -> Value) -> Value {
         get { self[key] ?? initial() }
         _modify {
@@ -88,7 +88,7 @@ public struct UnorderedMap<Key: CephHashed, Value> {
     /// The elements in the order in which a C++ map iterates after they were inserted into it in this order.
     public var hashOrder: [Element] { HashOrder.of(elements.map(\.key.cephHash)).map { elements[$0] } }
 
-    /// The map as Ceph writes it after reading this one.
+    /// The map in the order in which Ceph would re-encode it.
     public func inHashOrder() -> UnorderedMap {
         var copy = UnorderedMap()
         for (key, value) in hashOrder { copy[key] = value }
@@ -137,18 +137,18 @@ extension UnorderedMap: CephEncodable where Key: CephEncodable, Value: CephEncod
     }
 }
 
-/// libstdc++'s hash table, as far as the order of its elements goes (bits/hashtable.h): one singly linked
-/// list; a bucket is a run of it. A new element goes to the front of its bucket's run, or to the front of the
-/// list if the bucket is empty.
+/// A model of the iteration order of libstdc++'s hash table (bits/hashtable.h). The table is one singly
+/// linked list, in which each bucket is a contiguous run. A new element goes to the front of its bucket's
+/// run, or to the front of the list if the bucket is empty.
 private struct HashOrder {
-    /// The bucket counts that its rehash policy steps through from a fresh table (each the first prime of its
-    /// list from twice the last on).
+    /// The bucket counts of a growing table. Each is the first prime in libstdc++'s list that is at least
+    /// twice the previous count.
     private static let bucketCounts: [Int] = [
         13, 29, 59, 127, 257, 541, 1109, 2357, 5087, 10273, 20753, 42043, 85229, 172933, 351061, 712697,
         1_447_153, 2_938_679, 5_967_347, 12_117_689, 24_607_243, 49_969_847, 101_473_717, 206_062_531,
     ]
     private static let none = -1
-    /// Stands for the position before the first node.
+    /// The position before the first node.
     private static let head = -2
 
     private let hashes: [UInt64]

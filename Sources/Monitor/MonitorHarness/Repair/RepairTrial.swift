@@ -68,7 +68,7 @@ package struct RepairTrial {
         let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
         let lost = try repairer.lost(of: salvaged.lostKeys, after: report)
         var result = Result(damage: damage.description, store: copy, report: report, lost: lost)
-        if isOverlooked { result.failures.append("the damage goes unnoticed, and values are missing") }
+        if isOverlooked { result.failures.append("values are missing, but the corruption was not detected") }
         judge(&result, damage, salvaged)
         if report.isStartable { result.failures += try startFailures(copy) }
         return result
@@ -98,7 +98,7 @@ package struct RepairTrial {
             let wasHit = store.places[key].map(damage.hits) ?? false
             if new == old {
                 if result.lost.contains(key.description), !wasHit {
-                    result.failures.append("\(key) is called lost, and is not")
+                    result.failures.append("\(key) is reported as lost, but is not lost")
                 }
                 continue
             }
@@ -107,15 +107,16 @@ package struct RepairTrial {
             if wasHit {
                 missing += 1
             } else if new != nil || !isTrimmed(key, result.store) {
-                result.failures.append("\(key) was whole, and \(new == nil ? "is gone" : "is another now")")
+                result.failures.append(
+                    "\(key) was intact, but the repair \(new == nil ? "removed" : "changed") it")
             }
         }
         for key in result.store.allKeys where store.contents[key] == nil && !damage.hits(anyOf: store) {
-            result.failures.append("\(key) was not there before")
+            result.failures.append("\(key) did not exist before the repair")
         }
         let isSilent = result.report.isClean && result.lost.isEmpty && salvaged.lostParts.isEmpty
         if missing > 0, isSilent, !damage.cutsLog {
-            result.failures.append("\(missing) values are lost, and nothing says so")
+            result.failures.append("\(missing) values are lost, but the repair does not report it")
         }
     }
 
@@ -134,7 +135,7 @@ package struct RepairTrial {
             let monitor = try SteppedEnvironment.start(environment)
             defer { monitor.shutDown() }
             try environment.advance(by: .seconds(20))
-            if let failure = environment.failure { return ["a monitor ended: \(failure)"] }
+            if let failure = environment.failure { return ["a monitor aborted: \(failure)"] }
             guard monitor.monmap.monitors.count == 1 else { return [] }
             let reply = try monitor.ask(
                 "config-key set", ["key": .string("after"), "val": .string("repair")])

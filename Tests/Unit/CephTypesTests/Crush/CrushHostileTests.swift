@@ -7,9 +7,9 @@ import Testing
 
 /// Broken and malicious maps: an error or a value, never a trap or a hang.
 struct CrushHostileTests {
-    /// Does with a map what a monitor does with one.
+    /// Runs the operations that a monitor applies to a map.
     private func use(_ map: CrushMap) throws {
-        // A million nameless devices take their time, that is all.
+        // Skip maps with very many devices, which are only slow.
         if map.maxDevices < 1000 {
             _ = CephFormatter.format(map, as: .json)
             _ = try? map.decompiled()
@@ -35,7 +35,7 @@ struct CrushHostileTests {
         try? edited.rebuildShadowTrees()
     }
 
-    @Test("A map that ends early is refused, or is one that an old release could have written")
+    @Test("A truncated map is rejected, unless an old release could have written it")
     func truncations() throws {
         let bytes = try CrushFixtures.bytes("pacific-rich")
         for length in 0..<bytes.readableBytes {
@@ -68,7 +68,7 @@ struct CrushHostileTests {
         }
     }
 
-    @Test("Buckets that contain each other hang nothing", .timeLimit(.minutes(1)))
+    @Test("Buckets that contain each other do not cause a hang", .timeLimit(.minutes(1)))
     func cycles() throws {
         var map = CrushMap()
         map.typeNames = [0: "osd", 1: "host", 2: "root"]
@@ -91,7 +91,7 @@ struct CrushHostileTests {
         #expect(throws: CrushEditError.self) { try map.decompiled() }
     }
 
-    @Test("Billions of tries that cannot succeed end", .timeLimit(.minutes(1)))
+    @Test("A rule with billions of futile tries terminates", .timeLimit(.minutes(1)))
     func endlessTries() throws {
         var map = CrushMap()
         try map.addBucket(id: -1, type: 1, algorithm: .straw2, items: [0, 1], weights: [1, 1])
@@ -109,7 +109,7 @@ struct CrushHostileTests {
         }
     }
 
-    @Test("Thousands of mappings that cannot succeed end", .timeLimit(.minutes(1)))
+    @Test("Thousands of futile mappings terminate", .timeLimit(.minutes(1)))
     func manyEndlessMappings() throws {
         var map = CrushMap()
         try map.addBucket(id: -1, type: 1, algorithm: .straw2, items: [0, 1], weights: [1, 1])
@@ -123,14 +123,14 @@ struct CrushHostileTests {
         for x in 0..<500 as Range<Int32> {
             #expect(mapper.map(rule: 0, x: x, resultMax: 5, weights: [0, 0], workspace: workspace) == [])
         }
-        // Another mapper's turn: all the patience there is.
+        // Another mapper starts with the full work budget.
         let other = CrushMapper(map)
         #expect(
             other.map(rule: 0, x: 1, resultMax: 2, weights: [1 << 16, 1 << 16], workspace: workspace).count
                 == 2)
     }
 
-    @Test("A workspace serves one mapper after another")
+    @Test("A workspace can be reused with another mapper")
     func sharedWorkspace() throws {
         let (one, two) = (
             try CrushFixtures.map("pacific-rich"), try CrushMap(text: RandomCrushText(seed: 3).text)
@@ -175,7 +175,7 @@ struct CrushHostileTests {
             ),
             (
                 "rule a {\n id 0 type erasure min_size 1 max_size 2\n step dance }", 3,
-                "there is no step 'dance'"
+                "unknown step 'dance'"
             ),
             ("type 1 host\nhost a { id -2000000000 alg list }", 2, "bucket id -2000000000 is out of range"),
             ("device 2000000000 osd", 1, "device 2000000000 is beyond the highest number, 1048575"),

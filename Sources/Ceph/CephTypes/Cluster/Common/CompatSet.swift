@@ -14,7 +14,7 @@ public struct CompatSet: Hashable, Sendable {
         }
     }
 
-    /// Features with their names. The mask has bit `id` for each, and bit 0 always unset here.
+    /// A set of named features. The mask has bit `id` set for each; bit 0 is always clear here.
     public struct FeatureSet: Hashable, Sendable {
         public private(set) var mask: UInt64 = 0
         public private(set) var names: CephMap<UInt64, String> = [:]
@@ -26,7 +26,7 @@ public struct CompatSet: Hashable, Sendable {
         public func contains(_ id: UInt64) -> Bool { names.contains(id) }
         public func contains(_ feature: Feature) -> Bool { names.contains(feature.id) }
 
-        /// Numbers outside 1 to 62 have no bit, and only a name.
+        /// Adds a feature. An id outside 1 to 62 gets a name but no bit.
         public mutating func insert(_ feature: Feature) {
             mask |= Self.bit(feature.id)
             names[feature.id] = feature.name
@@ -54,7 +54,7 @@ public struct CompatSet: Hashable, Sendable {
     public var compat: FeatureSet
     /// Features that a reader may ignore, and a writer must know.
     public var roCompat: FeatureSet
-    /// Features that both must know.
+    /// Features that both readers and writers must support.
     public var incompat: FeatureSet
 
     public init(
@@ -79,13 +79,13 @@ public struct CompatSet: Hashable, Sendable {
         canRead(other) && other.roCompat.mask & ~roCompat.mask == 0
     }
 
-    /// Whether the same features are set, whatever they are called.
+    /// Whether both sets have the same features, ignoring their names.
     public func hasSameFeatures(as other: CompatSet) -> Bool {
         compat.mask == other.compat.mask && roCompat.mask == other.roCompat.mask
             && incompat.mask == other.incompat.mask
     }
 
-    /// The features of `other` that are not here.
+    /// The features of `other` that this set lacks.
     public func unsupported(of other: CompatSet) -> CompatSet {
         CompatSet(
             compat: compat.missing(from: other.compat), roCompat: roCompat.missing(from: other.roCompat),

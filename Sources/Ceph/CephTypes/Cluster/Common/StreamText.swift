@@ -1,6 +1,6 @@
 import CephEncoding
 
-// Containers as C++ streams of Ceph print them (src/include/types.h).
+// Containers formatted as Ceph's C++ stream operators print them (src/include/types.h).
 
 extension CephMap where Key: CustomStringConvertible, Value: CustomStringConvertible {
     /// A std::map: `{a=1,b=2}`.
@@ -18,14 +18,15 @@ extension Array where Element: CustomStringConvertible {
 }
 
 extension UTime {
-    /// As `utime_t::gmtime` prints it: `2021-04-01T12:00:00.123456Z`, a span as ``description`` does.
+    /// The time as `utime_t::gmtime` prints it: `2021-04-01T12:00:00.123456Z`. A duration is printed as in
+    /// ``description``.
     var zuluDescription: String {
         let text = description
         return text.hasSuffix("+0000") ? text.dropLast(5) + "Z" : text
     }
 
-    /// As a `ceph::real_time` prints, which is what newer fields are: `2021-04-01T12:00:00:123456+0000`, with a colon
-    /// before the microseconds.
+    /// The time as Ceph prints a `ceph::real_time`, the type of newer fields:
+    /// `2021-04-01T12:00:00:123456+0000`, with a colon before the microseconds.
     var clockDescription: String {
         isZero ? "0.000000" : description.replacing(".", with: ":")
     }

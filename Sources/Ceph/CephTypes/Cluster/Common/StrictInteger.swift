@@ -1,14 +1,14 @@
 import CephEncoding
 
-/// Integers in the arguments of commands, as strict_strtoll() reads them (src/common/strtol.cc): decimal, blanks and a
-/// sign in front, nothing after.
+/// Parses integers in command arguments as strict_strtoll() does (src/common/strtol.cc): decimal digits with
+/// optional leading spaces and sign, and no trailing text.
 public enum StrictInteger {
     /// A parse error, with Ceph's error text.
     public struct Malformed: Error, Equatable, CustomStringConvertible {
         public let description: String
     }
 
-    /// - Throws: ``Malformed``, also for a number of more than 64 bits.
+    /// - Throws: ``Malformed`` if the text is not a number or does not fit in 64 bits.
     public static func parse(_ text: some StringProtocol) throws(Malformed) -> Int64 {
         let blanks: Set<UInt8> = [0x20, 0x09, 0x0a, 0x0b, 0x0c, 0x0d]
         var digits = text.utf8.drop { blanks.contains($0) }

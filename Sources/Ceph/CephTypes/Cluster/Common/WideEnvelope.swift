@@ -1,9 +1,9 @@
 import CephEncoding
 
 extension CephDecoder {
-    /// Reads an envelope of a record whose version was a u16 before it had one
-    /// (`DECODE_START_LEGACY_COMPAT_LEN_16`): the second byte is the compat byte or the high byte of an old
-    /// version, which is always 0.
+    /// Reads the envelope of a record whose older encodings began with a u16 version
+    /// (`DECODE_START_LEGACY_COMPAT_LEN_16`). The second byte is either the compat version or the high byte
+    /// of an old version, which is always 0.
     mutating func versioned16<R: TailKeeping>(
         upTo known: UInt8, envelopeSince: UInt8, named name: String,
         _ body: (UInt8, inout CephDecoder) throws -> R

@@ -23,7 +23,7 @@ public struct FSFeatures: Hashable, Sendable {
         "new_snaprealm_info", "has_owner_uidgid", "client_mds_auth_caps", "charmap", "blockdiff",
     ]
 
-    /// The bit of a name that is not reserved.
+    /// The bit of the feature with this name; nil for unknown and reserved names.
     public static func bit(named name: some StringProtocol, at level: CephRelease) -> Int? {
         name == "reserved" ? nil : names(at: level).firstIndex { $0 == name }
     }

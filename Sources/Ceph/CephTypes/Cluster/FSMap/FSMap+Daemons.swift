@@ -4,7 +4,7 @@ import CephEncoding
 // consistent. If a daemon is not in the state that a change requires, nothing changes.
 
 extension FSMap {
-    /// Changes an MDS's info, with effect from this epoch.
+    /// Changes an MDS's info and stamps the change with this epoch.
     public mutating func modifyDaemon(_ gid: UInt64, _ change: (inout MDSInfo) -> Void) {
         guard let fscid = roles[gid] else { return }
         if fscid == MDSInfo.none {
@@ -64,8 +64,8 @@ extension FSMap {
         return true
     }
 
-    /// Removes an MDS. Its rank becomes failed, or is removed too if it was still being created. A rank that was
-    /// starting is stopped again, because it has no journal to replay yet.
+    /// Removes an MDS. Its rank becomes failed, or is also removed if it was still being created. A rank that
+    /// was starting is stopped again, because it has no journal to replay yet.
     /// - Parameter blocklistEpoch: the OSD map epoch that blocklists the daemon; 0 if none is needed.
     public mutating func erase(_ gid: UInt64, blocklistEpoch: UInt32) {
         defer { roles.removeValue(forKey: gid) }
@@ -96,7 +96,8 @@ extension FSMap {
         erase(gid, blocklistEpoch: blocklistEpoch)
         filesystems[fscid]?.mdsMap.failed.remove(rank)
         filesystems[fscid]?.mdsMap.damaged.insert(rank)
-        // A rank that was starting stays in the file system, because `mds repaired` finds no stopped rank.
+        // A rank that was starting must stay in the file system, because `mds repaired` does not accept a
+        // stopped rank.
         if filesystems[fscid]?.mdsMap.stopped.remove(rank) == true {
             filesystems[fscid]?.mdsMap.ranks.insert(rank)
         }

@@ -1,14 +1,14 @@
 import CephEncoding
 
-// Creates, removes and changes file systems (src/mds/FSMap.cc). A change takes effect with the map's epoch, which is
-// the pending one: a monitor increments it before it changes anything. Times are given by the caller.
+// Creates, removes and changes file systems (src/mds/FSMap.cc). Changes are stamped with the map's epoch, so
+// a monitor increments the epoch before it changes anything. The caller supplies timestamps.
 
 extension FSMap {
-    /// Makes a file system of two pools, the default one if it is the first.
+    /// Creates a file system from two pools. The first file system becomes the default.
     /// - Parameters:
     ///   - fscid: the requested id, at least 0; nil for the next one. The caller has checked that it is free.
-    ///   - recover: rank 0 exists already and waits for an MDS, which may not join yet.
-    /// - Returns: its id.
+    ///   - recover: whether rank 0 already exists. It then waits for an MDS, and no MDS may join yet.
+    /// - Returns: the file system's id.
     @discardableResult
     public mutating func createFilesystem(
         named name: String, metadataPool: Int64, dataPool: Int64, fscid wanted: Int32? = nil,
@@ -35,7 +35,7 @@ extension FSMap {
         return fscid
     }
 
-    /// An id is 32 bits wide, the counter 64.
+    /// Allocates a file system id. Ids have 32 bits, although the counter has 64.
     private mutating func takeFilesystemID(_ wanted: Int32?) -> Int32 {
         let next = Int32(truncatingIfNeeded: nextFilesystemID)
         guard let wanted else {
@@ -64,7 +64,8 @@ extension FSMap {
         map.modified = now
         map.standbyCountWanted = old.standbyCountWanted
         map.enabled = true
-        // A rank that ever existed has an inode table, which its next holder must load instead of making one.
+        // A rank that ever existed has an inode table, which its next holder must load instead of creating a
+        // new one.
         for rank in Array(old.ranks) + Array(old.stopped) where rank != 0 { map.stopped.insert(rank) }
         filesystems[fscid] = Filesystem(fscid: fscid, mdsMap: map)
     }
@@ -77,8 +78,8 @@ extension FSMap {
         }
     }
 
-    /// Changes a file system, with effect from this epoch.
-    /// - Returns: what the change returned; nil if there is no such file system.
+    /// Changes a file system and stamps it with this epoch.
+    /// - Returns: the result of the closure; nil if there is no such file system.
     @discardableResult
     public mutating func modifyFilesystem<Result>(
         _ fscid: Int32, _ change: (inout Filesystem) -> Result

@@ -41,7 +41,7 @@ extension FSMap {
 }
 
 extension MDSMap {
-    /// The checks of one file system; summaries have `%num%` and the like in them still.
+    /// The health checks of one file system. Their summaries still contain placeholders such as `%num%`.
     fileprivate var healthChecks: HealthCheckMap {
         var checks = HealthCheckMap()
         func warn(_ code: String, _ severity: HealthStatus, _ summary: String, _ detail: String) {

@@ -4,7 +4,8 @@ import CephEncoding
 
 extension FSMap {
     /// The map's inconsistencies, one sentence each; empty if the map is consistent.
-    /// - Parameter pending: this map is about to be committed, and must not break what older maps did.
+    /// - Parameter pending: whether this map is about to be committed. If so, it is also checked for
+    ///   inconsistencies that are tolerated in older maps.
     public func problems(pending: Bool = false) -> [String] {
         var found = defaultProblems
         for (fscid, filesystem) in filesystems {

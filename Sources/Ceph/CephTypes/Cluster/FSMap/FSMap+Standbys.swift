@@ -13,9 +13,9 @@ extension Filesystem {
 }
 
 extension FSMap {
-    /// The standby to serve a file system: one that prefers it, else one without a preference, else any whose beacons
-    /// are in time, that is not frozen and that supports the required features. With `refuse_standby_for_another_fs`, a
-    /// standby that prefers another file system is never chosen.
+    /// The standby to serve a file system: one that prefers it, else one without a preference, else any
+    /// other. Standbys that are laggy, frozen or lack required features are never chosen. With
+    /// `refuse_standby_for_another_fs`, a standby that prefers another file system is never chosen.
     public func availableStandby(for filesystem: Filesystem) -> MDSInfo? {
         availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable)
     }
@@ -41,7 +41,7 @@ extension FSMap {
         if let follower = filesystem.mdsMap.standbyReplay(ofRank: role.rank) {
             return follower.isFrozen ? nil : follower
         }
-        // A newer MDS raises the compat set, which the holder of another rank could not write.
+        // A newer MDS raises the compat set, which the daemons of other ranks might not support.
         let isAlone = filesystem.mdsMap.up.keys.allSatisfy { $0 == role.rank }
         return availableStandby(for: filesystem, mayUpgrade: filesystem.isUpgradeable && isAlone)
     }

@@ -36,7 +36,7 @@ extension FSMap: CephDumpable {
             for (id, info) in placed {
                 ranks.object("mds") {
                     $0.int("filesystem_id", id)
-                    // As an unsigned number, a rank of -1 would be a large one.
+                    // Ceph dumps the rank as an unsigned number, so -1 becomes 2^64 - 1.
                     $0.int("rank", UInt64(bitPattern: Int64(info.rank)))
                     $0.string("name", info.name)
                     $0.string("status", info.status)
@@ -124,7 +124,7 @@ extension FSMap: CustomStringConvertible {
         return text
     }
 
-    /// Several file systems are told apart by their names.
+    /// If there are several file systems, labels include the file system's name.
     private func label(_ fscid: Int32, _ info: MDSInfo) -> (sort: Int32, text: String) {
         guard filesystems.count > 1 else { return (info.rank, "\(info.rank)") }
         return (0, "\(filesystems[fscid]?.mdsMap.fsName ?? ""):\(info.rank)")
@@ -139,7 +139,7 @@ extension FSMap: CustomStringConvertible {
             + "}"
     }
 
-    /// `1/1 daemons up, 2 standby, 1 hot standby`, of `ceph status`.
+    /// The MDS line of `ceph status`: `1/1 daemons up, 2 standby, 1 hot standby`.
     public var daemonSummary: String {
         var text = "\(total { $0.up.count })/\(total { $0.ranks.count }) daemons up"
         let failed = total { $0.failed.count }

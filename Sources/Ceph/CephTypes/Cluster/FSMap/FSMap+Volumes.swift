@@ -1,8 +1,8 @@
 import CephEncoding
 
 extension FSMap {
-    /// `    volumes: 1/1 healthy` with a newline, as the data section of `ceph status` begins; empty without file
-    /// systems (`FSMap::print_fs_summary`).
+    /// The first line in the data section of `ceph status`, such as `volumes: 1/1 healthy`, indented and with
+    /// a newline. Empty if there are no file systems (`FSMap::print_fs_summary`).
     public var volumesText: String {
         guard !filesystems.isEmpty else { return "" }
         var counts: [String: Int] = [:]

@@ -19,7 +19,7 @@ public struct FSMap: Hashable, Sendable {
     public var standbyDaemons: CephMap<UInt64, MDSInfo> = [:]
     /// The epoch since which each daemon has been a standby, by global id.
     public var standbyEpochs: CephMap<UInt64, UInt32> = [:]
-    /// When this epoch was made; zero in maps from before 19.2.
+    /// The time at which this epoch was created; zero in maps from before 19.2.
     public var born: UTime = .zero
     public var unknownTail = UnknownTail.none
 
@@ -62,7 +62,7 @@ public struct FSMap: Hashable, Sendable {
         standbyEpochs[info.globalID] = epoch
     }
 
-    /// Does ``MDSMap/completeCompat()`` to each file system, and the same to the standbys.
+    /// Applies ``MDSMap/completeCompat()`` to each file system, and the same fix-ups to the standbys.
     public mutating func completeCompat() {
         for id in filesystems.keys { filesystems[id]?.mdsMap.completeCompat() }
         for gid in standbyDaemons.keys {
@@ -75,7 +75,7 @@ public struct FSMap: Hashable, Sendable {
 extension FSMap: CephRecord, TailKeeping {
     public static let cephTypeName = "FSMap"
 
-    /// Versions up to 5 are an ``MDSMap``'s.
+    /// Versions up to 5 are encodings of a single ``MDSMap``.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned16(
             upTo: Self.versions.newest, envelopeSince: 4, named: Self.cephTypeName

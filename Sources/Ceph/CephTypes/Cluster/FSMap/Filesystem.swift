@@ -2,7 +2,7 @@ import CephEncoding
 
 /// One file system of an ``FSMap``.
 public struct Filesystem: Hashable, Sendable {
-    /// Stands for the file system of a map from before there were several.
+    /// The id given to the file system of a map that predates support for several file systems.
     public static let anonymousID: Int32 = 0
 
     /// `fs_cluster_id_t`
@@ -24,7 +24,7 @@ extension Filesystem: CephRecord, TailKeeping {
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 2, named: Self.cephTypeName) { version, body in
             var filesystem = Filesystem(fscid: try body.decode("fscid"))
-            // The map is a bufferlist of its own.
+            // The MDS map is nested in a bufferlist.
             filesystem.mdsMap = try body.field("mds_map") { outer in
                 let length = try outer.count()
                 return try outer.limited(to: length) { try MDSMap(from: &$0) }

@@ -44,8 +44,8 @@ extension MDSHealth.Metric {
         ("MDS_ESTIMATED_REPLAY_TIME", "%num% estimated journal replay time")
     ]
 
-    /// Each release's last metric is for tests and is not shown, so its number means something else in the next
-    /// release.
+    /// The last metric of each release is a hidden test metric, so its number has a different meaning in the
+    /// next release.
     private static let dummy: Kind = ("MDS_DUMMY", "???")
 
     private func kind(at level: CephRelease) -> Kind {
@@ -69,6 +69,6 @@ extension MDSHealth.Metric {
     /// ``summary(at:)`` in the newest release.
     public var summary: String { summary(at: .newest) }
 
-    /// Whether it is for tests only.
+    /// Whether this is the test metric.
     func isDummy(at level: CephRelease) -> Bool { code(at: level) == Self.dummy.code }
 }

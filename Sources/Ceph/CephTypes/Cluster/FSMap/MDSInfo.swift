@@ -2,7 +2,7 @@ import CephEncoding
 
 /// `MDSMap::mds_info_t`: one MDS daemon.
 public struct MDSInfo: Hashable, Sendable {
-    /// Stands for «no rank» and «no file system».
+    /// The value for "no rank" and "no file system".
     public static let none: Int32 = -1
     /// The bit of ``flags`` that freezes an MDS in its current role.
     public static let frozen: UInt64 = 1
@@ -17,7 +17,7 @@ public struct MDSInfo: Hashable, Sendable {
     /// The time since which the daemon's beacons have been late; zero if they are not.
     public var laggySince: UTime = .zero
     public var exportTargets: CephSet<Int32> = []
-    /// The daemon's messenger's feature bits.
+    /// The feature bits of the daemon's messenger.
     public var features: UInt64 = 0
     /// The file system that the daemon prefers; ``none`` for any.
     public var joinFSCID: Int32 = MDSInfo.none
@@ -88,7 +88,7 @@ extension MDSInfo: CephRecord, TailKeeping {
     private func encodeUnversioned(into encoder: inout CephEncoder) {
         encoder.integer(UInt8(3))
         encodeHead(into: &encoder)
-        // 16.2 writes this address for a reader without any feature.
+        // For a reader without any features, 16.2 encodes the address in this way.
         let features = encoder.features
         encoder.features = []
         encoder.encode(addresses.legacy ?? EntityAddress())

@@ -3,8 +3,8 @@ import CephEncoding
 extension MDSMap: CephRecord, TailKeeping {
     public static let cephTypeName = "MDSMap"
 
-    /// The record has two versions: the envelope's (a u16 up to 3), and an inner version, which keeps increasing, for
-    /// the fields that the kernel client does not read.
+    /// The record has two versions: the envelope's (a u16 up to 3), and an inner version for the fields that
+    /// the kernel client does not read. New fields raise only the inner version.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned16(upTo: 5, envelopeSince: 4, named: Self.cephTypeName) {
             version, body in
@@ -12,7 +12,7 @@ extension MDSMap: CephRecord, TailKeeping {
         }
     }
 
-    /// Reads what follows the envelope, which an ``FSMap`` of before jewel shares.
+    /// Decodes the envelope's body. An ``FSMap`` from before jewel has the same body.
     init(bodyOf version: UInt8, _ body: inout CephDecoder) throws {
         epoch = try body.decode("epoch")
         flags = Flags(rawValue: try body.decode("flags"))
@@ -34,7 +34,7 @@ extension MDSMap: CephRecord, TailKeeping {
         try decodeRanks(extended, &body)
         try decodeSettings(extended, &body)
         try decodeNewSettings(extended, &body)
-        // Fields are added here, under the inner version: the outer one has stayed since jewel.
+        // New fields are added here, under the inner version. The outer version has not changed since jewel.
         if version >= 4 {
             settingsTail = body.unknownTail(
                 version: extended, known: UInt16(Self.settingsVersions.newest))
@@ -176,7 +176,7 @@ extension MDSMap: CephRecord, TailKeeping {
         encoder.encode(balancer)
         encoder.integer(standbyCountWanted)
         encoder.integer(oldMaxMDS)
-        // Before 16.2 a release was required, not features.
+        // Before 16.2, a map required a minimum client release instead of individual features.
         encoder.encode(encoder.level < .pacific ? nautilusClient : .unknown)
         encoder.encode(requiredClientFeatures, since: .pacific)
         encoder.encode(balancerRankMask, since: .reef)

@@ -1,9 +1,10 @@
 import CephEncoding
 
-// The encoding of 14.2, for stores that a 14.2 monitor wrote. It requires a release of clients, not features.
+// The encoding of 14.2, for stores that a 14.2 monitor wrote. It has a minimum client release instead of
+// required client features.
 
 extension MDSMap {
-    /// «No release», as 14.2 writes it.
+    /// The value that 14.2 writes if no client release is required.
     static let anyClient = CephRelease(rawValue: 0xff)
 
     /// The client release to encode: the decoded one if it still matches the required features, or else the newest

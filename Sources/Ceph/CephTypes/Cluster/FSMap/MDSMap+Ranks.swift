@@ -20,7 +20,7 @@ extension MDSMap {
     /// Whether a rank is up or failed. A damaged rank is neither.
     public func isIn(_ rank: Int32) -> Bool { up.contains(rank) || failed.contains(rank) }
 
-    /// Whether ranks may be added or taken away now.
+    /// Whether ranks may be added or removed now.
     public var isResizeable: Bool {
         !isDegraded && count(in: .creating) == 0 && count(in: .starting) == 0
             && count(in: .stopping) == 0
@@ -37,7 +37,7 @@ extension MDSMap {
         return !holder.state.isDegraded && standbyReplay(ofRank: rank) == nil
     }
 
-    /// How many standbys are missing, if there are `standbys` that could serve any file system.
+    /// The number of missing standbys, given `standbys` daemons that can serve any file system.
     public func standbysMissing(with standbys: Int) -> Int {
         // Like Ceph, count distinct replayed ranks, not standby-replay daemons.
         let replayed = Set(info.values.filter { $0.state == .standbyReplay }.map(\.rank)).count
@@ -53,7 +53,7 @@ extension MDSMap {
         return true
     }
 
-    /// Forgets data pools that are gone: before Ceph checked, one could be removed while in use.
+    /// Removes data pools that no longer exist. Old releases allowed deleting a pool that was in use.
     public mutating func removeDataPools(where isMissing: (Int64) -> Bool) {
         dataPools.removeAll(where: isMissing)
     }
@@ -74,6 +74,6 @@ extension MDSState {
         }
     }
 
-    /// Up, and holding a rank that has a journal.
+    /// Whether the daemon is up and holds a rank that has a journal.
     public var isPositive: Bool { rawValue > 0 }
 }

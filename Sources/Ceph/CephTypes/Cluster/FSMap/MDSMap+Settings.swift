@@ -12,10 +12,10 @@ extension MDSMap.Flags {
 extension MDSMap {
     /// `MAX_MDS` (src/mds/mdstypes.h).
     public static let maxRanks: Int64 = 0x100
-    /// `CEPH_MIN_STRIPE_UNIT`, bytes.
+    /// The smallest valid `max_file_size` in bytes (`CEPH_MIN_STRIPE_UNIT`).
     public static let minFileSize: Int64 = 65536
 
-    /// Turns a feature of the file system on or off; that it was ever on is remembered.
+    /// Enables or disables a feature of the file system. The map records that the feature was ever enabled.
     public mutating func allow(_ feature: Flags, _ isAllowed: Bool = true) {
         guard isAllowed else {
             flags.remove(feature)

@@ -81,7 +81,7 @@ extension MDSMap: CustomStringConvertible {
         return lines.joined()
     }
 
-    /// The daemons ordered by rank and incarnation, where none (0) is last.
+    /// The daemons ordered by rank and incarnation. Incarnation 0 sorts last.
     private var infoByRank: [MDSInfo] {
         info.values.enumerated().sorted { left, right in
             let first = (

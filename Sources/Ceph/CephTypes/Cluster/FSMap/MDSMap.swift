@@ -37,7 +37,7 @@ public struct MDSMap: Hashable, Sendable {
     public var created: UTime = .zero
     public var modified: UTime = .zero
     public var tableServer: Int32 = 0
-    /// Ranks that the file system has.
+    /// The ranks that are in the file system.
     public var ranks: CephSet<Int32> = []
     /// The global id of the MDS that holds each rank.
     public var up: CephMap<Int32, UInt64> = [:]
@@ -45,7 +45,7 @@ public struct MDSMap: Hashable, Sendable {
     public var stopped: CephSet<Int32> = []
     public var damaged: CephSet<Int32> = []
     public var lastFailureOSDEpoch: UInt32 = 0
-    /// Bits of ``Flags``, those below 8.
+    /// The ``Flags`` that were ever enabled; only the lowest eight bits.
     public var everAllowedFeatures: UInt8 = 0
     public var explicitlyAllowedFeatures: UInt8 = 0
     public var inlineDataEnabled = false
@@ -58,7 +58,7 @@ public struct MDSMap: Hashable, Sendable {
     public var requiredClientFeatures = FSFeatures()
     /// The release that a map from before 16.2 stores instead of `requiredClientFeatures`, which are derived from it.
     var minCompatClient = MDSMap.anyClient
-    /// Which ranks the balancer moves load to: a hexadecimal mask, `-1` for all.
+    /// The ranks that the balancer may move load to: a hexadecimal mask, or `-1` for all.
     public var balancerRankMask = "-1"
     /// The maximum size of a file's extended attributes in bytes.
     public var maxXattrSize: UInt64 = 65536
@@ -80,7 +80,7 @@ public struct MDSMap: Hashable, Sendable {
 
     public func isDataPool(_ pool: Int64) -> Bool { dataPools.contains(pool) }
 
-    /// Whether the file system keeps data or metadata there.
+    /// Whether the file system stores data or metadata in the pool.
     public func usesPool(_ pool: Int64) -> Bool {
         enabled && (isDataPool(pool) || metadataPool == pool)
     }

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `mds_role_t`: a rank of a file system, `1:0`.
+/// `mds_role_t`: a rank of a file system, written as `1:0`.
 public struct MDSRole: Hashable, Sendable, CustomStringConvertible {
     public var fscid: Int32
     public var rank: Int32
@@ -14,7 +14,7 @@ public struct MDSRole: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension FSMap {
-    /// The reason why a text names no rank, with Ceph's error text.
+    /// The reason why a text is not a valid role, with Ceph's error text.
     public enum RoleError: Error, Equatable, CustomStringConvertible {
         case notFound(String)
         case malformed(String)

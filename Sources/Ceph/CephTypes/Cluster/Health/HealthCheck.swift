@@ -18,7 +18,7 @@ public struct HealthCheck: Hashable, Sendable {
         self.count = count
     }
 
-    /// - Parameter withDetail: `ceph health` leaves the details out, `ceph health detail` does not.
+    /// - Parameter withDetail: true for `ceph health detail`, false for `ceph health`.
     public func dump(to formatter: inout CephFormatter, withDetail: Bool) {
         formatter.stream("severity", severity)
         formatter.object("summary") {
@@ -64,7 +64,7 @@ public struct HealthCheckMap: Hashable, Sendable {
 
     public var isEmpty: Bool { checks.isEmpty }
 
-    /// Adds a check, or adds to the one that is there.
+    /// Adds a check, or extends the existing check with the same code.
     public mutating func add(
         _ code: String, _ severity: HealthStatus, _ summary: String, count: Int64, detail: [String] = []
     ) {

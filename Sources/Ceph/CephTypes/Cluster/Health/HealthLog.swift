@@ -27,8 +27,9 @@ public struct HealthLog: Sendable {
 
     /// The lines for a service's checks that change from `previous` to `updated`.
     /// - Parameters:
-    ///   - period: the minimum seconds between log lines for a changing summary (`mon_health_log_update_period`).
-    ///   - othersAreHealthy: no other service has a check.
+    ///   - period: the minimum seconds between log lines for a changing summary
+    ///   (`mon_health_log_update_period`).
+    ///   - othersAreHealthy: whether all other services have no checks.
     public mutating func lines(
         from previous: HealthCheckMap, to updated: HealthCheckMap, now: UTime, period: UInt32,
         othersAreHealthy: Bool

@@ -18,7 +18,7 @@ public struct HealthReport: Hashable, Sendable {
             ?? .ok
     }
 
-    /// The fields of a section `health`.
+    /// Dumps the fields of the `health` section.
     public func dump(to formatter: inout CephFormatter, withDetail: Bool) {
         formatter.stream("status", status)
         formatter.object("checks") { list in

@@ -1,6 +1,6 @@
 import CephEncoding
 
-/// `health_status_t` (src/include/health.h). On the wire u8, the worst first.
+/// `health_status_t` (src/include/health.h). Encoded as a u8, where a lower number is worse.
 public struct HealthStatus: RawRepresentable, Hashable, Sendable {
     public let rawValue: UInt8
     public init(rawValue: UInt8) { self.rawValue = rawValue }

@@ -13,17 +13,17 @@ public struct CommandDescription: Hashable, Sendable {
         public static let deprecated = Flags(rawValue: 1 << 2)
         /// The manager handles the command.
         public static let manager = Flags(rawValue: 1 << 3)
-        /// Meant for polling, hence not logged.
+        /// The command is meant for polling, so it is not logged.
         public static let poll = Flags(rawValue: 1 << 4)
         public static let hidden = Flags(rawValue: 1 << 5)
         /// The command is sent directly to a daemon (`ceph tell`).
         public static let tell = Flags(rawValue: 1 << 6)
     }
 
-    /// Words and arguments: `osd df name=output_method,type=CephChoices,…`.
+    /// The command's words and parameters: `osd df name=output_method,type=CephChoices,…`.
     public var signature: String
     public var help: String
-    /// `pg`, `mgr`, …
+    /// The module that the command belongs to, such as `pg` or `mgr`.
     public var module: String
     /// The required permissions: `r`, `rw`, `rwx`.
     public var requiredPermissions: String

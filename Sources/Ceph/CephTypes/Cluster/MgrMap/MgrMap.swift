@@ -27,10 +27,10 @@ public struct MgrMap: Hashable, Sendable {
     public var standbys: CephMap<UInt64, MgrStandby> = [:]
     /// Modules that an operator enabled.
     public var modules: CephSet<String> = []
-    /// By release number: modules that always run.
+    /// The always-on modules, by release number.
     public var alwaysOnModules: CephMap<UInt32, CephSet<String>> = [:]
     public var availableModules: [ModuleInfo] = []
-    /// Module to URI.
+    /// The URI of each module's service, by module name.
     public var services: CephMap<String, String> = [:]
     public var lastFailureOSDEpoch: UInt32 = 0
     /// The active manager's clients, sorted by name.
@@ -62,12 +62,12 @@ public struct MgrMap: Hashable, Sendable {
         activeName == name || standbys.contains { $0.value.name == name }
     }
 
-    /// The active manager's name and the standbys'.
+    /// The names of the active manager and the standbys.
     public var allNames: CephSet<String> {
         CephSet((activeName.isEmpty ? [] : [activeName]) + standbys.values.map(\.name))
     }
 
-    /// The modules that always run in this release, or in the newest before it.
+    /// The always-on modules for this release or, if it has no entry, for the newest earlier release.
     public func alwaysOnModules(for release: CephRelease) -> CephSet<String> {
         let number = UInt32(release.rawValue)
         if let exact = alwaysOnModules[number] { return exact }

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension ServiceMap {
-    /// Daemons that have their own line in `ceph status` are not listed among the services.
+    /// Whether this daemon type has its own line in `ceph status`, and so is not listed among the services.
     public static func isOrdinaryDaemon(_ type: String) -> Bool {
         ["osd", "client", "mon", "mds", "mgr"].contains(type)
     }
@@ -45,7 +45,7 @@ extension ServiceMap.Service {
         }.joined()
     }
 
-    /// How many daemons have which value of a field, `unknown` for none.
+    /// Counts the daemons by their value of a metadata field; `unknown` if the field is missing.
     public func counts(of field: String) -> CephMap<String, Int> {
         daemons.values.reduce(into: [:]) { $0[$1.metadata[field] ?? "unknown", default: 0] += 1 }
     }

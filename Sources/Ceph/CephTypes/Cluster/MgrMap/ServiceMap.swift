@@ -84,7 +84,7 @@ extension ServiceMap.Service: CephCodable, CephDumpable, TailKeeping {
         }
     }
 
-    /// The summary stands among the daemons, as in Ceph.
+    /// As in Ceph, the summary is dumped inside the `daemons` section.
     public func dump(to formatter: inout CephFormatter) {
         formatter.object("daemons") { list in
             list.string("summary", summary)

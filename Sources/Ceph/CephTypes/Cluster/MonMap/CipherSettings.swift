@@ -33,7 +33,7 @@ extension CipherSettings: CephCodable {
         preferred = try decoder.field("auth_preferred_cipher", Self.kind)
     }
 
-    /// Keys name their cipher in 16 bits, settings in 32.
+    /// Decodes a cipher. It has 32 bits here, but 16 in a key.
     private static func kind(_ decoder: inout CephDecoder) throws -> CryptoKey.Kind {
         let number: Int32 = try decoder.integer()
         guard let kind = UInt16(exactly: number) else {
@@ -69,7 +69,7 @@ extension CipherSettings: CephDumpable {
 }
 
 extension CryptoKey.Kind {
-    /// The kind that a command or an option names, in whatever case; nil for any other text.
+    /// Parses a cipher name, ignoring case; returns nil for an unknown name.
     public init?(name: some StringProtocol) {
         let known: [CryptoKey.Kind] = [.none, .aes, .aes256k]
         guard let kind = known.first(where: { $0.description == name.lowercased() }) else { return nil }
@@ -78,7 +78,8 @@ extension CryptoKey.Kind {
 }
 
 extension [CryptoKey.Kind] {
-    /// Reads a list with commas or spaces between the names, sorted and each once; nil where a name is unknown.
+    /// Parses a list of cipher names separated by commas or spaces, sorting it and removing duplicates.
+    /// Returns nil if any name is unknown.
     public init?(names: String) {
         var kinds: Set<CryptoKey.Kind> = []
         for name in names.split(whereSeparator: { ", ".contains($0) }) {

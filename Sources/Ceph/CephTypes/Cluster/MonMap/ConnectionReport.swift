@@ -1,16 +1,16 @@
 import CephEncoding
 
-/// How one monitor sees its connections to the others (src/mon/ConnectionTracker.h).
+/// One monitor's view of its connections to the other monitors (src/mon/ConnectionTracker.h).
 public struct ConnectionReport: Hashable, Sendable {
     /// The rank of the reporting monitor; -1 while it has none.
     public var rank: Int32 = -1
     /// Whether each rank is currently connected.
     public var current: CephMap<Int32, Bool> = [:]
-    /// By rank: how reliable the connection has been, 0 to 1.
+    /// The reliability of the connection to each rank, from 0 to 1.
     public var history: CephMap<Int32, Double> = [:]
-    /// The election epoch it was made in.
+    /// The election epoch of the report.
     public var epoch: UInt32 = 0
-    /// Counts the changes within the epoch.
+    /// The number of changes within the epoch.
     public var epochVersion: UInt64 = 0
 
     public init(rank: Int32 = -1) { self.rank = rank }
@@ -61,7 +61,7 @@ extension ConnectionReport: CephRecord {
 }
 
 extension CephFormatter {
-    /// An array; up to 17 an object whose members share one name.
+    /// Dumps a list as an array since 18. Up to 17, it is an object whose members all have the same name.
     mutating func listSinceReef(_ name: String, _ body: (inout CephFormatter) -> Void) {
         if level >= .reef { array(name, body) } else { object(name, body) }
     }

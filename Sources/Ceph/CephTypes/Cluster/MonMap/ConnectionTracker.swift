@@ -1,19 +1,19 @@
 import CephEncoding
 
-/// The scores of all connections between monitors, as one of them knows them: kept at
-/// `monitor/connectivity_scores`, exchanged in pings and elections (src/mon/ConnectionTracker.h).
+/// One monitor's copy of the scores of all connections between monitors. It is stored at
+/// `monitor/connectivity_scores`, and exchanged in pings and elections (src/mon/ConnectionTracker.h).
 public struct ConnectionTracker: Hashable, Sendable {
     /// This monitor's rank; -1 while it has none.
     public internal(set) var rank: Int32 = -1
     /// The election epoch.
     public internal(set) var epoch: UInt32 = 0
-    /// Counts the changes of this monitor's own report within the epoch.
+    /// The number of changes to this monitor's own report within the epoch.
     public internal(set) var version: UInt64 = 0
     /// The half-life of a score's history in seconds.
     public var halfLife: Double
-    /// Own and others' reports by rank.
+    /// The reports of all monitors, including this one, by rank.
     public internal(set) var reports: CephMap<Int32, ConnectionReport> = [:]
-    /// After how many changes the scores are stored.
+    /// The number of changes after which the scores are stored.
     public var persistInterval: UInt64
 
     public init(rank: Int32 = -1, halfLife: Double = 43200, persistInterval: UInt64 = 10) {
@@ -55,13 +55,13 @@ public struct ConnectionTracker: Hashable, Sendable {
         return persistInterval > 0 && version % persistInterval == 0
     }
 
-    /// Notes that the connection to `peer` was alive for so many seconds.
+    /// Records that the connection to `peer` was alive for the given time.
     /// - Returns: whether the scores should be stored now.
     public mutating func reportAlive(_ peer: Int32, seconds: Double) -> Bool {
         report(peer, alive: true, seconds: seconds)
     }
 
-    /// Notes that the connection to `peer` was dead for so many seconds.
+    /// Records that the connection to `peer` was dead for the given time.
     /// - Returns: whether the scores should be stored now.
     public mutating func reportDead(_ peer: Int32, seconds: Double) -> Bool {
         report(peer, alive: false, seconds: seconds)

@@ -12,7 +12,7 @@ public struct DataStats: Hashable, Sendable {
     public init() {}
 }
 
-/// How large a monitor's store is, by kind of file.
+/// The size of a monitor's store, by file type.
 public struct LevelDBStoreStats: Hashable, Sendable {
     public var bytesTotal: UInt64 = 0
     public var bytesTables: UInt64 = 0
@@ -27,7 +27,7 @@ public struct LevelDBStoreStats: Hashable, Sendable {
 extension DataStats: CephRecord {
     public static let cephTypeName = "DataStats"
 
-    /// Up to version 2 sizes count KiB; version 1 has no ``storeStats``.
+    /// Up to version 2 sizes are in KiB; version 1 has no ``storeStats``.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 3, named: Self.cephTypeName) { version, body in
             var stats = DataStats()

@@ -54,7 +54,7 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         self = known.0
     }
 
-    /// One feature for each bit that is set, lowest first.
+    /// The individual features in the set, lowest bit first.
     public var each: [MonFeatures] {
         (0..<64).map { MonFeatures(rawValue: 1 << UInt64($0)) }.filter { contains($0) }
     }
@@ -80,7 +80,7 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         return releases.first { contains($0.0) }?.1 ?? .unknown
     }
 
-    /// An array of names.
+    /// Dumps the features as an array of names.
     func dump(_ name: String, to formatter: inout CephFormatter) {
         formatter.array(name) { for feature in names { $0.stream("bit_flag", feature) } }
     }

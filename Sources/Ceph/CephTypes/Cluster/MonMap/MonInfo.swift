@@ -2,7 +2,7 @@ import CephEncoding
 
 /// `mon_info_t`: one monitor of a ``MonMap``.
 public struct MonInfo: Hashable, Sendable {
-    /// `a` for `mon.a`.
+    /// The monitor's name without its type: `a` for `mon.a`.
     public var name: String
     public var publicAddresses: EntityAddressVector
     /// The priority for clients, which try the lowest number first.
@@ -69,7 +69,7 @@ extension MonInfo: CephRecord, TailKeeping {
     public func dump(to formatter: inout CephFormatter) {
         formatter.string("name", name)
         formatter.dump("public_addrs", publicAddresses)
-        // Tools from before nautilus look for one address.
+        // Tools from before nautilus expect a single address.
         let single = publicAddresses.legacyOrFront.legacyDescription
         formatter.string("addr", single)
         formatter.string("public_addr", single)

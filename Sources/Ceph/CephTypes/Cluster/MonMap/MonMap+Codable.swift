@@ -3,8 +3,8 @@ import CephEncoding
 extension MonMap: CephRecord, TailKeeping {
     public static let cephTypeName = "MonMap"
 
-    /// Version 1 (before 0.20) has a list of addresses, 2 names them, 3 has an envelope, 4 features, 5
-    /// ``MonInfo``, 6 ranks of their own, 7 the oldest release, 8 election strategies, 9 stretch mode, 10
+    /// Version 1 (before 0.20) has a list of addresses. Version 2 adds names, 3 an envelope, 4 features, 5
+    /// ``MonInfo``, 6 explicit ranks, 7 the minimum release, 8 election strategies, 9 stretch mode and 10
     /// ciphers.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned16(
@@ -57,7 +57,7 @@ extension MonMap: CephRecord, TailKeeping {
         let instances: [Pair<EntityName, EntityAddress>] = try body.decode("mon_inst")
         var addresses: CephMap<String, EntityAddress> = [:]
         for (index, instance) in instances.enumerated() {
-            // Names were made by counting on from the character 0, past 9 too.
+            // Ceph named each monitor with the character `'0' + index`, even for indexes above 9.
             let name = String(cephBytes: [UInt8(truncatingIfNeeded: 48 + index)])
             addresses[name] = instance.second
         }

@@ -1,5 +1,6 @@
 extension MonMap {
-    /// Moves a monitor to another rank; those between move by one. An invalid rank changes nothing.
+    /// Moves a monitor to another rank, shifting the monitors in between by one. An invalid rank changes
+    /// nothing.
     public mutating func setRank(_ rank: Int, of name: String) {
         guard let old = self.rank(of: name), ranks.indices.contains(rank), old != rank else { return }
         ranks.remove(at: old)

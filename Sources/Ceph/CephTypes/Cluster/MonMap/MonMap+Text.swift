@@ -11,7 +11,7 @@ extension MonMap: CephDumpable {
         formatter.int("min_mon_release", minMonRelease.rawValue)
         formatter.string("min_mon_release_name", minMonRelease.name)
         formatter.int("election_strategy", strategy.rawValue)
-        // Up to 19.2 these two names end in a colon and a blank.
+        // Up to 19.2, these two names end in a colon and a space.
         let colon = formatter.level >= .tentacle ? "" : ": "
         formatter.stream("disallowed_leaders\(colon)", disallowedLeaders.streamText)
         formatter.bool("stretch_mode", stretchModeEnabled)

@@ -11,7 +11,7 @@ public struct MonMap: Hashable, Sendable {
         public static let classic = ElectionStrategy(rawValue: 1)
         /// The lowest rank that is not disallowed leads.
         public static let disallow = ElectionStrategy(rawValue: 2)
-        /// The best connected one leads.
+        /// The best-connected monitor leads.
         public static let connectivity = ElectionStrategy(rawValue: 3)
     }
 
@@ -26,16 +26,17 @@ public struct MonMap: Hashable, Sendable {
     /// Names in the order of their ranks.
     public internal(set) var ranks: [String] = []
     public var minMonRelease: CephRelease = .unknown
-    /// Ranks that the last change took away.
+    /// The ranks that the last change removed.
     public var removedRanks: CephSet<UInt32> = []
     public var strategy: ElectionStrategy = .classic
     public var disallowedLeaders: CephSet<String> = []
     public var stretchModeEnabled = false
     public var tiebreakerMonitor = ""
     public var stretchMarkedDownMonitors: CephSet<String> = []
-    /// Which ciphers cephx uses.
+    /// The ciphers that cephx uses.
     public var ciphers = CipherSettings()
-    /// Whether the cluster enforces ``ciphers``. The release does not tell, because 19.2.6 has the feature too.
+    /// Whether the cluster enforces ``ciphers``. This cannot be inferred from the release, because 19.2.6 has
+    /// the feature too.
     public var hasCiphers: Bool { requiredFeatures.contains(.cephxAES256K) }
     public var unknownTail = UnknownTail.none
 
@@ -49,12 +50,12 @@ public struct MonMap: Hashable, Sendable {
 
     public var count: Int { monitors.count }
 
-    /// How many monitors make a quorum.
+    /// The number of monitors needed for a quorum.
     public var majority: Int { count / 2 + 1 }
 
     public func contains(_ name: String) -> Bool { monitors.contains(name) }
 
-    /// Whether one of the monitors has this address among its own.
+    /// Whether any monitor has this address.
     public func contains(_ address: EntityAddress) -> Bool { name(of: address) != nil }
 
     /// The monitor that listens at this address.
@@ -62,12 +63,12 @@ public struct MonMap: Hashable, Sendable {
         monitors.first { $0.value.publicAddresses.addresses.contains(address) }?.key
     }
 
-    /// The monitor that has this host and port, with whichever protocol.
+    /// The monitor that has this host and port, with any protocol.
     package func name(listeningAt socket: SocketAddress) -> String? {
         monitors.first { $0.value.publicAddresses.addresses.contains { $0.socket == socket } }?.key
     }
 
-    /// The name of a monitor of which only the address is known.
+    /// A placeholder name for a monitor that is known only by its address.
     public static func placeholder(_ index: Int) -> String {
         let letter = Unicode.Scalar(UInt8(97 + index % 26))
         return "noname-\(letter)\(index < 26 ? "" : "\(index / 26)")"
@@ -82,7 +83,7 @@ public struct MonMap: Hashable, Sendable {
 
     public func info(ofRank rank: Int) -> MonInfo? { name(ofRank: rank).flatMap { monitors[$0] } }
 
-    /// Adds a monitor, at the last rank once the cluster is past nautilus, else where its address puts it.
+    /// Adds a monitor. Since nautilus it gets the last rank; before, ranks are ordered by address.
     /// - Returns: false if the name is taken.
     @discardableResult
     public mutating func add(_ info: MonInfo) -> Bool {
@@ -97,7 +98,7 @@ public struct MonMap: Hashable, Sendable {
     }
 
     /// Removes a monitor; higher ranks shift down by one.
-    /// - Returns: false if there is none of that name.
+    /// - Returns: false if there is no such monitor.
     @discardableResult
     public mutating func remove(_ name: String) -> Bool {
         guard monitors.removeValue(forKey: name) != nil else { return false }
@@ -126,7 +127,7 @@ public struct MonMap: Hashable, Sendable {
         return true
     }
 
-    /// Gives a monitor other addresses.
+    /// Replaces a monitor's addresses.
     public mutating func setAddresses(_ addresses: EntityAddressVector, of name: String) {
         update(name) { $0.publicAddresses = addresses }
     }
@@ -140,7 +141,7 @@ public struct MonMap: Hashable, Sendable {
         if !requiredFeatures.contains(.nautilus) { calculateLegacyRanks() }
     }
 
-    /// Orders the ranks by address, as they were before nautilus kept them.
+    /// Orders the ranks by address, as before nautilus, when the map did not store them.
     public mutating func calculateLegacyRanks() {
         ranks = monitors.values.sorted { left, right in
             let (first, second) = (

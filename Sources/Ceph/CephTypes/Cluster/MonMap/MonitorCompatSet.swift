@@ -50,7 +50,7 @@ extension CompatSet {
         return set
     }
 
-    /// The oldest release whose monitor can open a store that needs these, from 16.2 on.
+    /// The oldest release, 16.2 or later, whose monitor can open a store that requires these features.
     public var impliedRelease: CephRelease {
         // 19.2.6 has the ciphers too, so they imply no release.
         let needed = Self.additions.last { _, features in

@@ -2,7 +2,8 @@ import CephEncoding
 
 /// One NVMe-oF gateway as the monitors know it (src/mon/NVMeofGwTypes.h).
 ///
-/// Namespaces are spread over ANA groups; each gateway owns one, and serves another's when that one is gone.
+/// Namespaces are spread over ANA groups; each gateway owns one, and takes over the group of a gateway that
+/// has failed.
 public struct NVMeofGateway: Hashable, Sendable {
     public struct Availability: RawRepresentable, Hashable, Sendable {
         public let rawValue: UInt32
@@ -29,7 +30,8 @@ public struct NVMeofGateway: Hashable, Sendable {
         public static let awaitsBlocklist = GroupState(rawValue: 5)
     }
 
-    /// Clients of a failed gateway are blocklisted before another one takes over.
+    /// The state of blocklisting a failed gateway's clients, which must finish before another gateway takes
+    /// over.
     public struct Blocklisting: Hashable, Sendable {
         public var osdEpoch: UInt32
         public var isFailover: UInt32
@@ -43,7 +45,7 @@ public struct NVMeofGateway: Hashable, Sendable {
     /// The operator's settings for a gateway, since 20.2.
     public struct Administration: Hashable, Sendable {
         public var isDisabled = false
-        /// A site or rack.
+        /// The gateway's location, such as a site or rack.
         public var location = ""
         /// The last reported change of each of the gateway's ``NVMeofGateway/subsystems``, in the same order.
         public var subsystemChanges = NVMeofSubsystemChanges()

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension NVMeofMap: CephDumpable {
-    /// All groups; Ceph itself shows one at a time.
+    /// Dumps all groups. Ceph shows only one at a time.
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
         formatter.array("groups") { list in

@@ -3,7 +3,7 @@ import CephEncoding
 /// The NVMe-oF gateways of a cluster, whose failover the monitors manage since 19.2 (src/mon/NVMeofGwMap.h): the value
 /// at `nvmeofgw/VERSION`.
 public struct NVMeofMap: Hashable, Sendable {
-    /// Gateways that serve the same namespaces: a pool's name and a name of their own.
+    /// The key of a gateway group, whose gateways serve the same namespaces: a pool name and a group name.
     public typealias GroupKey = Pair<String, String>
 
     public var epoch: UInt32 = 0
@@ -11,11 +11,11 @@ public struct NVMeofMap: Hashable, Sendable {
     public var groups: CephMap<GroupKey, NVMeofGroup> = [:]
     /// Running timers by gateway.
     public var timers: CephMap<GroupKey, NVMeofTimers> = [:]
-    /// The last epoch that changed something for a group's gateways.
+    /// For each group, the last epoch that changed its gateways.
     public var groupEpochs: CephMap<GroupKey, UInt32> = [:]
     /// Locations that an operator declared lost, and whether their gateways are coming back.
     public var disasters: CephMap<GroupKey, CephMap<String, Bool>> = [:]
-    /// Whether monitors decided about ``tellsDifferences`` yet, which happens once.
+    /// Whether the monitors have made the one-time decision about ``tellsDifferences``.
     public var decidedOnDifferences: UInt64 = 0
     /// 1 if gateways send differential beacons.
     public var tellsDifferences: UInt64 = 0
@@ -29,7 +29,8 @@ extension NVMeofMap: CephRecord, TailKeeping {
 
     private static let versions: RecordVersions = [.squid: 2, .tentacle: 3]
 
-    /// Version 2 has ``groupEpochs``, 3 administration: locations, disasters, gateways that are switched off.
+    /// Version 2 adds ``groupEpochs``. Version 3 adds the administration section: locations, disasters and
+    /// disabled gateways.
     public init(from decoder: inout CephDecoder) throws {
         let newest = Self.versions.newest
         self = try decoder.versioned(upTo: newest, named: Self.cephTypeName) { version, body in
@@ -57,7 +58,7 @@ extension NVMeofMap: CephRecord, TailKeeping {
         tellsDifferences = try body.decode("beacon_diff_enabled")
     }
 
-    /// 20.2's version can be read by older monitors, 19.2's only by its own.
+    /// Older monitors can read the encoding of 20.2, but not that of 19.2.
     public func encode(into encoder: inout CephEncoder) {
         let isOld = encoder.level < .tentacle
         encoder.versioned(Self.versions, compatible: isOld ? 2 : 1, tail: unknownTail) { body in
@@ -89,7 +90,7 @@ public struct NVMeofGroup: Hashable, Sendable {
 extension NVMeofGroup: CephCodable, TailKeeping {
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 3, named: "NvmeGwMonStates") { version, body in
-            guard version >= 2 else { throw body.failure("a version from before 19.2.1 is not known") }
+            guard version >= 2 else { throw body.failure("encodings from before 19.2.1 are not supported") }
             var group = NVMeofGroup()
             for _ in 0..<(try body.count(minimumSize: 36)) {
                 let name: String = try body.decode("gw_id")

@@ -13,7 +13,7 @@ public struct NVMeofSubsystem: Hashable, Sendable {
 
     /// A block device of the subsystem.
     public struct Namespace: Hashable, Sendable {
-        /// The ANA group that it is in, from 1.
+        /// The namespace's ANA group, counted from 1.
         public var groupID: UInt32 = 0
         /// The address and nonce by which OSDs know the gateway's RADOS client.
         public var nonce = ""

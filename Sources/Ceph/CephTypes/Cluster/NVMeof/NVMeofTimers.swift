@@ -39,7 +39,7 @@ extension NVMeofTimers: CephCodable, TailKeeping {
 }
 
 extension NVMeofTimers.Gateway: CephCodable, TailKeeping {
-    /// Version 1 has a timer for each of 16 groups, most of which do not run.
+    /// Version 1 has a timer for each of 16 groups, most of which are not running.
     public init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 2, named: "NvmeGwTimerState") { version, body in
             var gateway = Self()

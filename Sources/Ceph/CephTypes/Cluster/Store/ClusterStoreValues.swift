@@ -1,7 +1,7 @@
 import CephEncoding
 
-/// Which record a monitor's store keeps at which key, for the prefixes that belong to the monmap, the
-/// file systems, the managers, health and the monitor itself.
+/// Maps store keys to record types, for the prefixes of the monmap, the file systems, the managers, health
+/// and the monitor itself.
 public enum ClusterStoreValues {
     /// The record at `prefix`/`key`; nil if the key has none or belongs to another family of records.
     public static func type(prefix: String, key: String) -> (any CephRecord.Type)? {
@@ -61,7 +61,8 @@ public enum ClusterStoreValues {
         }
     }
 
-    /// The records that `ceph-mon --mkfs` leaves for the first start, and that a synchronization keeps until it ends.
+    /// The records that `ceph-mon --mkfs` writes for the first start, and those that a store sync keeps until
+    /// it finishes.
     private static func bootstrap(_ key: String) -> (any CephRecord.Type)? {
         switch key {
         case "monmap", "latest_monmap", "temp_newer_monmap": MonMap.self

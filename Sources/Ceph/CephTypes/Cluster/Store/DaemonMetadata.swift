@@ -18,7 +18,7 @@ extension DaemonMetadata: CephRecord {
     }
 }
 
-/// The value at `monitor_store/last_metadata`: by a monitor's rank.
+/// The value at `monitor_store/last_metadata`: the monitors' metadata by rank.
 public struct MonitorMetadata: Hashable, Sendable {
     public var monitors: CephMap<Int32, DaemonMetadata>
     public init(_ monitors: CephMap<Int32, DaemonMetadata> = [:]) { self.monitors = monitors }
@@ -34,7 +34,7 @@ extension MonitorMetadata: CephRecord {
     }
 }
 
-/// The value at `mds_metadata/last_metadata`: by an MDS's global id.
+/// The value at `mds_metadata/last_metadata`: the MDS daemons' metadata by global id.
 public struct MDSMetadata: Hashable, Sendable {
     public var servers: CephMap<UInt64, DaemonMetadata>
     public init(_ servers: CephMap<UInt64, DaemonMetadata> = [:]) { self.servers = servers }

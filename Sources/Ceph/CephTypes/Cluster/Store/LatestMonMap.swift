@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// The value at `monmap/latest`, which `ceph-mon --inject-monmap` leaves: a version u64, and its map as a
+/// The value at `monmap/latest`, which `ceph-mon --inject-monmap` writes: a version u64, and its map as a
 /// bufferlist (src/ceph_mon.cc).
 public struct LatestMonMap: Hashable, Sendable {
     public var version: UInt64

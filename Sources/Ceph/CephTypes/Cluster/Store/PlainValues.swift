@@ -1,7 +1,7 @@
 import CephEncoding
 import NIOCore
 
-/// A number that a service keeps bare: `first_committed`, `election_epoch`, `joined`, … (u64).
+/// A u64 that is stored without an envelope, such as `first_committed`, `election_epoch` or `joined`.
 public struct StoredNumber: Hashable, Sendable {
     public var number: UInt64
     public init(_ number: UInt64) { self.number = number }
@@ -15,7 +15,7 @@ extension StoredNumber: CephRecord {
     public func dump(to formatter: inout CephFormatter) { formatter.int("version", number) }
 }
 
-/// Text without a length before it: `monitor/magic`, `monitor/cluster_uuid`. It fills its value.
+/// A string that is stored without a length prefix, such as `monitor/magic` or `monitor/cluster_uuid`.
 public struct StoredText: Hashable, Sendable {
     /// The value of `monitor/magic` in every store since bobtail.
     public static let monitorMagic = StoredText("ceph mon volume v012\n")
