@@ -9,12 +9,12 @@ import StoreAnalysis
 import TestSupport
 import Testing
 
-/// The examples of the documentation catalogues (Sources/MODULE/MODULE.docc), word for word.
+/// Compiles and runs the examples of the DocC catalogues (Sources/GROUP/MODULE/MODULE.docc), copied verbatim.
 @Suite struct DocumentationExamplesTests {
     private static let root = Repository.root
     private let small = root.appendingPathComponent("Tests/Fixtures/stores/small").path
 
-    @Test func `Examples are what the catalogues show`() throws {
+    @Test func `Every example in the catalogues is tested here`() throws {
         let modules = [
             "Ceph/CephEncoding", "Ceph/CephTypes", "Store/DatabaseReader", "Store/LevelDBWriter",
             "Store/MonitorStore", "Store/StoreAnalysis",
@@ -33,14 +33,14 @@ import Testing
         }
     }
 
-    /// Without indentation: an example may stand deeper here.
+    /// Strips indentation, which may differ between a catalogue and this file.
     private static func lines(of text: String) -> String {
         text.split(separator: "\n").map { $0.trimmingCharacters(in: .whitespaces) }.joined(separator: "\n")
     }
 
     // MARK: CephEncoding
 
-    @Test func `A record with an envelope`() throws {
+    @Test func `A record with an envelope round-trips, and truncated input is an error`() throws {
         let lease = Lease(holder: "mon.a", until: UTime(seconds: 1_795_252_858), renewals: 3)
         let bytes = CephEncoder.encode(lease)
         let copy = try CephDecoder.decode(Lease.self, from: bytes, named: "lease")
@@ -54,12 +54,12 @@ import Testing
                 == "lease.holder: at byte 6: a count of 5 elements, but only 2 bytes are left")
     }
 
-    /// An envelope of six bytes, in which a string of five begins.
+    /// A six-byte envelope that contains the start of a five-byte string.
     private static let cutOff = ByteBuffer(bytes: [2, 1, 6, 0, 0, 0, 5, 0, 0, 0, 0x6d, 0x6f])
 
     // MARK: CephTypes
 
-    @Test func `A record of a store`() throws {
+    @Test func `A stored monmap decodes`() throws {
         let store = try SnapshotStore(path: "\(small)/store.db")
         let value = try #require(try store.value(of: StoreKey("monmap", "1")))
         let monMap = try MonMap.decode(from: value)
@@ -70,7 +70,7 @@ import Testing
         #expect(monMap.ranks == ["a"])
     }
 
-    @Test func `Placement groups`() throws {
+    @Test func `A stored OSD map maps PGs to OSDs`() throws {
         let store = try SnapshotStore(path: "\(small)/store.db")
         let value = try #require(try store.value(of: StoreKey("osdmap", "full_19")))
         let record = try StoredValues.decode(value, prefix: "osdmap", key: "full_19")
@@ -84,7 +84,7 @@ import Testing
 
     // MARK: DatabaseReader, LevelDBWriter
 
-    @Test func `A walk over a database`() throws {
+    @Test func `A database can be iterated`() throws {
         let path = "\(small)/store.db"
         let snapshot = try DatabaseSnapshot(path: path)
         let cursor = snapshot.makeCursor()
@@ -97,7 +97,7 @@ import Testing
         #expect(valueBytes > 2987)
     }
 
-    @Test func `A compaction`() throws {
+    @Test func `A database can be compacted`() throws {
         let folder = try TemporaryFolder()
         let path = try folder.copy(of: "\(small)/store.db", as: "store.db")
         switch try DatabaseRewrite.run(path: path, blockSize: 4096, compresses: true) {
@@ -110,7 +110,7 @@ import Testing
 
     // MARK: MonitorStore
 
-    @Test func `The newest OSD map`() throws {
+    @Test func `The newest OSD map can be read from a store`() throws {
         let path = small
         let directory = try MonitorDirectory(path: path)
         let store = try SnapshotStore(path: directory.database)
@@ -120,7 +120,7 @@ import Testing
         #expect(try OSDMap.decode(from: value).epoch == 20)
     }
 
-    @Test func `A transaction`() throws {
+    @Test func `A transaction changes a store`() throws {
         let store = MemoryStore()
         var transaction = StoreTransaction()
         transaction.put("kv", "last_committed", version: 6)
@@ -132,7 +132,7 @@ import Testing
 
     // MARK: StoreAnalysis
 
-    @Test func `The services of a store`() throws {
+    @Test func `The services of a store can be listed`() throws {
         let store = try SnapshotStore(path: "\(small)/store.db")
         for service in StoreService.all {
             guard let last = try store.version(service.prefix, "last_committed") else { continue }
@@ -141,7 +141,7 @@ import Testing
         }
     }
 
-    @Test func `A CRUSH map for bad epochs`() throws {
+    @Test func `The CRUSH map of bad epochs can be replaced`() throws {
         let folder = try TemporaryFolder()
         let store = try LevelDBStore(path: try folder.copy(of: "\(small)/store.db", as: "store.db"))
         let rewrite = try CrushRewrite(store, goodEpoch: -3, crush: nil)

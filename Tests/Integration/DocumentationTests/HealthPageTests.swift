@@ -3,16 +3,17 @@ import TestSupport
 import Testing
 
 @Suite struct HealthPageTests {
-    /// Health checks are made in files that are called so, and in these.
+    /// Files that raise health checks, in addition to those with `Health` in their name.
     private static let others = [
         "TimeCheck.swift", "MgrService.swift", "AuthService+Ciphers.swift", "NVMeofService+Tick.swift",
     ]
-    /// Codes in the same files that are none of a warning.
+    /// Uppercase strings in those files that are not health check codes.
     private static let excepted: Set = [
         "HEALTH_OK", "HEALTH_WARN", "HEALTH_ERR", "MDS_DUMMY", "DEGRADED_OBJECTS",
     ]
 
-    /// Those that managers and monitors of 16.2 to 20.2 raise, by Ceph's documentation and sources.
+    /// The codes that managers and monitors of 16.2 to 20.2 raise, according to Ceph's documentation and
+    /// sources.
     private static let ofCeph = """
         AUTH_BAD_CAPS AUTH_EMERGENCY_CIPHERS_SET AUTH_INSECURE_CLIENT_KEY_TYPE AUTH_INSECURE_GLOBAL_ID_RECLAIM
         AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED AUTH_INSECURE_KEYS_ALLOWED AUTH_INSECURE_KEYS_CREATABLE

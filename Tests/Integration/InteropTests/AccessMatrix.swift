@@ -5,9 +5,10 @@ import MonitorHarness
 import NIOCore
 import TestSupport
 
-/// The same small cluster twice, one with our monitor and one with Ceph's, and what each lets whom do.
+/// Two identical small clusters, one with swift-ceph-mon and one with ceph-mon, for comparing their access
+/// control.
 final class AccessMatrix {
-    /// What a message led to.
+    /// The effects of one message.
     struct Outcome: Hashable, Sendable, CustomStringConvertible {
         var answers: Set<String> = []
         /// The services that committed something.
@@ -28,10 +29,10 @@ final class AccessMatrix {
 
     private let ours: AccessSide
     private let theirs: AccessSide
-    /// How often Ceph's monitor has ended, and was started again.
+    /// The number of times that ceph-mon crashed and was restarted.
     private(set) var deaths = 0
 
-    /// Nothing happens by itself.
+    /// Options that suppress background activity.
     private static let quiet = """
         paxos_propose_interval = 0.02
         paxos_min_wait = 0.01
@@ -57,7 +58,7 @@ final class AccessMatrix {
         await theirs.admin.shutDown()
     }
 
-    /// Makes the same key on both sides.
+    /// Creates the same key in both clusters.
     func key(_ entity: AuthEntityName, _ caps: String) async throws -> KeyRing {
         let words = "\"entity\":\"\(entity)\",\"caps\":[\"mon\",\"\(caps)\"]"
         try await ours.ask("{\"prefix\":\"auth get-or-create\",\(words)}")
@@ -67,7 +68,7 @@ final class AccessMatrix {
         return try KeyRing(bytes: made)
     }
 
-    /// Sends the message to both, and waits until both have done the same, or for long enough.
+    /// Sends the message to both monitors, and waits until their outcomes match or a timeout expires.
     func compare(
         _ message: AccessMessage, _ identity: DirectClient.Identity, isV1: Bool
     ) async throws -> (ours: Outcome, theirs: Outcome) {
@@ -78,9 +79,10 @@ final class AccessMatrix {
         var mine = Outcome(answers: clients.mine == nil ? [] : ["let in"])
         var real = Outcome(answers: clients.real == nil ? [] : ["let in"])
         let began = Date()
-        // Ceph's monitor sends its map to whoever has authenticated over msgr v1, a little later.
+        // ceph-mon sends the monmap to every msgr v1 peer shortly after it authenticates.
         var ignored: Set<String> = isV1 && identity.keyring != nil ? ["MMonMap"] : []
-        // Both give each new epoch to one OSD that is up, whichever, and an earlier message may have led to the epoch.
+        // Both monitors send each new epoch to an arbitrary up OSD, and an earlier message may have caused
+        // that epoch.
         if identity.entity.type == .osd { ignored.insert("MOSDMap") }
         repeat {
             mine.answers.formUnion(clients.mine?.takeAnswers().map(AccessMessage.text) ?? [])
@@ -91,7 +93,7 @@ final class AccessMatrix {
             do {
                 real.changes.formUnion(try await theirs.changes())
             } catch {
-                // There are messages that end it.
+                // Some messages crash ceph-mon.
                 deaths += 1
                 try await theirs.startAgain()
                 (mine, real) = (Outcome(), Outcome())
@@ -99,7 +101,7 @@ final class AccessMatrix {
             }
             if mine.subtracting(real).isEmpty, mine.changes == real.changes { break }
             try await Task.sleep(for: .milliseconds(50))
-            // Ceph's may be slow; where it alone does something, ours need not follow.
+            // ceph-mon may be slow. swift-ceph-mon need not match effects that only ceph-mon has.
         } while -began.timeIntervalSinceNow < (mine.subtracting(real).isEmpty ? 2 : 20)
         await clients.mine?.shutDown()
         await clients.real?.shutDown()

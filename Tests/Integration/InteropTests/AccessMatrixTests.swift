@@ -9,10 +9,12 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Every message, from everybody, over both protocols, to our monitor and to Ceph's: nobody gets more from ours.
+/// Sends every message type from every kind of sender, over both protocols, to swift-ceph-mon and ceph-mon.
+/// No sender may be allowed more by swift-ceph-mon.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct AccessMatrixTests {
-    /// `all` for every case, some minutes long; else it is one in eight. `print` also tells where Ceph's monitor does more.
+    /// `all` runs every case, which takes minutes; the default is one case in eight. `print` also lists the
+    /// cases in which ceph-mon allows more.
     private static let extent = ProcessInfo.processInfo.environment["ACCESS_MATRIX"]
 
     private static let profiles: [(entity: AuthEntityName, caps: String)] = [
@@ -61,12 +63,12 @@ struct AccessMatrixTests {
         return all
     }
 
-    @Test func `Nobody gets more from this monitor than from Ceph's`() async throws {
+    @Test func `No sender is allowed more by swift-ceph-mon than by ceph-mon`() async throws {
         let matrix = try await AccessMatrix()
         let began = Date()
         var (count, less) = (0, 0)
         for (number, sender) in try await Self.senders(matrix).enumerated() {
-            // A daemon's start leads to later changes, so these are compared by sender.
+            // A daemon's boot message causes delayed changes, so changes are compared per sender.
             var (changed, changedAtCeph): ([String: String], Set<String>) = ([:], [])
             for isV1 in [false, true] where isV1 || sender.identity.keyring != nil {
                 for (index, message) in Self.messages.enumerated() {

@@ -4,7 +4,7 @@ import Foundation
 import MonitorHarness
 import NIOCore
 
-/// A message of the table of who may send what, as it goes over the wire.
+/// An encoded message from the access control table.
 struct AccessMessage: Sendable, CustomStringConvertible {
     let body: UnknownMessage
     let description: String
@@ -16,7 +16,7 @@ struct AccessMessage: Sendable, CustomStringConvertible {
         description = "\(seed.kind)"
     }
 
-    /// A command, which is a message like others.
+    /// Creates a command message.
     init(command: String) {
         let (front, version) = MMonCommand(fsid: PreparedCluster.fsid, command: [command]).encodedPayload()
         body = UnknownMessage(
@@ -24,14 +24,15 @@ struct AccessMessage: Sendable, CustomStringConvertible {
         description = command
     }
 
-    /// Sends it as somebody does who comes for this alone, and waits until it was dealt with.
-    /// - Returns: nil where the monitor lets nobody in.
+    /// Connects, sends the message, and waits until the monitor has handled it.
+    /// - Returns: nil if the monitor rejects the connection.
     func send(as identity: DirectClient.Identity, to address: EntityAddress) async -> DirectClient? {
         guard let client = await DirectClient.connected(identity, to: address) else { return nil }
-        // Whatever the opening brought is no answer.
+        // Discard the messages that arrived while the session opened.
         _ = client.takeAnswers()
         client.send(body)
-        // A command that changes nothing is answered after that, but not to strangers and monitors.
+        // The reply to a read-only command shows that the message was handled. Unauthenticated peers and
+        // monitors get no such reply.
         let isAnswered = identity.keyring != nil && identity.says != .mon
         _ = await client.command(
             #"{"prefix":"fsid"}"#, of: PreparedCluster.fsid,
@@ -39,7 +40,7 @@ struct AccessMessage: Sendable, CustomStringConvertible {
         return client
     }
 
-    /// The kind of an answer, and the result of a command.
+    /// Describes a reply by its type and, for a command, its result.
     static func text(_ answer: any CephMessage) -> String {
         switch answer {
         case let ack as MMonCommandAck: "MMonCommandAck \(ack.result)"

@@ -5,7 +5,7 @@ import MonitorHarness
 import NIOCore
 import TestSupport
 
-/// A cluster of one monitor, and its administrator, who sees what others change.
+/// A one-monitor cluster with an admin client that observes the changes made by other clients.
 final class AccessSide {
     private let cluster: OwnCluster
     let addresses: EntityAddressVector
@@ -50,14 +50,14 @@ final class AccessSide {
         return reply.data
     }
 
-    /// The services that have committed something since this was last asked.
+    /// The services that have committed since the last call.
     func changes() async throws -> Set<String> {
         let now = try await currentVersions()
         defer { versions = now }
         return Set(now.keys.filter { now[$0] != versions[$0] })
     }
 
-    /// The version of each service, or what stands for it.
+    /// The version of each service, or an equivalent marker.
     private func currentVersions() async throws -> [String: String] {
         let (report, manager) = (try await object("report"), try await object("mgr dump"))
         func nested(_ key: String, _ field: String) -> String {

@@ -26,7 +26,7 @@ import Testing
         let valueName: String?
     }
 
-    @Test func `No program has lost a command or an option, and none needs more than before`() throws {
+    @Test func `No program has lost a command or an option, or gained a required argument`() throws {
         let fixture = "\(Fixtures.folder)/compatibility/arguments.txt"
         let old = try String(contentsOfFile: fixture, encoding: .utf8).split(separator: "\n").map(String.init)
         #expect(old.count > 350)
@@ -41,7 +41,7 @@ import Testing
                 new.insert("\(program) \(option.1)")
             }
         }
-        // What had to be given may be left out today.
+        // An argument that was required may have become optional.
         let lost = old.filter { !new.contains($0) && !new.contains(Self.withoutNeed($0)) }
         #expect(lost == [])
         let commands = Set(old.map(Self.command))
@@ -49,7 +49,7 @@ import Testing
         #expect(needed.subtracting(old).sorted() == [])
     }
 
-    @Test func `All programs say the same version`() throws {
+    @Test func `All programs print the same version`() throws {
         var versions: Set<String> = []
         for program in ["swift-ceph-mon", "monstore-tool", "monctl"] {
             let text = try Program.run(Program.built(program), ["--version"]).text

@@ -6,10 +6,10 @@ import NIOPosix
 import TestSupport
 import Testing
 
-/// Peers that lie, sit still, or want too much of a running monitor; `ceph -s` works beside each of them.
+/// Malformed, idle and greedy peers of a running monitor. `ceph -s` must keep working during each test.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct BadPeersTests {
-    /// What a monitor under attack may take more than before.
+    /// The maximum growth in memory use of a monitor under attack.
     private static let memoryBound = 200 << 20
 
     private func expectHealthy(_ cluster: OwnCluster, _ what: String) throws {
@@ -24,7 +24,7 @@ struct BadPeersTests {
         return (try #require(vector.msgr2).socket.port, try #require(vector.legacy).socket.port)
     }
 
-    @Test func `who has the wrong key, no name or too few capabilities is refused, and logged`() throws {
+    @Test func `a wrong key, an unknown name and insufficient capabilities are rejected and logged`() throws {
         let cluster = try OwnCluster()
         let ring = "\(cluster.folder.path)/strangers"
         for name in ["client.admin", "client.nobody"] {
@@ -49,7 +49,8 @@ struct BadPeersTests {
         try expectHealthy(cluster, "refusals")
     }
 
-    @Test func `garbage, lengths of 4 GiB and half handshakes are ended, and logged`() throws {
+    @Test func `garbage, 4 GiB lengths and incomplete handshakes close the connection and are logged`() throws
+    {
         let cluster = try OwnCluster()
         let (v2, v1) = try ports(cluster)
         let noise = (0..<100_000).map { _ in UInt8.random(in: .min ... .max) }
@@ -59,7 +60,7 @@ struct BadPeersTests {
         ] {
             let peer = try RawPeer(port: port)
             peer.send(bytes)
-            // A banner that promises more than comes looks like half a handshake.
+            // A banner that announces more bytes than arrive looks like an incomplete handshake.
             #expect(peer.isEnded(within: 15))
         }
         #expect(cluster.log().components(separatedBy: "connection ").count > 5)
@@ -74,7 +75,7 @@ struct BadPeersTests {
         try expectHealthy(cluster, "afterwards")
     }
 
-    @Test func `five thousand connections at once leave room for others`() throws {
+    @Test func `five thousand simultaneous connections do not lock out other clients`() throws {
         var limit = rlimit()
         getrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         let before = limit
@@ -95,7 +96,7 @@ struct BadPeersTests {
         #expect(peers.count == wanted)
     }
 
-    @Test func `a client that takes no answers is given no more of them, and gets all when it does`()
+    @Test func `a client that stops reading is throttled, and gets all replies when it resumes`()
         async throws
     {
         let cluster = try OwnCluster(options: OwnCluster.manyThreads)
@@ -106,7 +107,7 @@ struct BadPeersTests {
         #expect(try await client.command(set).code == 0)
         await client.shutdown()
 
-        // 120 MB of answers are wanted by somebody whose only thread does something else.
+        // This client requests 120 MB of replies while its only thread is blocked.
         let slow = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let deaf = try ClusterWriters.client(of: cluster, group: slow)
         try await deaf.connect()
@@ -118,7 +119,8 @@ struct BadPeersTests {
                 if case .success = result { answered.withLockedValue { $0 += 1 } }
             }
         }
-        // The thread stops when the requests are on their way, not at the first answer: a command takes two steps there.
+        // Block the thread once the requests are sent, not at the first reply. Sending a command takes two
+        // steps on the event loop.
         let loop = slow.next()
         loop.execute { loop.execute { loop.execute { gate.withLock {} } } }
         for _ in 0..<3 { try expectHealthy(cluster, "a slow client") }
@@ -132,7 +134,7 @@ struct BadPeersTests {
     }
 }
 
-/// What no honest peer sends.
+/// Malformed input that no real peer sends.
 private enum Hostile {
     /// Features: msgr v2.1 supported, none required.
     private static let features: [UInt8] = [1, 0, 0, 0, 0, 0, 0, 0] + [UInt8](repeating: 0, count: 8)
@@ -141,7 +143,7 @@ private enum Hostile {
         Array("ceph v2\n".utf8) + [UInt8(length & 0xff), UInt8(length >> 8)] + features
     }
 
-    /// A hello whose only segment is said to have 4 GiB, with the right checksum.
+    /// A HELLO frame with a valid checksum, whose only segment claims to be 4 GiB long.
     static var v2HugeFrame: [UInt8] {
         var preamble: [UInt8] = [1, 1, 0xff, 0xff, 0xff, 0xff, 8, 0]
         preamble += [UInt8](repeating: 0, count: 20)

@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `rbd` and `rados` of each release that is at hand, with the rights that OpenStack and Kubernetes give their clients.
+/// Runs `rbd` and `rados` of each available release, with the capabilities that OpenStack and Kubernetes give
+/// their clients.
 @Suite(
     .enabled(if: OwnCluster.wantsDaemons, "CEPH_DAEMONS is not set, or Ceph's daemons are not installed"),
     .serialized)
@@ -17,7 +18,7 @@ struct BlockDeviceTests {
         return ["-c", cluster.configuration, "-n", "client.\(name)", "-k", keyring]
     }
 
-    @Test func `images are made, copied by snapshots and removed, and a neighbour's stay his`() throws {
+    @Test func `images are created, cloned and removed, and other tenants' images are protected`() throws {
         let cluster = try OwnCluster(options: OwnCluster.daemonOptions)
         for name in ["mgr.x", "osd.0", "osd.1"] { try cluster.startDaemon(name) }
         try cluster.wait(["osd", "stat", "-f", "json"]) { $0.contains("\"num_up_osds\":2") }

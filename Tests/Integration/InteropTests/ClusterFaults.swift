@@ -2,19 +2,19 @@ import Foundation
 import SeededRandom
 import TestSupport
 
-/// Processes that are killed, ended or stand still, and networks that are cut. Which, and for how long, follows from a
-/// seed.
+/// Injects process faults (kill, stop, pause) and network partitions. A seed determines the faults and their
+/// durations.
 struct ClusterFaults {
     private enum Kind: CaseIterable {
         case kill, end, pause, cut
-        /// The process stands still while it ends, and so may others believe that it is gone when it is not.
+        /// The process is paused during shutdown, so its peers may consider it gone while it still exists.
         case pauseEnding
     }
 
     private let cluster: OwnCluster
     private let network: NetworkLab
     private var random: SeededRandom
-    /// What was done, for people.
+    /// Descriptions of the injected faults, for failure reports.
     private(set) var told: [String] = []
     private var ended: Set<String> = []
     private var paused: Set<String> = []
@@ -25,7 +25,7 @@ struct ClusterFaults {
         random = SeededRandom(seed: seed)
     }
 
-    /// Makes one fault or two, leaves them for a while, and undoes them.
+    /// Injects one or two faults, waits, and then undoes them.
     mutating func next() throws {
         for _ in 0...(isOneIn(3) ? 1 : 0) {
             let kind = Kind.allCases.randomElement(using: &random) ?? .kill
@@ -45,7 +45,7 @@ struct ClusterFaults {
         usleep(UInt32(Double.random(in: 0...seconds, using: &random) * 1e6))
     }
 
-    /// The leader half of the time; now and then several.
+    /// Chooses the leader half of the time, and occasionally several monitors.
     private mutating func victims() -> [String] {
         if isOneIn(4) {
             let count = Int.random(in: 2...cluster.names.count, using: &random)
@@ -80,7 +80,7 @@ struct ClusterFaults {
         }
     }
 
-    /// Both ways, or one of them.
+    /// Partitions a monitor in one or both directions.
     private mutating func cut(_ name: String) throws {
         let ways = Int.random(in: 0..<4, using: &random)
         for other in cluster.names where other != name {

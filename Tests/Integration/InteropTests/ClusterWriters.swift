@@ -9,18 +9,19 @@ import NIOPosix
 import TestSupport
 import Testing
 
-/// Clients of one process, each with its own connection to a cluster, that write for as long as they are let.
+/// In-process clients, each with its own connection to a cluster, that write until they are stopped.
 final class ClusterWriters: Sendable {
-    /// What was acknowledged.
+    /// The acknowledged writes.
     struct Result: Sendable {
-        /// Keys that were set; none twice.
+        /// The keys that were set. Each key is set only once.
         var keys: [String] = []
-        /// What `osd create` gave.
+        /// The ids that `osd create` returned.
         var ids: [Int] = []
-        /// Creations during which a client lost its monitor: the client asked again, so they may be there twice.
+        /// The number of `osd create` commands that were resent after a lost connection, and so may have run
+        /// twice.
         var doubtful = 0
         var failures: [String] = []
-        /// How long each key took.
+        /// The latency of each key write.
         var times: [Duration] = []
     }
 
@@ -44,14 +45,14 @@ final class ClusterWriters: Sendable {
         return MonClient(group: group, configuration: configuration)
     }
 
-    /// - Parameter pause: between two writes of a client.
+    /// - Parameter pause: the time between two writes of a client.
     init(_ count: Int, on cluster: OwnCluster, pause: Duration = .milliseconds(20)) throws {
         self.pause = pause
         clients = try (0..<count).map { _ in try Self.client(of: cluster) }
     }
 
-    /// Runs `body` while the clients write: all but the last set keys, that one creates what cannot be created twice
-    /// without being seen.
+    /// Runs `body` while the clients write. The last client creates OSDs, which exposes commands that run
+    /// twice; the others set keys.
     func write(while body: () async throws -> Void) async throws -> Result {
         for client in clients { try await client.connect() }
         try await withThrowingTaskGroup(of: Void.self) { tasks in
@@ -66,7 +67,7 @@ final class ClusterWriters: Sendable {
         return state.withLockedValue { $0.result }
     }
 
-    /// Waits until so many more keys have been set.
+    /// Waits until `more` further keys have been set.
     func waitForKeys(_ more: Int) async throws {
         func count() -> Int { state.withLockedValue { $0.result.keys.count } }
         let wanted = count() + more
@@ -96,7 +97,7 @@ final class ClusterWriters: Sendable {
             let before = client.connection
             await run(#"{"prefix":"osd create"}"#, client) { reply, result in
                 let text = String(buffer: reply.output).trimmingCharacters(in: .whitespacesAndNewlines)
-                // Also where the leader that carried it out died before it could answer.
+                // The id is returned even if the leader that ran the command died before replying.
                 if let id = Int(text) {
                     result.ids.append(id)
                 } else {

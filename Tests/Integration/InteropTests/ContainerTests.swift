@@ -2,11 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The image's entry point and health check, outside an image, with the client that is in it.
+/// Runs the container image's entry point and health check outside a container, with the client that the
+/// image includes.
 @Suite struct ContainerTests {
     private final class Container {
         let folder: TemporaryFolder
-        /// One of the addresses that are all this host's own, with the ports that a monitor has as a rule.
+        /// A loopback address on which the monitor can use the default ports.
         let address: String
         let metrics: String
         private var process: Process?
@@ -46,7 +47,7 @@ import Testing
             process = nil
         }
 
-        /// Starts it for the first time, and waits until its health check passes.
+        /// Starts the monitor for the first time, and waits until its health check passes.
         func startAndWait() throws {
             try start()
             let deadline = Date().addingTimeInterval(60)
@@ -66,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func `the entry point makes a store and keys once, and goes on with them when it starts again`()
+    @Test func `the entry point creates a store and keys once, and reuses them after a restart`()
         throws
     {
         let container = try Container()
@@ -94,7 +95,7 @@ import Testing
         #expect(health.hasPrefix("HEALTH_") && !health.contains("AUTH_"))
     }
 
-    @Test func `monctl tells what was wrong, with Ceph's number`() throws {
+    @Test func `monctl reports errors with Ceph's error number`() throws {
         let container = try Container()
         try container.startAndWait()
         let absent = try container.monctl("config-key", "get", "nothing")

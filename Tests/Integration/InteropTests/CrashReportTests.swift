@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `ceph-crash` finds of a monitor that a signal has ended.
+/// The report that `ceph-crash` finds after a monitor dies from a signal.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct CrashReportTests {
     @Test(arguments: [SIGSEGV, SIGABRT])

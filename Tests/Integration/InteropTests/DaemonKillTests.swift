@@ -4,13 +4,13 @@ import MonitorStore
 import TestSupport
 import Testing
 
-/// A daemon that is killed again and again while clients write. `KILLS` says how often; a few times otherwise.
+/// Kills the daemon repeatedly while clients write. `KILLS` sets the number of kills; the default is small.
 @Suite(
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"), .serialized)
 struct DaemonKillTests {
-    /// A client that sets keys until it is killed, and notes what was acknowledged.
+    /// A client that sets keys until it is killed, and records the acknowledged writes.
     private final class Writer {
         let process = Process()
         let acknowledgements: String
@@ -31,7 +31,7 @@ struct DaemonKillTests {
 
         deinit { process.crash() }
 
-        /// The last number that the monitor said it had stored.
+        /// The last number that the monitor acknowledged.
         var lastAcknowledged: Int {
             let text = (try? String(contentsOfFile: acknowledgements, encoding: .utf8)) ?? ""
             // The last line may be half written.
@@ -40,7 +40,7 @@ struct DaemonKillTests {
         }
     }
 
-    /// The newest number of a writer that the store has, and the oldest of those that its last 50 keys must have.
+    /// Reads the values that the store holds for a writer's keys.
     private func stored(_ writer: Int, in store: SnapshotStore) throws -> [Int: Int] {
         var values: [Int: Int] = [:]
         for slot in 0..<50 {
@@ -51,16 +51,16 @@ struct DaemonKillTests {
         return values
     }
 
-    /// On RocksDB, Ceph's own monitor takes turns with ours at random: that of 18.2 where there is one.
+    /// On RocksDB, ceph-mon (18.2 if available) and swift-ceph-mon take turns at random.
     @Test(arguments: ["leveldb", "rocksdb"])
-    func `every acknowledged change is there after each SIGKILL while clients write`(engine: String) throws {
+    func `every acknowledged write survives repeated SIGKILL under load`(engine: String) throws {
         let cluster = try OwnCluster(
             originalRoot: engine == "rocksdb" ? CephRoot.reef : nil, engine: engine)
         let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 4
         let writers = try (1...4).map { try Writer($0, cluster) }
         var total = 0
         for round in 1...rounds {
-            // Each round's writers must have come through at least once, or nothing would be proved.
+            // Every writer must make progress in each round, or the round would check nothing.
             let before = writers.map(\.lastAcknowledged)
             let deadline = Date().addingTimeInterval(30)
             while zip(writers, before).contains(where: { $0.lastAcknowledged <= $1 }), Date() < deadline {
@@ -74,7 +74,7 @@ struct DaemonKillTests {
                 let values = try stored(writer.number, in: store)
                 for number in max(1, last - 49)...last {
                     let found = values[number % 50] ?? 0
-                    // A later one may have been stored and not yet acknowledged.
+                    // A later write may have been stored but not yet acknowledged.
                     #expect(
                         found == number || found == number + 50,
                         "round \(round): writer \(writer.number) was told of \(number), \(found) is there")

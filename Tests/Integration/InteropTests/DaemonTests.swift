@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The daemon under Ceph's own programs.
+/// Tests the daemon with Ceph's own programs.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct DaemonTests {
     private func tool(_ arguments: [String]) throws -> ProgramResult {
@@ -44,7 +44,7 @@ struct DaemonTests {
         #expect(try original.ceph("auth", "get-key", "client.one").status == 0)
     }
 
-    @Test func `one monitor is told things by ceph tell, and says what it is`() throws {
+    @Test func `a monitor accepts ceph tell commands and reports its status`() throws {
         let cluster = try OwnCluster()
         #expect(try cluster.ceph("tell", "mon.a", "version").text.contains("\"version\": \"16.2.15\""))
         #expect(try cluster.ceph("tell", "mon.a", "mon_status").text.contains("\"state\": \"leader\""))
@@ -52,7 +52,7 @@ struct DaemonTests {
         #expect(set.text == "{}\n")
         #expect(set.errorText == "mon_lease = '7.000000' \n")
         #expect(try cluster.ceph("tell", "mon.a", "config", "get", "mon_lease").text.contains("7.000000"))
-        // The log's levels follow the cluster's configuration too.
+        // The log levels also follow the central configuration.
         #expect(!cluster.log().contains(" begin for "))
         #expect(try cluster.ceph("config", "set", "mon", "debug_paxos", "10").status == 0)
         #expect(try cluster.ceph("config-key", "set", "k", "v").status == 0)
@@ -62,7 +62,7 @@ struct DaemonTests {
         #expect(unknown.errorText.hasPrefix("Error EINVAL:  failed to parse arguments: --nosuch,1"))
         let heap = try cluster.ceph("tell", "mon.a", "heap", "stats")
         #expect(heap.text.hasPrefix("mon.a tcmalloc heap stats:"))
-        // It would be next to nothing if the C library's malloc were in use.
+        // The value would be near zero if glibc's malloc were in use.
         let used = try #require(heap.text.firstMatch(of: /(\d+) \(.*\) Bytes in use by application/))
         #expect(Int(used.1) ?? 0 > 1 << 20)
         #expect(
@@ -86,7 +86,8 @@ struct DaemonTests {
         #expect(try cluster.ceph("versions").text.contains("pacific (stable)\": 1"))
     }
 
-    @Test func `what ceph-mon made opens here, and what is changed here shows there`() throws {
+    @Test func `a store created by ceph-mon opens in swift-ceph-mon, and ceph-mon sees later changes`() throws
+    {
         let folder = try TemporaryFolder()
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
         let known = try #require(try OwnMonitor.start(on: store, in: folder))
@@ -97,10 +98,10 @@ struct DaemonTests {
         #expect(try original.ceph("config-key", "get", "made").text == "here")
     }
 
-    @Test func `three monitors form a quorum, and go on when the leader is killed`() throws {
+    @Test func `three monitors form a quorum, and continue when the leader is killed`() throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         #expect(try cluster.ceph("config-key", "set", "k", "1").status == 0)
-        // Ranks go by address: any of the three may lead.
+        // Ranks are ordered by address, so any of the three may lead.
         let before = try wait(for: cluster) { $0.contains("\"quorum\":[0,1,2]") }
         let leader = try #require(
             before.split(separator: "\"quorum_leader_name\":\"").last?.prefix { $0 != "\"" })
@@ -113,7 +114,7 @@ struct DaemonTests {
         #expect(try cluster.ceph("config-key", "get", "k").text == "2")
     }
 
-    /// What `quorum_status` says, once it is as wanted; at most a minute.
+    /// Polls `quorum_status` for up to a minute until its output matches, and returns that output.
     private func wait(for cluster: OwnCluster, _ isWanted: (String) -> Bool) throws -> String {
         let deadline = Date().addingTimeInterval(60)
         var status = ""

@@ -2,9 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Steps with what not every cluster has.
+/// Steps that test optional cluster features.
 extension DataStory {
-    /// Files are written while the metadata server dies, a standby takes over, and both die.
+    /// Writes files while the active MDS is killed, a standby takes over, and then both are killed.
     func killMetadataServers() throws {
         try cluster.createFileSystem("files", servers: ["m", "n"])
         try clients.write(to: "/", .whole, writers: 2)
@@ -18,7 +18,7 @@ extension DataStory {
         try clients.waitForWrites()
     }
 
-    /// Objects are written through a cache tier, which is emptied and taken away.
+    /// Writes objects through a cache tier, then flushes and removes the tier.
     func useCacheTier() throws {
         try cluster.createCopies("slow")
         try cluster.createCopies("hot")
@@ -37,7 +37,7 @@ extension DataStory {
         try cluster.start("osd.1")
         try clients.run(
             "osd tier cache-mode", ["pool": "hot", "mode": "proxy", "yes_i_really_mean_it": true])
-        // Objects in use stay for a while.
+        // Objects that are in use cannot be evicted immediately.
         _ = try cluster.wait(for: "empty cache tier") {
             try cluster.rados("-p", "hot", "cache-flush-evict-all").status == 0 ? true : nil
         }
@@ -46,7 +46,7 @@ extension DataStory {
         try clients.waitForWrites()
     }
 
-    /// OSDs that are full take no writes. Clients wait until there is space again.
+    /// Full OSDs accept no writes. Clients must block until there is free space again.
     func fillOSDs() throws {
         func setRatios(_ near: Double, _ backfill: Double, _ full: Double) throws {
             try clients.run("osd set-nearfull-ratio", ["ratio": near])
@@ -67,7 +67,7 @@ extension DataStory {
         try clients.waitForWrites()
     }
 
-    /// In a stretched cluster, a data site is lost with its monitor.
+    /// Fails one data site of a stretch cluster, including its monitor.
     func loseSite() throws {
         cluster.monitors.kill("b")
         for osd in [2, 3] { cluster.kill("osd.\(osd)") }

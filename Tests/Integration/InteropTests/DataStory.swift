@@ -2,17 +2,18 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Steps on one cluster, while clients write to pools of each kind.
+/// A sequence of failure steps on one cluster, while clients write to pools of each type.
 struct DataStory {
     let cluster: DataCluster
     var clients: ObjectClients { cluster.clients }
 
-    /// - Parameter originals: the monitors that are Ceph's.
+    /// - Parameter originals: the monitors that run ceph-mon.
     init(_ root: CephRoot?, originals: Set<String> = [], hosts: [Int]) throws {
         cluster = try DataCluster(["a", "b", "c"], originals: originals, root: root, hosts: hosts)
     }
 
-    /// Copies, and shards of both kinds, each with a host's failure in mind; clients begin to write to them.
+    /// Creates a replicated pool and both kinds of erasure-coded pool, each with a host failure domain, and
+    /// starts clients that write to them.
     func makePools() throws {
         try cluster.createCopies("copies")
         try clients.write(to: "copies", writers: 2, snapshots: true)
@@ -27,7 +28,7 @@ struct DataStory {
         try cluster.waitForClean()
     }
 
-    /// Runs a step. Whatever it did, all groups are clean afterwards, and no OSD has lost anything.
+    /// Runs a step, then checks that all PGs are clean and that no OSD is marked lost.
     func step(_ name: String, _ body: () throws -> Void) throws {
         let began = Date()
         do {
@@ -51,7 +52,7 @@ struct DataStory {
 
     private func others(than gone: Int...) -> [Int] { cluster.osds.filter { !gone.contains($0) } }
 
-    /// Every OSD answers `monctl`, and so does the first one of a placement group.
+    /// Checks that `monctl` can query every OSD, and the primary of a PG.
     func tellOSDs() throws {
         func monctl(_ words: String...) throws -> String {
             let answer = try Program.run(
@@ -67,7 +68,8 @@ struct DataStory {
     // MARK: Steps
 
     func restartOSDs() throws {
-        // Ceph's monitor remembers in which epochs the OSD was last well: its neighbours decide by that.
+        // Like ceph-mon, the monitor must record the OSD's last clean interval, which other OSDs use for
+        // peering.
         let before = try #require(try cluster.osdDump().first { $0["osd"] as? Int == 0 })
         try clients.run("osd down", ["ids": ["0"]])
         let after = try cluster.wait(for: "osd.0 that has come back") {
@@ -115,7 +117,7 @@ struct DataStory {
         for osd in host { try cluster.start("osd.\(osd)") }
     }
 
-    /// The first of two OSDs has alone what was written last: the second may not answer for it.
+    /// Only one of two OSDs has the latest writes. The other must not serve its stale copy.
     func leaveOlderCopy() throws {
         try cluster.createCopies("pair", size: 2, minSize: 1)
         #expect(try clients.put("old", as: "object", in: "pair"))
@@ -128,7 +130,7 @@ struct DataStory {
         cluster.kill("osd.\(older)")
         try cluster.waitForOSDs(up: others(than: older))
         #expect(try clients.put("new", as: "object", in: "pair"))
-        // It comes back before the other does: that must not count as a loss.
+        // The OSD with the stale copy returns first, which must not cause data loss.
         cluster.kill("osd.\(newer)")
         try cluster.waitForOSDs(up: others(than: older, newer))
         try cluster.start("osd.\(newer)")

@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What users have after failures: real OSDs and a manager under our monitors, and clients that know what was
-/// acknowledged. Where `CEPH_REEF_ROOT` names a root with 18.2 (`tools/dev/ceph-root reef`), with that release too.
+/// Verifies user data after failures, with real OSDs and a manager under swift-ceph-mon, and clients that
+/// track acknowledged writes. Also runs with 18.2 if `CEPH_REEF_ROOT` is set (`tools/dev/ceph-root reef`).
 @Suite(
     .enabled(
-        if: !CephRoot.all.isEmpty, "CEPH_TENTACLE_ROOT names no root with Ceph 20.2 (see tools/dev/ceph-root)"
+        if: !CephRoot.all.isEmpty, "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"
     ),
     .serialized)
 struct DataStoryTests {

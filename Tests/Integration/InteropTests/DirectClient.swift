@@ -9,16 +9,16 @@ import NIOCore
 import NIOPosix
 import TestSupport
 
-/// A client of one monitor: it goes to no other, and sends nothing twice. It may lack a key, or say that it is
-/// something else than its key makes it.
+/// A client of a single monitor, which neither fails over nor resends. It may have no key, or claim an entity
+/// type that its key does not allow.
 final class DirectClient: Dispatcher {
     struct Identity: Sendable {
         var entity: AuthEntityName
-        /// Nil for one that shows none: it sends at once, over msgr v1.
+        /// Nil for a client that does not authenticate, and sends its messages immediately over msgr v1.
         var keyring: KeyRing?
         var says: EntityType
 
-        /// The one that may do everything.
+        /// The identity of `client.admin`.
         static func admin(of cluster: OwnCluster) throws -> Identity {
             let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.folder.path)/keyring"))
             return Identity(
@@ -53,8 +53,8 @@ final class DirectClient: Dispatcher {
             now: { UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970))) })
     }
 
-    /// Connects to the monitor at that address.
-    /// - Returns: nil where it refuses, or does not answer in time.
+    /// Connects to the monitor at an address.
+    /// - Returns: nil if the monitor rejects the client or does not reply in time.
     static func connected(
         _ identity: Identity, to address: EntityAddress, within limit: TimeAmount = .seconds(10),
         group: any EventLoopGroup = DirectClient.group
@@ -81,7 +81,7 @@ final class DirectClient: Dispatcher {
         group.next().scheduleTask(in: limit) { self.opened(false) }
     }
 
-    /// Nothing of a client is left that is not shut down.
+    /// Shuts the client down. Every client must be shut down to release its resources.
     func shutDown() async {
         end()
         let messenger = messenger.withLockedValue { messenger in
@@ -95,7 +95,7 @@ final class DirectClient: Dispatcher {
 
     var globalID: UInt64 { auth.globalID }
 
-    /// What came that is no answer to ``command(_:of:within:)``, since this was last asked.
+    /// The messages received since the last call, except replies to ``command(_:of:within:)``.
     func takeAnswers() -> [any CephMessage] {
         state.withLockedValue { state in
             defer { state.answers = [] }
@@ -107,8 +107,8 @@ final class DirectClient: Dispatcher {
         state.withLockedValue { $0.connection }?.send(MessageEnvelope(message, tid: 1))
     }
 
-    /// - Parameter cluster: its fsid.
-    /// - Returns: nil where no answer comes in time, or the connection ends.
+    /// - Parameter cluster: the cluster's fsid.
+    /// - Returns: nil on a timeout or a closed connection.
     func command(
         _ json: String, input: ByteBuffer = ByteBuffer(), of cluster: CephUUID,
         within limit: TimeAmount = .seconds(5)

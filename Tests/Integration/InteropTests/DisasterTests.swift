@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The commands for the worst days, beside Ceph's own and under its monitor.
+/// Compares the disaster recovery commands with Ceph's tools, and starts ceph-mon on their results.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct DisasterTests {
     private let folder: TemporaryFolder
@@ -17,7 +17,8 @@ struct DisasterTests {
         try Program.run(Program.built("monstore-tool"), arguments)
     }
 
-    /// Leaves what `ceph-objectstore-tool --op update-mon-db` collects: OSD maps alone.
+    /// Reduces a store to the OSD maps, which is all that `ceph-objectstore-tool --op update-mon-db`
+    /// collects.
     private func keepOSDMapsAlone() throws {
         let prefixes = Set(
             try tool(store, "list").text.split(separator: "\n").map { $0.prefix { $0 != "\t" } })
@@ -51,7 +52,7 @@ struct DisasterTests {
             #expect(try tool(store, "list-crc", prefix).text == tool(theirs, "list-crc", prefix).text)
             #expect(try tool(store, "exists", prefix).status == 0)
         }
-        // Ceph's has rotating keys of its own in auth, and its manager's command descriptions.
+        // Ceph's store has its own rotating keys, and the manager's command descriptions.
         let listing = try tool(theirs, "list").text.replacingOccurrences(
             of: "mgr_command_descs\t\n", with: "")
         #expect(try tool(store, "list").text == listing)
@@ -70,7 +71,7 @@ struct DisasterTests {
         return pools.compactMap { $0["pool_name"] as? String }.map { $0 + "\n" }.joined()
     }
 
-    @Test func `The survivor of a lost quorum answers alone, at its new address`() throws {
+    @Test func `The survivor of a lost quorum serves clients alone, at its new address`() throws {
         let others = try tool(store, "monmap", "--add", "b=127.0.0.1:1", "--add", "c=127.0.0.1:2")
         #expect(others.status == 0, "\(others.errorText)")
         let address =
@@ -84,13 +85,15 @@ struct DisasterTests {
                 "e4: 1 mons at {a=\(address.replacing(",", with: "/0,").replacing("]", with: "/0]"))}"))
     }
 
-    @Test func `From a damaged store and OSD maps comes one on which ceph-mon answers as before`() throws {
+    @Test func `A store rescued from a corrupt store and OSD maps gives the same replies under ceph-mon`()
+        throws
+    {
         let questions = [["auth", "ls"], ["config", "dump"], ["config-key", "dump"], ["fs", "ls"]]
         let before = try questions.map {
             try Program.run(Program.built("monstore-tool"), [store, "ask"] + $0)
         }
         let maps = try folder.copy(of: store, as: "maps")
-        // An old OSD map is hit, and the list of files is gone.
+        // Corrupt an old OSD map, and destroy the list of database files.
         let table = "\(store)/store.db/000008.ldb"
         var bytes = try Data(contentsOf: URL(fileURLWithPath: table))
         bytes[bytes.count * 3 / 4] ^= 1
@@ -114,7 +117,7 @@ struct DisasterTests {
             "ceph-monstore-tool", [theirs, "rewrite-crush", "--", "--good-epoch", "-3"])
         let found = try tool(store, "rewrite-crush", "--good-epoch=-3", "--no-undo")
         #expect(found.status == 0, "\(found.errorText)")
-        // But for the size: Ceph's tool leaves the rewritten incrementals empty.
+        // Ignore the size, because Ceph's tool leaves the rewritten incrementals empty.
         let lines = { (text: String) in text.split(separator: "\n").filter { !$0.hasPrefix("adding pending") }
         }
         #expect(lines(found.text) == lines(expected.text))
@@ -123,7 +126,7 @@ struct DisasterTests {
         }
     }
 
-    @Test func `A monitor that is alone starts on a committed rewrite with the good CRUSH map`() throws {
+    @Test func `A single monitor starts with the good CRUSH map after a committed rewrite`() throws {
         let before = try #require(
             try tool(store, "show-versions", "osdmap").text.split(whereSeparator: \.isWhitespace).last.flatMap
             { Int($0) })

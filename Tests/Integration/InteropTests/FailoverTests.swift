@@ -6,12 +6,12 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Three processes, some of which are killed while clients write. `KILLS=100` makes it long.
+/// Kills some of three monitor processes while clients write. `KILLS=100` makes the run long.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FailoverTests {
     private static let names = ["a", "b", "c"]
 
-    @Test func `no acknowledged write is lost, and none is done twice, whoever is killed`() async throws {
+    @Test func `no acknowledged write is lost or repeated, whichever monitor is killed`() async throws {
         let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 6
         let cluster = try OwnCluster(
             Self.names, options: "paxos_propose_interval = 0.05\n\(OwnCluster.manyThreads)")
@@ -53,7 +53,7 @@ struct FailoverTests {
         await client.shutdown()
         try cluster.start(victim)
         try cluster.waitForQuorum()
-        // Something is done between one death and the next.
+        // Let the clients make progress between two kills.
         try await Task.sleep(for: .milliseconds(500))
     }
 
@@ -77,8 +77,8 @@ struct FailoverTests {
         }
     }
 
-    /// Its connections stay open, so that only its silence tells.
-    @Test func `a leader that stands still is replaced after seconds`() async throws {
+    /// A paused leader's connections stay open, so only timeouts detect the failure.
+    @Test func `a paused leader is replaced within seconds`() async throws {
         let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 5
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))
         let cluster = try OwnCluster(
@@ -99,7 +99,7 @@ struct FailoverTests {
                 #"{"prefix":"config-key set","key":"after/\#(round)","val":"1"}"#, of: fsid,
                 within: .seconds(30))
             times.add(ContinuousClock.now - began, isLeader: true)
-            // One that is back sooner was only slow, and would be given more time from then on.
+            // A leader that resumed sooner would count as slow, and get longer leases from then on.
             try await Task.sleep(until: began + .seconds(5), clock: .continuous)
             kill(process, SIGCONT)
             #expect(reply?.result == 0)
@@ -112,7 +112,7 @@ struct FailoverTests {
         #expect(try cluster.waitForEqualStores() > rounds)
     }
 
-    @Test func `monbench kills the leader and tells how long no write succeeded`() throws {
+    @Test func `monbench kills the leader and reports the length of the write outage`() throws {
         let cluster = try OwnCluster(Self.names)
         try cluster.waitForQuorum()
         let leader = try #require(cluster.leader())
@@ -129,7 +129,7 @@ struct FailoverTests {
 
 /// Times from a kill to the next acknowledged write.
 private final class Times: @unchecked Sendable, CustomStringConvertible {
-    // Unchecked: one task after the other.
+    // `@unchecked Sendable` is safe because only one task uses the object at a time.
     private var leaders: [Double] = []
     private var peons: [Double] = []
 

@@ -12,8 +12,8 @@ struct FileCorruption: CustomStringConvertible {
 
     var description: String { "\(kind) of \(path) at byte \(offset)" }
 
-    /// Chooses among the database's files and the small files next to it, except the keyring. Logs and the MANIFEST count three times,
-    /// because there are many tables.
+    /// Chooses among the database's files and the small files next to it, except the keyring. Logs and the MANIFEST have triple
+    /// weight, because there are many tables.
     init(in dataDirectory: String, using random: inout SeededRandom) throws {
         let names = try FileManager.default.contentsOfDirectory(atPath: "\(dataDirectory)/store.db").sorted()
         let weighted = names.flatMap { name in

@@ -7,12 +7,12 @@ import NIOCore
 import NIOPosix
 import TestSupport
 
-/// All that hostile peers can pour over a monitor at the same time, until it is stopped: sockets of strangers, clients that
-/// take no answers, refusals that are logged, and requests for metrics.
+/// Floods a monitor until stopped, with unauthenticated connections, clients that do not read their replies,
+/// logged authentication failures and metrics requests, all at once.
 final class Flood: Sendable {
     private static let strangers = 5000
     private static let deafClients = 200
-    /// Answers of 60 kB that each of them asks for.
+    /// The number of 60 kB replies that each non-reading client requests.
     private static let answers = 100
 
     private let addresses: EntityAddressVector
@@ -31,11 +31,11 @@ final class Flood: Sendable {
         (self.addresses, self.fsid, self.admin, self.metricsPort) = (addresses, fsid, admin, metricsPort)
     }
 
-    /// Has the calling thread work when nobody else does. Whoever floods a monitor has computers of his own: here it must
-    /// not be his work that the monitor and its clients wait for.
+    /// Lowers the calling thread's priority. A real flood comes from other hosts, so it must not take CPU
+    /// time from the monitor and its clients.
     private static func stepBack() { setpriority(__priority_which_t(PRIO_PROCESS.rawValue), 0, 19) }
 
-    /// Runs `body` when everything is under way.
+    /// Runs `body` once all floods have started.
     func during<Value>(_ body: () async throws -> Value) async throws -> Value {
         for group in [deafGroup, refusedGroup] { try await group.next().submit(Self.stepBack).get() }
         await connectDeaf()
@@ -53,7 +53,7 @@ final class Flood: Sendable {
 
     private var isOver: Bool { isStopped.withLockedValue { $0 } }
 
-    /// The only thread of these clients stands still as soon as their requests are on the way.
+    /// Connects clients whose only thread blocks as soon as their requests are sent.
     private func connectDeaf() async {
         guard let address = addresses.msgr2 else { return }
         for _ in 0..<Self.deafClients {
@@ -67,7 +67,7 @@ final class Flood: Sendable {
         loop.execute { loop.execute { loop.execute { self.gate.wait() } } }
     }
 
-    /// As many sockets as can be, always new ones among them.
+    /// Keeps as many sockets open as possible, and continually replaces some of them.
     private func comeAndGo() {
         Self.stepBack()
         let ports = addresses.addresses.map(\.socket.port)

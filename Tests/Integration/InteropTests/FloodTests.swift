@@ -4,15 +4,15 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// All floods at once. `FLOOD_SECONDS=30` makes it long, and holds the monitor to what a machine with nothing else to do
-/// must show: an honest client waits at most twice as long as before.
+/// Runs all floods at once. `FLOOD_SECONDS=30` makes the run long and adds a check that needs an idle
+/// machine: a normal client's latency may at most double.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FloodTests {
-    /// What clients that take no answers may cost (256 MiB), what strangers may send, and the monitor itself.
+    /// The memory allowed for unread replies (256 MiB), for input from unauthenticated peers, and for the
+    /// monitor itself.
     private static let memoryBound = 600 << 20
 
-    @Test func `whatever is poured over a monitor, its memory is bounded and others are served`() async throws
-    {
+    @Test func `a flooded monitor has bounded memory use and still serves other clients`() async throws {
         let wanted = ProcessInfo.processInfo.environment["FLOOD_SECONDS"].flatMap { Double($0) }
         raiseFileLimit(to: 12_000)
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))
@@ -43,7 +43,7 @@ struct FloodTests {
         await honest.shutDown()
     }
 
-    /// How long an honest client waits for a change, and the most memory that the monitor had meanwhile.
+    /// Measures a normal client's median write latency, and the monitor's peak memory use in that time.
     private func median(
         _ client: DirectClient, _ fsid: CephUUID, _ cluster: OwnCluster, seconds: Double
     ) async throws -> (Duration, memory: Int) {
@@ -64,7 +64,8 @@ struct FloodTests {
     }
 }
 
-/// Lets this process have more files open. It stays so: sockets of the flood may outlive the test a little.
+/// Raises this process's open file limit. It is not restored, because the flood's sockets may briefly outlive
+/// the test.
 private func raiseFileLimit(to count: Int) {
     let files = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
     var limit = rlimit()

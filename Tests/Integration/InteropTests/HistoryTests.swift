@@ -3,10 +3,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Monitors on hosts of their own, clients at each of them, and faults at random: whatever the clients see could have
-/// happened one after another, and nothing that was acknowledged is lost.
+/// Runs monitors in separate network namespaces, with clients at each monitor and random faults. The clients'
+/// history must be linearizable, and no acknowledged write may be lost.
 ///
-/// `HISTORY_SECONDS=3600 HISTORY_MONITORS=5 HISTORY_SEED=7` makes it long, and another one.
+/// `HISTORY_SECONDS=3600 HISTORY_MONITORS=5 HISTORY_SEED=7` selects a longer run with another seed.
 @Suite(
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: NetworkLab.isPossible, "network namespaces need root"), .serialized)
@@ -23,7 +23,7 @@ struct HistoryTests {
         paxos_min_wait = 0.02
         """
 
-    @Test func `clients see one state after another, whatever fails`() async throws {
+    @Test func `client histories are linearizable under random faults`() async throws {
         let names = ["a", "b", "c", "d", "e"].prefix(Self.number("MONITORS", 3)).map(\.self)
         let network = try NetworkLab(names)
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))

@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Monitors that come and go while the cluster runs.
+/// Adds and removes monitors while the cluster runs.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct JoiningTests {
-    /// With one of Ceph's among them, who knows peers by the rank that a connection began with.
+    /// One case includes a ceph-mon, which identifies peers by the rank that they had when they connected.
     @Test(arguments: [[], ["b"]])
     func `a new monitor joins, and ranks move up when the leader is removed`(originals: [String]) throws {
         let cluster = try OwnCluster(
@@ -40,7 +40,8 @@ struct JoiningTests {
         }
         let plan = try move("127.1.0.0/16", "--dry-run")
         #expect(plan.status == 0 && plan.text.contains("127.1.0.1") && plan.text.contains("leads now"))
-        // Addresses of IPv6 come with and without brackets. A network of theirs says nothing about where these would be.
+        // IPv6 addresses are accepted with and without brackets. An IPv6 network alone does not determine the
+        // new addresses.
         let six = try move("b=fd00::2", "c=[fd00::3]", "--dry-run").text
         #expect(six.contains("->  [v2:[fd00::2]:") && six.contains("->  [v2:[fd00::3]:"))
         #expect(try move("fd00::/64", "--dry-run").errorText.contains("has no counterpart in fd00::/64"))
@@ -57,7 +58,7 @@ struct JoiningTests {
         try cluster.wait(["health", "detail"], limit: 30) {
             $0.contains("MON_OLD_ADDRESS_IN_USE") && $0.contains("client.admin at 127.0.0.1")
         }
-        // A monitor that starts again is at both addresses, too.
+        // A restarted monitor also listens at both addresses.
         cluster.stop("a")
         try cluster.start("a")
         try cluster.waitForQuorum()

@@ -7,7 +7,8 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// Writes `config-key` keys, remembers what the monitors have acknowledged, and checks their answers against that.
+/// Writes `config-key` keys, remembers what the monitors have acknowledged, and checks later reads against
+/// that record.
 final class KeyLedger: Sendable {
     private let fsid: CephUUID
     private let identity: DirectClient.Identity
@@ -28,7 +29,7 @@ final class KeyLedger: Sendable {
     var acknowledged: [String: ByteBuffer] { ledger.withLockedValue { $0 }.mapValues(Self.value) }
     var clientCount: Int { globalIDs.withLockedValue { $0.count } }
 
-    /// Up to 16 KiB that do not compress.
+    /// Generates up to 16 KiB of incompressible data.
     private static func value(_ seed: UInt64) -> ByteBuffer {
         var random = SeededRandom(seed: seed)
         var value = ByteBuffer()
@@ -52,7 +53,7 @@ final class KeyLedger: Sendable {
     }
 
     /// Writes the keys in turn, until one is not acknowledged or the task is cancelled.
-    /// - Returns: how many were acknowledged.
+    /// - Returns: the number of acknowledged writes.
     @discardableResult
     func write(_ keys: [String], via name: String) async -> Int {
         guard let client = await connect(to: name, within: .seconds(20)) else { return 0 }

@@ -2,13 +2,13 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What programs see that use Ceph's library: our daemon and `ceph-mon` are asked the same.
+/// Sends the same librados requests to swift-ceph-mon and ceph-mon, and compares the replies.
 @Suite(
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"), .serialized)
 struct LibradosTests {
-    /// Two clusters that were one: the second's store is a copy, and Ceph's monitor runs on it.
+    /// Two identical clusters. The second runs ceph-mon on a copy of the first one's store.
     private struct Pair {
         let own: OwnCluster
         let original: CephMonitor
@@ -33,13 +33,13 @@ struct LibradosTests {
         }
     }
 
-    /// Without what differs from one run to the next.
+    /// Removes the parts of a reply that vary between runs.
     private func steady(_ line: String) -> String {
         line.replacing(/until \d{4}-[^ ]*/, with: "until TIME").replacing(
             /key = [\w+\/=]*/, with: "key = KEY")
     }
 
-    @Test func `bad commands get the numbers and sentences of ceph-mon`() throws {
+    @Test func `invalid commands get the same error codes and messages as from ceph-mon`() throws {
         let pair = try Pair()
         let commands = try LibradosClient.commands("bad") + LibradosClient.commands("types")
         let (own, original) = try pair.ask(commands)
@@ -47,7 +47,8 @@ struct LibradosTests {
         for (command, answers) in zip(commands, zip(own, original)) {
             #expect(steady(answers.0) == steady(answers.1), "\(command)")
         }
-        // Ceph's monitor ends at these, or commits nothing any more (`osd new` leaves its Paxos plugged); ours must not.
+        // These commands crash ceph-mon or stop its commits (`osd new` leaves Paxos plugged). swift-ceph-mon
+        // must survive them.
         for command in [
             #"{"prefix": 3}"#, #"{"prefix": ["a"]}"#, #"{"prefix": {"a": 1}}"#,
             #"{"prefix": "health", "detail": 1}"#, #"{"prefix": "status", "format": 1}"#,
@@ -70,7 +71,7 @@ struct LibradosTests {
         ] {
             let add =
                 #"{"prefix": "auth get-or-create", "entity": "client.\#(name)", "caps": ["mon", "\#(caps)"]}"#
-            // Both have the same users with keys of their own.
+            // Both clusters have the same users, with different keys.
             let (own, original) = try pair.ask([add])
             #expect(steady(own[0]) == steady(original[0]))
             let (ownKey, originalKey) = (self.key(in: own[0]), self.key(in: original[0]))
@@ -94,9 +95,9 @@ struct LibradosTests {
         }
     }
 
-    /// A client whose first message is lost waits for seconds, or for ever.
+    /// A client whose first message is lost stalls for seconds, or forever.
     @Test(arguments: ["", OwnCluster.manyThreads])
-    func `clients that connect at once are all answered at once`(options: String) throws {
+    func `clients that connect simultaneously all get prompt replies`(options: String) throws {
         let cluster = try OwnCluster(options: options)
         let script = "\(Fixtures.folder)/interop/connect.py"
         let parts = try #require(cluster.addresses.first).dropFirst().dropLast().split(separator: ",")

@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The daemon's own log at its default levels: what an operator looks for.
+/// Checks that the daemon's log has the lines that an operator needs, at the default log levels.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct LogTests {
-    /// Waits until a monitor's log has a line; at most a minute.
+    /// Waits for up to a minute until a monitor's log has a matching line.
     private func wait(for pattern: String, in name: String, of cluster: OwnCluster) throws {
         let deadline = Date().addingTimeInterval(60)
         while cluster.log(name).range(of: pattern, options: .regularExpression) == nil {
@@ -17,7 +17,7 @@ struct LogTests {
         }
     }
 
-    @Test func `a monitor's life is in its log, from its start to its end`() throws {
+    @Test func `the log records a monitor's startup, elections and shutdown`() throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         for line in [
             " 0 ceph version .*, process swift-ceph-mon, pid [0-9]+\n",
@@ -28,13 +28,14 @@ struct LogTests {
         ] {
             try wait(for: line, in: "b", of: cluster)
         }
-        // While mon.c still joins, nobody is surprised that the leader is gone.
+        // Wait for mon.c to join first. During an election, the loss of the leader would not be logged.
         try cluster.waitForQuorum()
         cluster.kill("a")
-        // The next line may be there already: on a busy host the two can have had a quorum before mon.a came.
+        // The next line may already be in the log: on a busy host, b and c can form a quorum before mon.a
+        // starts.
         try cluster.waitForQuorum(of: ["b", "c"])
         try wait(for: "mon.b is new leader, mons b,c in quorum", in: "b", of: cluster)
-        // The one that notices first says so. On a busy host that may be who has waited for a word in vain.
+        // The first monitor to detect the failure logs it. On a busy host, the reason may be a lease timeout.
         let reasons = ["rank 0 refuses connections,", "no heartbeat from rank 0 within the lease,"].map {
             $0 + " calling new election\n"
         }

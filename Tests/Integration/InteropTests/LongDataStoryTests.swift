@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What users have after failures, in clusters with more in them. Each story takes a minute or two: `DATA_STORIES=all` runs them.
+/// Verifies user data after failures in clusters with more features. Each test takes a minute or two;
+/// `DATA_STORIES=all` enables them.
 @Suite(
     .enabled(
         if: ProcessInfo.processInfo.environment["DATA_STORIES"] != nil && !CephRoot.all.isEmpty,
@@ -19,9 +20,9 @@ struct LongDataStoryTests {
     }
 
     @Test(arguments: CephRoot.all)
-    func `a stretched cluster goes on without one of its sites`(root: CephRoot) throws {
+    func `a stretch cluster survives the loss of one site`(root: CephRoot) throws {
         let story = try DataStory(root, hosts: [1, 1, 1, 1])
-        // New pools take the rule of those that were there.
+        // New pools inherit the CRUSH rule of the existing pools.
         try story.cluster.createCopies("first")
         try story.cluster.stretch()
         try story.step("clients write to both sites") {
@@ -44,8 +45,8 @@ struct LongDataStoryTests {
         try story.finish()
     }
 
-    @Test(.enabled(if: CephRoot.all.count == 2, "there are no roots with both releases"))
-    func `OSDs of 18.2 go on as those of 20.2, each on its own data`() throws {
+    @Test(.enabled(if: CephRoot.all.count == 2, "CEPH_REEF_ROOT or CEPH_TENTACLE_ROOT is not set"))
+    func `OSDs of 18.2 keep their data through an upgrade to 20.2`() throws {
         let (old, new) = (try #require(CephRoot.reef), try #require(CephRoot.tentacle))
         let story = try DataStory(old, hosts: [2, 2, 2])
         let (cluster, clients) = (story.cluster, story.clients)

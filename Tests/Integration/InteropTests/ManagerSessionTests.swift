@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What Ceph's own manager has of our monitors' sessions. Only where `CEPH_DAEMONS` is set.
+/// Tests the sessions between swift-ceph-mon and Ceph's manager. Runs only if `CEPH_DAEMONS` is set.
 @Suite(
     .enabled(
         if: OwnCluster.wantsDaemons && LibradosClient.isInstalled,
@@ -19,11 +19,11 @@ struct ManagerSessionTests {
 
     private func waitForManager(_ cluster: OwnCluster) throws {
         try cluster.wait(["mgr", "stat", "-f", "json"]) { $0.contains("\"available\":true") }
-        // Until then it warns in its answers that it has just begun.
+        // Until the PG map is ready, the manager adds a startup warning to its replies.
         try cluster.wait(["pg", "stat", "-f", "json"]) { $0.contains("\"pg_ready\":true") }
     }
 
-    /// The answers that a program gets which sends these to one monitor.
+    /// Sends commands to one monitor through librados, and returns the replies.
     private func ask(_ cluster: OwnCluster, _ monitor: Int = 0, _ commands: [String]) throws -> [String] {
         try LibradosClient.ask(
             cluster.configuration, commands, options: ["mon_host=\(cluster.addresses[monitor])"])
@@ -39,7 +39,7 @@ struct ManagerSessionTests {
     ]
 
     @Test
-    func `a program asks any of three monitors what the manager answers, and hears what Ceph's monitors say`()
+    func `each of three monitors relays manager commands with the same replies as ceph-mon`()
         throws
     {
         let original = try cluster(["a"], originals: ["a"])
@@ -53,14 +53,14 @@ struct ManagerSessionTests {
         let cluster = try cluster(["a"])
         cluster.killDaemon("mgr.x")
         try cluster.startDaemon("mgr.x")
-        // The monitor finds out that it talks to nobody, and then of the new one.
+        // The monitor first detects the dead session, and then learns of the new manager.
         let answers = try ask(cluster, 0, [#"{"prefix": "osd df"}"#, #"{"prefix": "balancer status"}"#])
         #expect(answers.allSatisfy { $0.hasPrefix("[0, ") }, "\(answers)")
     }
 
     @Test func `the manager knows each monitor's options and counters`() throws {
         let cluster = try cluster(["a", "b"])
-        // It has the map from the others' store.
+        // The new monitor gets the mgrmap through a store sync.
         try cluster.join("c")
         for name in cluster.names {
             let shown = try cluster.wait(["config", "show", "mon.\(name)"]) { $0.contains("mon_keyvaluedb") }

@@ -2,13 +2,13 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The mistakes of somebody who is tired, and what the programs say: the thing that is wrong, and the way out.
+/// Common usage mistakes. Each error message must name the problem and the fix.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MistakeTests {
     private struct Mistake {
         let program: String
         let words: [String]
-        /// All of these must be in what it says.
+        /// Strings that the error output must contain.
         let says: [String]
         var status: Int32 = 1
 
@@ -32,11 +32,11 @@ struct MistakeTests {
         }
     }
 
-    @Test func `who starts a monitor wrongly reads what to do`() throws {
+    @Test func `mistakes in starting a monitor get errors that give the fix`() throws {
         let cluster = try OwnCluster()
         let (conf, folder) = (cluster.configuration, cluster.folder.path)
         let text = try String(contentsOfFile: conf, encoding: .utf8)
-        // The same addresses, another data folder.
+        // Use the same addresses with another data directory.
         let second = "\(folder)/second.conf"
         try text.replacing("\(folder)/$name", with: "\(folder)/second/$name").replacing("run_dir", with: "#")
             .write(toFile: second, atomically: true, encoding: .utf8)
@@ -67,11 +67,11 @@ struct MistakeTests {
         ])
     }
 
-    @Test func `who asks wrongly reads what to ask`() throws {
+    @Test func `mistakes in monctl commands get errors that give the fix`() throws {
         let cluster = try OwnCluster()
         let (conf, folder) = (cluster.configuration, cluster.folder.path)
         let address = try #require(cluster.addresses.first)
-        // Without a file, its address and the key are enough.
+        // Without a configuration file, the monitor's address and a key are enough.
         let plain = try Program.run(
             Program.built("monctl"), ["-m", address, "-k", "\(folder)/keyring", "mon", "stat"],
             environment: ["CEPH_CONF": ""])
@@ -113,7 +113,7 @@ struct MistakeTests {
                 "monctl", "-c", conf, "-m", nobody, "--timeout", "1", "status",
                 says: [nobody, "no answer within 1 s", "no monitor runs there", "systemctl start"]),
         ])
-        // As with `ceph`, the environment has options too. Those that are typed count first.
+        // As with `ceph`, options can come from the environment. The command line takes precedence.
         let variables = [
             "CEPH_ARGS": "--id nobody -m \(address)", "CEPH_KEYRING": "\(folder)/keyring", "CEPH_CONF": "",
         ]
@@ -128,7 +128,7 @@ struct MistakeTests {
         #expect(help.text.contains("erasure-coded pool"), "\(help.errorText)")
     }
 
-    @Test func `who looks at a store wrongly reads where it is`() throws {
+    @Test func `mistakes in monstore-tool commands get errors that give the fix`() throws {
         let folder = try TemporaryFolder()
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"

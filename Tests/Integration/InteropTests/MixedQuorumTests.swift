@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Our monitors and Ceph's in one quorum.
+/// Tests quorums that mix swift-ceph-mon and ceph-mon.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MixedQuorumTests {
-    /// Timers that let Ceph's own monitor notice a dead one within a test, and a log too short for a
-    /// newcomer.
+    /// Short timeouts let ceph-mon detect a dead peer within a test. A short Paxos log forces a full sync for
+    /// a monitor that falls behind.
     private static let options = """
         mon_lease = 2
         mon_election_timeout = 2
@@ -15,14 +15,17 @@ struct MixedQuorumTests {
         paxos_max_join_drift = 5
         """
 
-    /// `MIXED_QUORUMS=1` has those with two of Ceph's as well, who take their time to miss a leader.
+    /// `MIXED_QUORUMS=1` adds the combinations with two ceph-mon daemons, which are slow to detect a dead
+    /// leader.
     private static var mixtures: [[String]] {
         let isLong = ProcessInfo.processInfo.environment["MIXED_QUORUMS"] != nil
         return [["c"], ["a"]] + (isLong ? [["b", "c"], ["a", "b"]] : [])
     }
 
     @Test(arguments: mixtures)
-    func `it writes through each, loses its leader, and copies stores both ways`(originals: [String])
+    func `a mixed quorum accepts writes at each monitor, fails over, and syncs stores in both directions`(
+        originals: [String]
+    )
         async throws
     {
         let cluster = try OwnCluster(
@@ -40,7 +43,7 @@ struct MixedQuorumTests {
         #expect(cluster.leader() == "b")
         try write("second", cluster, via: ["b", "c"])
 
-        // `c`, which copies, and its provider are of both programs in one case or the other.
+        // Across the cases, each program acts both as the syncing monitor `c` and as its provider.
         cluster.kill("c")
         try cluster.start("a")
         try cluster.waitForQuorum(of: ["a", "b"])
@@ -69,7 +72,7 @@ struct MixedQuorumTests {
     }
 
     private func expectEqualStores(_ cluster: OwnCluster) throws {
-        // Ceph's monitor leaves the metadata out of a copy, and only its own leaders commit it again.
+        // ceph-mon omits the metadata from a sync, and only a ceph-mon leader commits it again.
         let ignored = cluster.originals.count > 1 ? "monitor_store" : nil
         #expect(try cluster.waitForEqualStores(ignoring: ignored) > 100)
         for name in cluster.names {
@@ -77,7 +80,7 @@ struct MixedQuorumTests {
             let clean = try Program.run(
                 Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
-            // Ceph's monitor keeps it after it has copied a store.
+            // ceph-mon keeps this state after a store sync.
             guard !cluster.originals.contains(name) else { continue }
             let initial = try Program.run(
                 Program.built("monstore-tool"), [cluster.dataFolder(name), "exists", "mkfs", "monmap"])

@@ -6,7 +6,7 @@ import Testing
 
 @testable import monbench
 
-/// `monbench` against monitors of ours.
+/// Runs `monbench` against swift-ceph-mon.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MonbenchTests {
     private func runs(_ arguments: [String]) throws -> [[String: Any]] {
@@ -16,7 +16,7 @@ struct MonbenchTests {
         return try #require(report?["runs"] as? [[String: Any]])
     }
 
-    @Test func `more clients log in at once than there is room for strangers`() throws {
+    @Test func `more clients can connect at once than the limit on unauthenticated connections`() throws {
         let cluster = try OwnCluster()
         let pidFile = "\(cluster.folder.path)/mon.a.pid"
         let runs = try runs(["logins", cluster.configuration, "--clients", "600", "--pid-file", pidFile])
@@ -27,7 +27,7 @@ struct MonbenchTests {
         }
     }
 
-    @Test func `clients at the leader carry out all their commands`() throws {
+    @Test func `clients of the leader complete all their commands`() throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         try cluster.waitForQuorum()
         let runs = try runs([
@@ -44,7 +44,7 @@ struct MonbenchTests {
         #expect(result.errorText.contains("there is no /no/keyring"))
     }
 
-    @Test func `a cluster whose monitors are gone is an error, not a wait`() async throws {
+    @Test func `monbench fails instead of hanging if no monitor is running`() async throws {
         let cluster = try OwnCluster()
         cluster.stop()
         let error = await #expect(throws: BenchError.self) {
@@ -60,7 +60,7 @@ struct MonbenchTests {
         (["--failover", "pid", "--clients", "8"], "--clients has no effect with --failover"),
         (["--subscribers", "8"], "--subscribers has no effect without --failover"),
     ])
-    func `an option that does not go with the others is named`(options: [String], words: String) throws {
+    func `conflicting options are named in the error`(options: [String], words: String) throws {
         let result = try Program.run(Program.built("monbench"), ["cluster", "/no/ceph.conf"] + options)
         #expect(result.errorText.contains(words))
     }

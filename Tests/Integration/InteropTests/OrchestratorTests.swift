@@ -2,18 +2,18 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Containers often deny it, to root too.
+/// Whether this process may mount file systems. Containers often deny that even to root.
 private let canMount: Bool = {
     let mount = ["-m", "--propagation", "private", "mount", "-t", "tmpfs", "tmpfs", "/mnt"]
     return geteuid() == 0 && (try? Program.run("unshare", mount))?.status == 0
 }()
 
-/// The daemon where Rook and cephadm run `ceph-mon`: with their command lines, in the same place.
+/// Runs the daemon with the command lines and paths that Rook and cephadm use for `ceph-mon`.
 @Suite(
-    .enabled(if: CephMonitor.isInstalled && canMount, "it takes Ceph's programs and the right to mount"),
+    .enabled(if: CephMonitor.isInstalled && canMount, "requires Ceph's programs and permission to mount"),
     .serialized)
 struct OrchestratorTests {
-    /// What a monitor did with the command lines of an orchestrator.
+    /// The results of running a monitor with an orchestrator's command lines.
     private struct Run {
         let folder: TemporaryFolder
 
@@ -26,7 +26,7 @@ struct OrchestratorTests {
             try #require(result.status == 0, "\(result.errorText)")
         }
 
-        /// Two free ports, one after the other.
+        /// Finds two consecutive free ports, and returns the first.
         private static func freePair() throws -> UInt16 {
             for _ in 0..<100 {
                 let port = try CephMonitor.freePort()
@@ -54,7 +54,9 @@ struct OrchestratorTests {
     }
 
     @Test(arguments: ["rook", "cephadm"])
-    func `with an orchestrator's command lines it does as ceph-mon`(_ orchestrator: String) throws {
+    func `the daemon behaves like ceph-mon with an orchestrator's command lines`(_ orchestrator: String)
+        throws
+    {
         let original = try Run("/usr/bin/ceph-mon", orchestrator)
         let own = try Run(Program.built("swift-ceph-mon"), orchestrator)
         for name in ["codes", "made", "owner", "status.out", "run.out", "mkfs.out"] {
@@ -81,12 +83,12 @@ struct OrchestratorTests {
         }
     }
 
-    /// Who starts, adds, moves and removes monitors in a way of their own.
+    /// The tools and guides that have their own procedures to start, add, move and remove monitors.
     private static let people = [
         "manual", "standalone tests", "Rook", "cephadm", "Proxmox", "MicroCeph", "ceph-ansible", "DNS",
     ]
 
-    /// Each on a host of its own, so all at once.
+    /// Each procedure runs in its own isolated host, so they can run concurrently.
     private static func walk(_ release: String, _ root: String?) async throws -> [String: ProgramResult] {
         let program = "\(Fixtures.folder)/orchestrators/run-ways"
         let environment = root.map { ["CEPH_ROOT": $0] } ?? [:]
@@ -101,7 +103,9 @@ struct OrchestratorTests {
         }
     }
 
-    @Test func `monitors start, join, move and go the way people and their tools do it`() async throws {
+    @Test func `monitors start, join, move and leave with the procedures of common tools and guides`()
+        async throws
+    {
         let steps = try String(contentsOfFile: "\(Fixtures.folder)/orchestrators/ways", encoding: .utf8)
             .split(separator: "\n").filter { $0.hasPrefix("== ") }.map { String($0.dropFirst(3)) }
         #expect(Set(steps.map { String($0.prefix { $0 != ":" }) }) == Set(Self.people))

@@ -2,20 +2,21 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Three monitors on hosts of their own, between which packets vanish.
+/// Tests three monitors in separate network namespaces, with packets dropped between them.
 @Suite(
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: NetworkLab.isPossible, "network namespaces need root"), .serialized)
 struct PartitionTests {
     private static let names = ["a", "b", "c"]
-    /// Nobody refuses a connection here, so timers alone tell who is gone; Ceph's own would take a minute.
+    /// Connections are never refused here, so only timeouts detect failures. Ceph's default timeouts would
+    /// take a minute.
     private static let options = """
         mon_lease = 1
         mon_election_timeout = 1
         mon_probe_timeout = 0.5
         """
 
-    @Test func `a cut between hosts costs no acknowledged write, serves no old one, and heals`() throws {
+    @Test func `a partition loses no acknowledged write, serves no stale read, and heals`() throws {
         let network = try NetworkLab(Self.names)
         let cluster = try OwnCluster(Self.names, options: Self.options, network: network)
         try cluster.waitForQuorum()
@@ -33,33 +34,33 @@ struct PartitionTests {
         }
         try write("shared", via: "a")
 
-        // The leader alone: the others go on, and it must not tell what was true.
+        // Isolate the leader. The other monitors continue, and the old leader must not serve stale data.
         try network.isolate("a", from: ["b", "c"])
         try write("shared", via: "b")
         #expect(try ask("a", cluster, "config-key", "get", "shared", limit: 4)?.text != "by a")
         try cluster.waitForQuorum(of: ["b", "c"])
-        // A client that finds its way to the others may do so.
+        // The write may succeed if the client reaches the other monitors.
         if try ask("a", cluster, "config-key", "set", "late", "x", limit: 4)?.status == 0 {
             written["late"] = "x"
         }
         #expect(Self.names.filter { isLeader($0, cluster) } == ["b"])
         try heal("the leader alone")
 
-        // A peon alone.
+        // Isolate a peon.
         try network.isolate("c", from: ["a", "b"])
         try write("shared", via: "a")
         #expect(try ask("c", cluster, "config-key", "get", "shared", limit: 4)?.text != "by b")
         try cluster.waitForQuorum(of: ["a", "b"])
         try heal("a peon alone")
 
-        // The leader hears everybody, and nobody hears it.
+        // A one-way partition: the leader receives messages, but its own are dropped.
         try network.cut("a", "b")
         try network.cut("a", "c")
         try write("shared", via: "c")
         #expect(try ask("a", cluster, "config-key", "get", "shared", limit: 4)?.text != "by a")
         try heal("one way")
 
-        // Its cable is pulled.
+        // Disconnect the host entirely.
         try network.unplug("b")
         try write("shared", via: "a")
         try network.plug("b")
@@ -71,7 +72,7 @@ struct PartitionTests {
         #expect(try cluster.waitForEqualStores() > written.count)
     }
 
-    /// - Returns: nil where nobody answered in time.
+    /// - Returns: nil on a timeout.
     private func ask(
         _ name: String, _ cluster: OwnCluster, _ command: String..., limit: Double
     ) throws -> ProgramResult? {
@@ -83,7 +84,8 @@ struct PartitionTests {
         }
     }
 
-    /// Whether it is leader by its own word, and still holds its lease: it answers a command.
+    /// Whether the monitor reports that it is the leader, and shows that its lease is valid by replying to a
+    /// command.
     private func isLeader(_ name: String, _ cluster: OwnCluster) -> Bool {
         cluster.status(name)?["state"] as? String == "leader"
     }

@@ -5,7 +5,8 @@ import MonitorStore
 import TestSupport
 import Testing
 
-/// Each kind of damage that a check finds and a repair mends, and then the release's own `ceph-mon` on what was mended.
+/// Injects each kind of corruption that the store check finds, repairs it, and starts that release's
+/// `ceph-mon` on the result.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct PlantedDamageTests {
     private struct Release {
@@ -20,7 +21,8 @@ struct PlantedDamageTests {
             root.map { Release(small: small, engine: .rocksdb, root: $0) }
         }
 
-    /// Some of them; all of the releases that `PLANTED_DAMAGES` names: `reef,tentacle`.
+    /// A sample of the cases, or all cases for the releases that `PLANTED_DAMAGES` lists, such as
+    /// `reef,tentacle`.
     private static func damages(of small: SmallStore) -> [PlantedDamage] {
         let mended = PlantedDamage.all(in: small).filter { $0.outcome == .mended }
         let named = ProcessInfo.processInfo.environment["PLANTED_DAMAGES"]?.split(separator: ",") ?? []
@@ -29,7 +31,7 @@ struct PlantedDamageTests {
     }
 
     @Test(arguments: releases.flatMap { release in damages(of: release.small).map { (release, $0) } })
-    private func `ceph-mon starts on what was mended`(release: Release, damage: PlantedDamage) throws {
+    private func `ceph-mon starts on each repaired store`(release: Release, damage: PlantedDamage) throws {
         let folder = try TemporaryFolder()
         let store = try folder.copy(of: release.small.path, as: "mon")
         let damaged = try DamagedStore(release.small)

@@ -1,6 +1,6 @@
 import Foundation
 
-/// A bare socket.
+/// A raw TCP connection to a monitor.
 final class RawPeer {
     private let descriptor: Int32
 
@@ -22,7 +22,7 @@ final class RawPeer {
     deinit { close(descriptor) }
 
     func send(_ bytes: [UInt8]) {
-        // The monitor may have hung up in the middle of it.
+        // Ignore errors, because the monitor may close the connection during the send.
         _ = Glibc.send(descriptor, bytes, bytes.count, Int32(MSG_NOSIGNAL))
     }
 

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The README's way to a monitor, with the `ceph.conf` that docs/operating.md shows for it.
+/// Runs the README's commands for starting a monitor, with the `ceph.conf` from docs/operating.md.
 @Suite(.enabled(if: Program.installed("ceph") != nil, "ceph is not installed"))
 struct ReadmeTests {
     private static func block(with text: String, of page: String) throws -> [String] {
@@ -13,7 +13,7 @@ struct ReadmeTests {
         return Array(block.element.components(separatedBy: "\n").dropFirst())
     }
 
-    @Test func `The commands make a monitor that answers as shown`() throws {
+    @Test func `The README's commands start a monitor that replies as shown`() throws {
         let folder = try TemporaryFolder()
         let ports = (try CephMonitor.freePort(), try CephMonitor.freePort())
         let configuration = try Self.block(with: "admin_socket", of: "docs/operating.md")

@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Our monitor with Ceph's own managers, OSDs and metadata servers. It takes minutes: only where `CEPH_DAEMONS` is set.
+/// Runs swift-ceph-mon with Ceph's managers, OSDs and MDS daemons. This takes minutes, so it runs only if
+/// `CEPH_DAEMONS` is set.
 @Suite(
     .enabled(if: OwnCluster.wantsDaemons, "CEPH_DAEMONS is not set, or Ceph's daemons are not installed"),
     .serialized)
@@ -22,7 +23,7 @@ struct RealDaemonsTests {
         }
     }
 
-    @Test func `OSDs serve objects, the manager answers, and groups become clean`() throws {
+    @Test func `OSDs serve objects, the manager replies, and PGs become clean`() throws {
         let cluster = try cluster()
         #expect(try cluster.ceph("osd", "pool", "create", "data", "8", "--autoscale-mode=off").status == 0)
         let stat = ["pg", "stat", "-f", "json"]
@@ -34,7 +35,7 @@ struct RealDaemonsTests {
         #expect(try Program.run("rados", rados + ["get", "one", "-"]).text == "hello")
         #expect(try Program.run("rados", rados + ["mksnap", "s1"]).status == 0)
         #expect(try Program.run("rados", rados + ["lssnap"]).text.contains("s1"))
-        // No OSD asks for this map: one is given it, and tells the others.
+        // No OSD subscribes to this epoch. The monitor sends it to one OSD, which shares it with the others.
         #expect(try cluster.ceph("osd", "pool", "set", "data", "pg_num", "16").status == 0)
         try cluster.wait(stat, until: isClean(17))
         #expect(try cluster.ceph("tell", "osd.0", "version").text.contains("16.2.15"))

@@ -2,18 +2,18 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Our daemon on the store of a real cluster's monitor answers over the network as that monitor did. It must listen
-/// where that one did: addresses are part of many answers.
+/// Runs swift-ceph-mon on the store of a real cluster, and compares its replies with the recorded ones. The
+/// daemon must listen at the original address, because many replies contain it.
 @Suite(
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"),
-    .enabled(if: CephMonitor.isFree(6700) && CephMonitor.isFree(6701), "port 6700 or 6701 is taken"))
+    .enabled(if: CephMonitor.isFree(6700) && CephMonitor.isFree(6701), "port 6700 or 6701 is in use"))
 struct RecordedDaemonTests {
-    /// What no other process than that one can say: its log goes on, it has clients, its host is another.
+    /// Commands whose output depends on the process: its log, its clients or its host.
     private static let ofProcess: Set = ["log last 100", "features", "report", "mon metadata"]
 
-    /// Arguments of commands that are more than words.
+    /// The named arguments of the commands that have any.
     private static let arguments: [String: [String: String]] = [
         "health detail": ["prefix": "health", "detail": "detail"],
         "df detail": ["prefix": "df", "detail": "detail"],
@@ -36,7 +36,7 @@ struct RecordedDaemonTests {
         return String(decoding: data, as: UTF8.self)
     }
 
-    /// Without ages and what counts elections; lines of blocklists in one order (Ceph's is that of a hash table).
+    /// Removes ages and election counts, and sorts blocklist lines, which Ceph prints in hash table order.
     private static func steady(_ text: String, _ command: String, asJSON: Bool) -> String {
         var text =
             text
@@ -57,7 +57,7 @@ struct RecordedDaemonTests {
     private func start(_ recorded: RecordedCluster, in folder: TemporaryFolder) throws -> OwnMonitor {
         let store = try folder.copy(of: recorded.store, as: "mon.a")
         let configuration = "\(folder.path)/ceph.conf"
-        // A monitor that looks at its clock would soon change the recorded map: all OSDs are silent, for instance.
+        // Disable the timers that would change the recorded map, for example by marking the silent OSDs down.
         try """
         [global]
         fsid = 648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9
@@ -76,7 +76,7 @@ struct RecordedDaemonTests {
         return try OwnMonitor(configuration, folder)
     }
 
-    @Test func `every recorded answer, plain and as JSON`() throws {
+    @Test func `every reply matches the recorded one, in plain text and JSON`() throws {
         let recorded = try RecordedCluster.shared.get()
         let folder = try TemporaryFolder()
         let monitor = try start(recorded, in: folder)

@@ -6,13 +6,13 @@ import NIOCore
 import SeededRandom
 import TestSupport
 
-/// Clients that read and write a few registers of a cluster, each at one monitor, and keep a history of it.
+/// Clients that read and write a few registers, each through one monitor, and record the history.
 ///
-/// The registers are config-keys, which are written, and CRUSH buckets, whose names are replaced.
+/// Plain registers are config-keys. Compare-and-set registers are CRUSH buckets, which are renamed.
 final class RegisterClients: Sendable {
     private struct State: Sendable {
         var history = RegisterHistory()
-        /// What a replaced register was when somebody last knew.
+        /// The last known value of each compare-and-set register.
         var latest: [String: String] = [:]
         var lastValue = 0
         var isStopped = false
@@ -133,7 +133,7 @@ final class RegisterClients: Sendable {
             operation.outcome = .done
         case (.read, _): return
         case (_, 0): operation.outcome = .done
-        // There is no such bucket, or there is one with the new name.
+        // The bucket does not exist, or the new name is taken.
         case (.replace, -2), (.replace, -17): operation.outcome = .refused
         default: break
         }

@@ -1,19 +1,20 @@
-/// What clients did with registers, and whether it could have happened one after another.
+/// A history of register operations, with a linearizability check.
 ///
-/// No value is written twice, so a quick check is exact: each value has a time between the first end and the last
-/// beginning of its operations, and these must fit beside each other (Gibbons and Korach, "Testing shared memories").
+/// No value is written twice, so a fast check is exact. Each value has a zone between the earliest end and
+/// the latest start of its operations, and the zones must not conflict (Gibbons and Korach, "Testing shared
+/// memories").
 struct RegisterHistory: Sendable {
     enum Action: Hashable, Sendable {
         case read, write
-        /// Writes only where that is the value now.
+        /// Compare-and-set: writes only if the register has this value.
         case replace(String)
     }
 
     enum Outcome: Hashable, Sendable {
         case done
-        /// It has had no effect, and never will.
+        /// The operation had no effect, and never will.
         case refused
-        /// It may have had an effect, or may have one later.
+        /// The operation may have taken effect, or may do so later.
         case unknown
     }
 
@@ -24,7 +25,7 @@ struct RegisterHistory: Sendable {
         var began: Double
         var ended: Double
         var outcome: Outcome
-        /// Who did it, for people.
+        /// The client's name, for failure reports.
         var client: String
 
         init(
@@ -38,7 +39,7 @@ struct RegisterHistory: Sendable {
 
         fileprivate var mayHaveWritten: Bool { action != .read && outcome != .refused }
         fileprivate var hasRead: Bool { action == .read && outcome == .done }
-        /// By when it has had its effect.
+        /// The latest time at which the operation can have taken effect.
         fileprivate var deadline: Double { outcome == .done ? ended : .infinity }
     }
 
@@ -46,7 +47,7 @@ struct RegisterHistory: Sendable {
 
     init(_ operations: [Operation] = []) { self.operations = operations }
 
-    /// A sentence for each thing that cannot have been; empty where all is as with a single register.
+    /// Descriptions of the linearizability violations; empty if there are none.
     var violations: [String] {
         Dictionary(grouping: operations, by: \.register).sorted { $0.key < $1.key }
             .flatMap { _, operations in
@@ -59,7 +60,7 @@ struct RegisterHistory: Sendable {
         "\(text): " + operations.map { "\($0)" }.joined(separator: "; ")
     }
 
-    /// By value, and what is wrong with reads alone.
+    /// Groups operations by value, and reports reads that are invalid on their own.
     private static func sorted(
         _ operations: [Operation]
     ) -> (writes: [String: Operation], reads: [String: [Operation]], wrong: [String]) {
@@ -80,13 +81,13 @@ struct RegisterHistory: Sendable {
         return (writes, reads, wrong)
     }
 
-    // MARK: Registers that are written
+    // MARK: Plain registers
 
-    /// From the first end of an operation with a value to the last beginning of one, or the other way round.
+    /// The interval between the earliest end and the latest start of a value's operations, in either order.
     private struct Zone {
         let first: Operation
         let last: Operation
-        /// The value was there at all times between both.
+        /// Whether the register must have held the value throughout the zone.
         var isSolid: Bool { first.deadline < last.began }
         var start: Double { min(first.deadline, last.began) }
         var end: Double { max(first.deadline, last.began) }
@@ -96,7 +97,7 @@ struct RegisterHistory: Sendable {
         let (writes, reads, found) = sorted(operations)
         var wrong = found
         let zones = writes.compactMap { value, write -> Zone? in
-            // Where nobody has seen it, it may never have been.
+            // An unacknowledged write that was never read may not have happened.
             guard write.outcome == .done || reads[value] != nil else { return nil }
             let all = [write] + (reads[value] ?? [])
             guard let first = all.min(by: { $0.deadline < $1.deadline }),
@@ -127,9 +128,10 @@ struct RegisterHistory: Sendable {
         return wrong
     }
 
-    // MARK: Registers whose value is replaced
+    // MARK: Compare-and-set registers
 
-    /// Each value has replaced one other, so their order is known. What is left to find is a time for each.
+    /// Each value replaced exactly one other, so their order is known. Only a valid time for each remains to
+    /// be found.
     private static func breaks(inChain operations: [Operation]) -> [String] {
         let (writes, reads, found) = sorted(operations)
         guard found.isEmpty else { return found }

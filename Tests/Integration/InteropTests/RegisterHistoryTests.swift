@@ -1,7 +1,7 @@
 import SeededRandom
 import Testing
 
-/// The quick check of histories says what a search through all orders says.
+/// Compares the fast linearizability check with an exhaustive search of all orders.
 struct RegisterHistoryTests {
     @Test(arguments: [false, true])
     func `the check agrees with a search through all orders`(isReplaced: Bool) {
@@ -17,7 +17,7 @@ struct RegisterHistoryTests {
         #expect(counts.values.allSatisfy { $0 > 500 }, "\(counts)")
     }
 
-    @Test func `what was refused, and is read all the same, is a violation`() {
+    @Test func `reading the value of a refused write is a violation`() {
         let history = RegisterHistory([
             .init(.write, "k", "a", 0...1), .init(.replace("a"), "k", "b", 2...3, .refused),
             .init(.read, "k", "b", 4...5),

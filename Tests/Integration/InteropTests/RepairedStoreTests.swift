@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Stores that were damaged and mended, under a real `ceph-mon`.
+/// Starts a real `ceph-mon` on stores that were corrupted and repaired.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RepairedStoreTests {
     private let folder: TemporaryFolder
@@ -17,7 +17,7 @@ struct RepairedStoreTests {
         try Program.run(Program.built("monstore-tool"), [store] + arguments)
     }
 
-    /// Mends the store, lets a monitor commit to it, and checks what it left.
+    /// Repairs the store, has a monitor commit to it, and checks the result.
     private func expectWorks() throws {
         #expect(try tool("check").status == 65)
         let repair = try tool("repair")
@@ -32,12 +32,14 @@ struct RepairedStoreTests {
         #expect(after.status == 0, "\(after.text)")
     }
 
-    @Test func `The Paxos log's last values were lost, and one in the middle`() throws {
+    @Test func `A store works after repair of missing Paxos values at the end and in the middle of the log`()
+        throws
+    {
         for version in ["30", "58", "59"] { _ = try tool("rm", "paxos", version, "--no-undo") }
         try expectWorks()
     }
 
-    @Test func `OSD maps, changes, counters and the store's mark were lost`() throws {
+    @Test func `A store works after repair of missing OSD maps, incrementals, counters and magic`() throws {
         _ = try tool("rm", "monitor", "magic", "--no-undo")
         for key in ["full_7", "full_8", "full_20", "5", "full_latest"] {
             _ = try tool("rm", "osdmap", key, "--no-undo")

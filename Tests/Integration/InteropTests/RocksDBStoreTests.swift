@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Ceph's programs on our RocksDB stores: the installed release, and later ones if the environment names roots with
-/// them.
+/// Runs Ceph's programs on RocksDB stores that this project wrote. Uses the installed release, and any later
+/// releases whose roots the environment names.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RocksDBStoreTests {
     private let folder: TemporaryFolder
@@ -14,8 +14,8 @@ struct RocksDBStoreTests {
         try Program.run(Program.built("monstore-tool"), arguments)
     }
 
-    /// Compares the checksums of Ceph's tools, of each release. They get copies, because they write to a store that they
-    /// read.
+    /// Compares the checksums that each release's tools compute. The tools get copies, because they write to
+    /// any store that they open.
     private func expectSame(_ store: String, _ engine: String, as expected: Data) throws {
         let database = "\(folder.path)/theirs"
         func checksums(_ run: ([String]) throws -> ProgramResult) throws -> Data {
@@ -31,7 +31,7 @@ struct RocksDBStoreTests {
         }
     }
 
-    /// Data folders below the one that `MONITOR_STORES` names, and the fixture's.
+    /// The fixture store, and the data directories below `MONITOR_STORES`.
     private static let stores: [String] = {
         let fixture = "\(Fixtures.folder)/stores/small"
         guard let root = ProcessInfo.processInfo.environment["MONITOR_STORES"] else { return [fixture] }
@@ -40,7 +40,7 @@ struct RocksDBStoreTests {
     }()
 
     @Test(arguments: stores)
-    func `Ceph's tools read a converted store, and it back again`(original: String) throws {
+    func `Ceph's tools read a store after conversion in each direction`(original: String) throws {
         let store = try folder.copy(of: original, as: "mon")
         let expected = try tool(store, "list-crc").output
         let old = try String(contentsOfFile: "\(store)/kv_backend", encoding: .utf8)
@@ -52,8 +52,8 @@ struct RocksDBStoreTests {
         }
     }
 
-    @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT names no root"))
-    func `ceph-mon 18 starts on a converted store of 16, and goes on`() throws {
+    @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT is not set"))
+    func `ceph-mon 18 runs on a converted store of release 16`() throws {
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
         let pools = try tool(store, "ask", "osd", "pool", "ls").text
         #expect(try tool(store, "convert", "--to", "rocksdb").status == 0)

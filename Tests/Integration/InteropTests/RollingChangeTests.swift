@@ -2,10 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// A cluster of Ceph's monitors becomes one of ours, and Ceph's again, while clients write.
+/// Replaces a cluster's ceph-mon daemons with swift-ceph-mon one at a time, and back again, while clients
+/// write.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RollingChangeTests {
-    /// Timers that let Ceph's own monitor notice a missing one within a test.
+    /// Short timeouts, so that ceph-mon detects a missing peer within a test.
     private static let options = """
         mon_lease = 2
         mon_election_timeout = 2
@@ -15,7 +16,9 @@ struct RollingChangeTests {
     private static var releases: [CephRoot?] { [nil] + CephRoot.all.map(Optional.some) }
 
     @Test(arguments: releases)
-    func `each monitor is replaced on its own folder, and no write is lost`(root: CephRoot?) async throws {
+    func `each monitor is replaced on its own data directory, and no write is lost`(root: CephRoot?)
+        async throws
+    {
         let names = ["a", "b", "c"]
         let cluster = try OwnCluster(
             names, originals: Set(names), originalRoot: root, engine: root == nil ? "leveldb" : "rocksdb",

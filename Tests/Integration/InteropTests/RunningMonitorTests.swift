@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Stores under a real `ceph-mon`.
+/// Tests the store tools with a real `ceph-mon`.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RunningMonitorTests {
     private let folder: TemporaryFolder
@@ -17,7 +17,7 @@ struct RunningMonitorTests {
         try Program.run(Program.built("monstore-tool"), [store] + arguments)
     }
 
-    @Test func `ceph-mon starts on a store that was compacted here`() throws {
+    @Test func `ceph-mon starts on a store that monstore-tool compacted`() throws {
         #expect(try tool("random-gen", "--", "-n", "26", "--no-undo").status == 0)
         for letter in "abcdefghijklmnopqrstuvwxyz" {
             #expect(try tool("rm-prefix", "\(letter)", "--no-undo").status == 0)
@@ -32,14 +32,14 @@ struct RunningMonitorTests {
         #expect(try tool("exists", "mon_config_key", "after").status == 0)
     }
 
-    @Test func `ceph-mon starts on a copy that was made here`() throws {
+    @Test func `ceph-mon starts on a store that monstore-tool copied`() throws {
         let target = "\(folder.path)/copy"
         #expect(try tool("store-copy", target).status == 0)
         let monitor = try CephMonitor(dataFolder: target)
         #expect(try monitor.ceph("osd", "dump").text.hasPrefix("epoch "))
     }
 
-    @Test func `A running monitor's store is read while it commits, and nobody may write it`() async throws {
+    @Test func `A running monitor's store can be read while it commits, but not written`() async throws {
         let monitor = try CephMonitor(dataFolder: store)
         let writer = Task.detached { [conf = monitor.configuration] in
             var number = 0

@@ -2,29 +2,29 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What protects a cluster, set and tried with Ceph's own command.
+/// Configures and tests the security settings with the `ceph` command.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct SecurityTests {
-    @Test func `a removed key opens nothing, although it was in the keyring of mkfs`() throws {
+    @Test func `a removed key is rejected even if it was in the mkfs keyring`() throws {
         let cluster = try OwnCluster()
         let own = try String(contentsOfFile: "\(cluster.dataFolder())/keyring", encoding: .utf8)
         #expect(own.contains("[mon.]") && !own.contains("[client"))
         let boss = "\(cluster.folder.path)/boss"
         let made = try cluster.ceph("auth", "get-or-create", "client.boss", "mon", "allow *", "-o", boss)
         #expect(made.status == 0, "\(made.errorText)")
-        // Who removes its own key is told that it worked.
+        // A client that removes its own key still gets the reply.
         #expect(try cluster.ceph("auth", "rm", "client.admin").errorText == "updated\n")
         #expect(try cluster.ceph("fsid").status == 13)
         let asBoss = ["-n", "client.boss", "--keyring", boss]
         #expect(try cluster.ceph(asBoss + ["auth", "get", "client.admin"]).status == 2)
-        // The monitor starts again, and still knows no such key.
+        // The key must stay removed after a restart.
         cluster.stop()
         try cluster.start()
         #expect(try cluster.ceph(asBoss + ["fsid"], limit: 60).status == 0)
         #expect(try cluster.ceph("fsid").status == 13)
     }
 
-    @Test func `options that protect count from the moment when they are set`() throws {
+    @Test func `security options take effect as soon as they are set`() throws {
         let cluster = try OwnCluster()
         let crc = ["--ms_mon_client_mode", "crc", "fsid"]
         #expect(try cluster.ceph(crc).status == 0)
@@ -33,7 +33,7 @@ struct SecurityTests {
         #expect(try cluster.ceph("fsid").status == 0)
         #expect(try cluster.ceph("config", "rm", "mon", "ms_mon_service_mode").status == 0)
         #expect(try cluster.ceph(crc).status == 0)
-        // Set when it starts, it counts at once too.
+        // An option that is already set at startup also applies immediately.
         #expect(try cluster.ceph("config", "set", "mon", "ms_mon_service_mode", "secure").status == 0)
         cluster.stop()
         try cluster.start()
@@ -41,7 +41,7 @@ struct SecurityTests {
         #expect(try cluster.ceph(crc, limit: 30).status != 0)
     }
 
-    @Test func `only its owner can read a monitor's data, and everybody its log`() throws {
+    @Test func `a monitor's data is readable only by its owner, and its log by everyone`() throws {
         let cluster = try OwnCluster()
         let files = FileManager.default
         func mode(_ path: String) throws -> Int {
@@ -55,8 +55,8 @@ struct SecurityTests {
         #expect(try mode("\(cluster.folder.path)/mon.a.log") & 0o777 == 0o644)
     }
 
-    @Test(.enabled(if: geteuid() == 0, "only root may become somebody else"))
-    func `every thread runs as the user that is asked for`() throws {
+    @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
+    func `every thread runs as the requested user`() throws {
         let cluster = try OwnCluster()
         cluster.stop()
         let folder = cluster.folder.path

@@ -2,12 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The page that monitors serve without a manager, and without a quorum.
+/// Tests the status page, which monitors serve even without a manager or a quorum.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct StatusPageTests {
-    /// Asks as a browser does.
+    /// Sends an HTTP GET request, and returns the response.
     private func get(_ path: String, _ port: UInt16) throws -> String {
-        // The shell's own sockets need no other program.
+        // Bash's /dev/tcp avoids a dependency on an HTTP client.
         let script =
             "exec 3<> /dev/tcp/127.0.0.1/$1 && printf 'GET %s HTTP/1.1\\r\\n\\r\\n' \"$2\" >&3 && cat <&3"
         let deadline = Date().addingTimeInterval(30)
@@ -62,7 +62,7 @@ struct StatusPageTests {
         return page.text.contains(text)
     }
 
-    @Test func `other hosts see the page only where that is wanted`() throws {
+    @Test func `the page is served on a public address only with --status-page`() throws {
         let cluster = try OwnCluster()
         let port = try CephMonitor.freePort()
         cluster.stop()

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// One store under our monitor and under Ceph's, in turn.
+/// Runs swift-ceph-mon and ceph-mon in turn on one store.
 @Suite(
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled && Program.installed("osdmaptool") != nil,
@@ -15,7 +15,7 @@ struct StoreExchangeTests {
         #expect(check.status == 0, "\(check.text)\(check.errorText)")
     }
 
-    /// Every full map that the store holds, as Ceph's tools read it.
+    /// Checks that Ceph's tools can read every full map in the store.
     private func expectReadableMaps(_ store: String, _ folder: TemporaryFolder) throws {
         let copy = try folder.copy(of: store, as: "maps")
         let versions = try Program.run(
@@ -37,7 +37,7 @@ struct StoreExchangeTests {
         try FileManager.default.removeItem(atPath: copy)
     }
 
-    @Test func `a cluster that was made and changed here goes on under ceph-mon`() throws {
+    @Test func `a cluster created and changed by swift-ceph-mon continues under ceph-mon`() throws {
         let cluster = try OwnCluster(options: quick)
         let commands = try LibradosClient.commands("changes")
         for (command, answer) in zip(commands, try LibradosClient.ask(cluster.configuration, commands)) {
@@ -63,8 +63,8 @@ struct StoreExchangeTests {
         try expectClean(cluster.dataFolder())
     }
 
-    @Test func `what ceph-mon made and changed is changed here, and ceph-mon goes on with it`() throws {
-        // Our mkfs only: everything else is the original's.
+    @Test func `a cluster of ceph-mon can be changed by swift-ceph-mon and handed back`() throws {
+        // swift-ceph-mon only runs mkfs here; ceph-mon does the rest.
         let cluster = try OwnCluster(options: quick)
         cluster.stop()
         let store = cluster.dataFolder()
@@ -81,7 +81,7 @@ struct StoreExchangeTests {
 
         let own = try #require(try OwnMonitor.start(on: store, in: cluster.folder))
         #expect(try own.ceph("osd", "tree").text == tree)
-        // In Ceph the order of the blocklist is that of a hash table.
+        // Ceph prints the blocklist in hash table order.
         #expect(lines(try own.ceph("osd", "dump").text) == lines(dump))
         #expect(try own.ceph("osd", "pool", "create", "here", "4").status == 0)
         #expect(try own.ceph("config-key", "set", "made", "here").status == 0)

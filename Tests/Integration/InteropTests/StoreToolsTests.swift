@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `monstore-tool` beside Ceph's own store tools, on the same stores.
+/// Compares `monstore-tool` with Ceph's store tools on the same stores.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct StoreToolsTests {
     private let folder: TemporaryFolder
-    /// For Ceph's tools, which write into what they read.
+    /// A separate copy for Ceph's tools, which write to any store that they open.
     private let theirs: String
     private let ours = "\(Fixtures.folder)/stores/small"
 
@@ -79,7 +79,7 @@ struct StoreToolsTests {
         #expect(try tool(mine, ["dump", "z"]).output == kvstore("\(theirs)/store.db", ["dump", "z"]).output)
     }
 
-    @Test func `Stores that we write open in Ceph's tools with the same checksums`() throws {
+    @Test func `Stores that monstore-tool writes open in Ceph's tools with the same checksums`() throws {
         let folderCopy = "\(folder.path)/copy"
         #expect(try tool(ours, ["store-copy", folderCopy]).status == 0)
         let bareCopy = "\(folder.path)/copy.db"
@@ -97,7 +97,7 @@ struct StoreToolsTests {
         #expect(try monstore(folderCopy, ["dump-keys"]).output == tool(ours, ["dump-keys"]).output)
     }
 
-    @Test func `Stores that Ceph's tools write open in ours with the same checksums`() throws {
+    @Test func `Stores that Ceph's tools write open in monstore-tool with the same checksums`() throws {
         let bareCopy = "\(folder.path)/copy.db"
         #expect(try kvstore("\(theirs)/store.db", ["store-copy", bareCopy]).status == 0)
         _ = try monstore(theirs, ["random-gen", "--", "-k", "20", "-s", "500", "-n", "30"])
@@ -108,7 +108,7 @@ struct StoreToolsTests {
         }
     }
 
-    @Test func `Ceph's tools go on from a store that we compacted`() throws {
+    @Test func `Ceph's tools can write to a store that monstore-tool compacted`() throws {
         let mine = try folder.copy(of: ours, as: "mine")
         let database = "\(mine)/store.db"
         let before = try tool(ours, ["list-crc"]).output
@@ -118,7 +118,8 @@ struct StoreToolsTests {
             #expect(try tool(mine, ["compact"]).status == 0)
             #expect(try checksums() == before)
             #expect(try monstore(mine, ["dump-keys"]).output == tool(ours, ["dump-keys"]).output)
-            // Theirs are newer than all that we wrote, and stay so through either's compactions.
+            // Writes by Ceph's tool must override all earlier ones, also after either tool compacts the
+            // store.
             _ = try kvstore(database, ["set", "osdmap", "last_committed", "ver", "77"])
             _ = try kvstore(database, ["set", "zz", "new", "ver", "1"])
             _ = try kvstore(database, ["rm", "paxos", "first_committed"])
@@ -145,7 +146,7 @@ struct StoreToolsTests {
     @Test(arguments: [
         ["mon", "128"], ["mon", "7"], ["mon", "227"], ["mon", "226"], ["empty", "128"], ["random", "1"],
     ])
-    func `A database is copied with the same words`(_ arguments: [String]) throws {
+    func `Copying a database prints the same output as Ceph's tool`(_ arguments: [String]) throws {
         var database = "\(theirs)/store.db"
         if arguments[0] != "mon" {
             let made = "\(folder.path)/made"
@@ -155,13 +156,13 @@ struct StoreToolsTests {
                 made, ["random-gen", "--", "-k", "5", "-s", "9999", "-n", transactions, "--no-undo"])
         }
         func lines(_ result: ProgramResult) -> [String] {
-            // Times are not the same on any two runs.
+            // Remove the timings, which vary between runs.
             result.text.split(separator: "\n").map { line in
                 line.hasPrefix("ts = ")
                     ? String(line.drop { $0 != "," }) : line.hasPrefix("  duration") ? "" : String(line)
             }
         }
-        // To the same path, for it is printed as well.
+        // Use the same target path for both tools, because they print it.
         let target = "\(folder.path)/target.db"
         let copy = [database, "store-copy", target, arguments[1]]
         let expected = try kvstore(copy[0], Array(copy[1...]))
@@ -174,7 +175,7 @@ struct StoreToolsTests {
 
     @Test func `A trace is dumped and replayed as Ceph does`() throws {
         let mine = try folder.copy(of: ours, as: "mine")
-        // An undo file is a trace: that of a removed prefix holds real values.
+        // An undo file is a trace. Removing a prefix produces one with real values.
         #expect(try tool(mine, ["rm-prefix", "osdmap", "--undo-file", "\(folder.path)/trace"]).status == 0)
         let dump = ["dump-trace", "\(folder.path)/trace"]
         let expected = try monstore(theirs, dump)
@@ -187,7 +188,7 @@ struct StoreToolsTests {
         #expect(try tool(theirs, ["list-crc"]).output == tool(ours, ["list-crc"]).output)
     }
 
-    @Test func `The checksum over a store is Ceph's`() throws {
+    @Test func `The checksum of a store equals Ceph's`() throws {
         let expected = try kvstore("\(theirs)/store.db", ["store-crc", "\(folder.path)/list"])
         let list = try Data(contentsOf: URL(fileURLWithPath: "\(folder.path)/list"))
         #expect(try tool("\(ours)/store.db", ["store-crc", "\(folder.path)/list"]).output == expected.output)

@@ -2,10 +2,10 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `tell` and `daemon` of `monctl`, which ask one daemon, beside those of `ceph`.
+/// Compares `monctl tell` and `monctl daemon` with the same commands of `ceph`.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct TellTests {
-    @Test func `one monitor answers monctl as it answers ceph`() throws {
+    @Test func `a monitor gives monctl the same replies as ceph`() throws {
         let cluster = try OwnCluster(["a", "b"])
         for words in [
             ["tell", "mon.b", "config", "get", "debug_mon"], ["tell", "mon.0", "version"],
@@ -17,12 +17,12 @@ struct TellTests {
             let theirs = try cluster.ceph(words)
             let ours = try Program.run(Program.built("monctl"), ["-c", cluster.configuration] + words)
             #expect(ours.status == theirs.status, "\(words): \(ours.errorText)")
-            // A line may end differently where several answer.
+            // Line endings may differ if several monitors reply.
             #expect(Self.lines(ours) == Self.lines(theirs), "\(words)")
         }
     }
 
-    @Test func `a monitor without a quorum answers over its socket`() throws {
+    @Test func `a monitor without a quorum replies on its admin socket`() throws {
         let cluster = try OwnCluster(["a", "b"])
         cluster.stop("b")
         let answer = try Program.run(
@@ -30,7 +30,7 @@ struct TellTests {
         #expect(answer.text.contains("\"name\": \"a\""), "\(answer.errorText)")
     }
 
-    @Test func `the audit log tells of a command that one monitor was told`() throws {
+    @Test func `the audit log records tell commands`() throws {
         let cluster = try OwnCluster(["a"])
         let answer = try cluster.ceph(["daemon", "mon.a", "sync_force"])
         #expect((answer.text + answer.errorText).contains("are you SURE?"))

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Things removed from a real monitor are back by exactly the commands that `undelete` prints.
+/// Removes objects from a real monitor, and restores them with exactly the commands that `undelete` prints.
 @Suite(
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: LibradosClient.isInstalled, "Ceph's Python library is not installed"))
@@ -16,7 +16,7 @@ struct UndeleteTests {
         #"{"prefix": "osd erasure-code-profile rm", "name": "small"}"#,
     ]
 
-    @Test func `A key, an option, a config-key, the CRUSH map and a profile come back`() throws {
+    @Test func `A key, an option, a config-key, the CRUSH map and a profile are restored`() throws {
         let folder = try TemporaryFolder()
         let old = "\(Fixtures.folder)/stores/small"
         let store = try folder.copy(of: old, as: "mon")
@@ -48,7 +48,7 @@ struct UndeleteTests {
         }
         let run = try undelete("crush", "--run", "--yes")
         #expect(run.status == 0, "\(run.text)\n\(run.errorText)")
-        // Only objects are lost for good.
+        // Only a deleted pool's objects cannot be restored.
         #expect(try undelete().text.hasPrefix("pool coded "))
         #expect(try undelete().text.split(separator: "\n").count == 1)
     }

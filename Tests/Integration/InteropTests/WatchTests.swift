@@ -2,11 +2,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `ceph -w` and its kin, which stay and print the cluster log as it grows; and `monctl`'s.
+/// Tests `ceph -w`, its variants and `monctl`'s equivalent, which follow the cluster log.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct WatchTests {
     @Test(arguments: [["-w"], ["-W", "audit"], ["-W", "*"]])
-    func `who watches the cluster log sees what Ceph's monitor would show`(_ arguments: [String]) throws {
+    func `watching the cluster log shows the same lines as with ceph-mon`(_ arguments: [String]) throws {
         let ceph = try #require(Program.installed("ceph"))
         let cluster = try OwnCluster()
         let ours = try watched(arguments, of: cluster, by: ceph)
@@ -16,7 +16,7 @@ struct WatchTests {
         #expect(try ours == watched(arguments, of: cluster, by: Program.built("monctl")))
     }
 
-    /// What is printed of three things that happen, without their times.
+    /// Triggers three events, and returns the lines printed for them without timestamps.
     private func watched(_ arguments: [String], of cluster: OwnCluster, by program: String) throws
         -> [String]
     {
@@ -32,7 +32,7 @@ struct WatchTests {
             try String(contentsOfFile: "\(cluster.folder.path)/watched", encoding: .utf8)
                 .split(separator: "\n").map(String.init)
         }
-        // First it prints the status; then it says no more until something happens.
+        // The watcher prints the status first, and then nothing until an event occurs.
         try wait { try lines().contains { $0.contains("pgs:") } }
         let isReady = "ready \(UUID())"
         try wait {
@@ -47,13 +47,14 @@ struct WatchTests {
         return try lines().dropFirst(before).compactMap(Self.withoutTime)
     }
 
-    /// `2026-… mon.a [WRN] …` from `mon.a` on. Only what the commands above bring about: other things go on too.
+    /// Strips the timestamp from `2026-… mon.a [WRN] …`. Returns nil for lines that the test's commands did
+    /// not cause.
     private static func withoutTime(_ line: String) -> String? {
         let rest = line.split(separator: " ", maxSplits: 1).last.map(String.init) ?? ""
-        // The last command is there to see that all before it has been printed.
+        // The last command is a marker, which shows that all earlier lines have been printed.
         let isOurs = ["a word to all", "noout"].contains { rest.contains($0) }
         guard isOurs else { return nil }
-        // Where the client was, and which command was its how many-th.
+        // Remove the client's address and id, which vary between runs.
         return rest.replacing(/from='[^']*'/, with: "from=").replacing(/client\.\d+/, with: "client.N")
     }
 

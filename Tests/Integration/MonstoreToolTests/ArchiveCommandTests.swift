@@ -2,8 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What the commands say of an archive: that of `Fixtures/compatibility`, in which a pool `old` became `new`, and the key of
-/// `client.nova` came and went.
+/// Runs commands on the archive in `Fixtures/compatibility`, in which the pool `old` was renamed to `new`,
+/// and the key of `client.nova` was created and removed.
 @Suite struct ArchiveCommandTests {
     private let folder: TemporaryFolder
     private let archive: String
@@ -16,7 +16,7 @@ import Testing
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
     }
 
-    @Test func `History tells what happened to a pool, and what somebody did`() throws {
+    @Test func `History lists the changes to a pool, and the commands of a user`() throws {
         let pool = try Tool.run(archive, "history", "--pool", "old").text.split(separator: "\n")
         #expect(pool.count == 2 && pool.last?.hasSuffix("pool 'old' renamed to 'new'") == true)
         let key = try Tool.run(archive, "history", "--who", "client.nova").text
@@ -34,7 +34,7 @@ import Testing
         #expect(try Tool.run(archive, "diff", "osdmap", "1").status == 64)
     }
 
-    @Test func `What is gone since a time comes back, and who did it is known`() throws {
+    @Test func `Items deleted since a given time can be restored, and the deleting client is named`() throws {
         let moment = try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
             .trimmingCharacters(in: .newlines)
         let list = try Tool.run(archive, "undelete", "--from", moment)

@@ -22,7 +22,7 @@ import Testing
         #expect(try FileState.all(below: store) == before)
     }
 
-    @Test func `An error is a line with its place and what mends it`() throws {
+    @Test func `An error is reported with its location and its repair`() throws {
         try Tool.run(store, "rm", "osdmap", "full_7", "--no-undo")
         let result = try Tool.run(store, "check")
         #expect(result.status == 65)
@@ -59,7 +59,7 @@ import Testing
         #expect(again.status == 74)
     }
 
-    @Test func `Nothing is written where nothing can be mended`() throws {
+    @Test func `Nothing is written if nothing can be repaired`() throws {
         let before = try FileState.all(below: store)
         let result = try Tool.run(store, "repair")
         #expect(result.status == 0)
@@ -68,11 +68,11 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: store + ".repaired"))
     }
 
-    @Test func `A bit in the log that turned in one of two copies of a key does not spread to the other`()
+    @Test func `A flipped bit in one of two copies of a key in the log does not spread to the other`()
         throws
     {
         let whole = try keys(of: store).split(separator: "\n")
-        // The log has osd.0's key in a Paxos value, and again where that value was carried out.
+        // The log has osd.0's key twice: in a Paxos value, and in the write that applied that value.
         let file = URL(fileURLWithPath: "\(store)/store.db/000009.log")
         var bytes = try Data(contentsOf: file)
         let key = try #require(bytes.range(of: Data("paxos".utf8)))
@@ -89,7 +89,7 @@ import Testing
         #expect(changed.allSatisfy { $0.hasPrefix("paxos\t") }, "\(changed)")
     }
 
-    @Test func `Around a damaged block all is saved`() throws {
+    @Test func `Everything outside a corrupt block is salvaged`() throws {
         try Tool.run(store, "compact")
         let whole = try keys(of: store).split(separator: "\n")
         let names = try FileManager.default.contentsOfDirectory(atPath: "\(store)/store.db")

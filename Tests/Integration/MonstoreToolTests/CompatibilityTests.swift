@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What was written by older versions, or worked with them: `Fixtures/compatibility`.
+/// Tests the files and commands of earlier versions, from `Fixtures/compatibility`.
 @Suite struct CompatibilityTests {
     private static let fixtures = "\(Fixtures.folder)/compatibility"
     private let folder: TemporaryFolder
@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test(arguments: ["leveldb", "rocksdb"])
-    func `Stores open whole, and undo traces bring the old state back`(_ engine: String) throws {
+    func `Old stores open intact, and old undo traces restore the previous state`(_ engine: String) throws {
         let sample = "\(folder.path)/8736822-\(engine)"
         #expect(try Tool.run("\(sample)/mon.a", "list-crc").text == text("\(sample)/list-crc.txt"))
         let check = try Tool.run("\(sample)/mon.a", "check")
@@ -34,7 +34,7 @@ import Testing
     }
 
     @Test(arguments: ["leveldb", "rocksdb"])
-    func `Backups answer as they did`(_ engine: String) throws {
+    func `Old backups give the same replies as before`(_ engine: String) throws {
         let sample = "\(folder.path)/8736822-\(engine)"
         let answers = try text("\(sample)/backup.answers.txt").split(separator: "\n")
         #expect(answers.count == 5)
@@ -53,7 +53,7 @@ import Testing
         }
     }
 
-    @Test func `Archives have every state that they had`() throws {
+    @Test func `Old archives still have all their states`() throws {
         let unpacked = try Program.run(
             "tar", ["-xzf", "\(Self.fixtures)/archive-1.tar.gz", "-C", folder.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
@@ -70,7 +70,7 @@ import Testing
 
     private static func json(_ data: Data) -> Any? { try? JSONSerialization.jsonObject(with: data) }
 
-    /// Where a value is another than it was, or gone. There may be more than there was.
+    /// The paths of values that changed or disappeared. Additional values are allowed.
     private static func missing(of old: Any, in new: Any?, at place: String) -> [String] {
         switch (old, new) {
         case (let old as [String: Any], let new as [String: Any]):
@@ -92,7 +92,7 @@ import Testing
             let scratch = try TemporaryFolder()
             _ = try scratch.copy(of: sample, as: "mon.a")
             _ = try scratch.copy(of: other, as: "other")
-            // Files are named as seen from the stores' folder.
+            // File names are relative to the directory of the stores.
             let answer = try Program.run(
                 "sh",
                 ["-c", "cd \"$0\" && exec \"$@\"", scratch.path, Tool.path, "mon.a"]
@@ -105,7 +105,7 @@ import Testing
         }
     }
 
-    /// Each place of a value, with its kind.
+    /// The path and type of each value in a JSON document.
     private static func shape(of json: Any, at place: String) -> Set<String> {
         let here = place.isEmpty ? "." : place
         switch json {

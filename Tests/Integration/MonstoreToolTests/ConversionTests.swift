@@ -22,7 +22,7 @@ import Testing
         try String(contentsOfFile: "\(path)/kv_backend", encoding: .utf8)
     }
 
-    @Test func `A store is converted in place and back, and the old ones stay`() throws {
+    @Test func `A store is converted in place and back, and the old databases are kept`() throws {
         let before = try checksums(store)
         let there = try Tool.run(store, "convert", "--to", "rocksdb")
         #expect(there.status == 0, "\(there.errorText)")
@@ -47,7 +47,7 @@ import Testing
         #expect(try Tool.run(store, "check").status == 0)
     }
 
-    @Test func `A store is converted into a new folder, with what lies beside it`() throws {
+    @Test func `A store is converted into a new directory, with its other files`() throws {
         let before = try FileState.all(below: store)
         let target = "\(folder.path)/new"
         let result = try Tool.run(store, "convert", "--to", "rocksdb", "--into", target)
@@ -59,7 +59,7 @@ import Testing
         #expect(names == ["keyring", "kv_backend", "min_mon_release", "store.db"])
     }
 
-    @Test func `What a release later than LevelDB's last keeps is told to have no way back`() throws {
+    @Test func `Conversion warns if the store's release no longer supports LevelDB`() throws {
         try "reef\n".write(toFile: "\(store)/min_mon_release", atomically: false, encoding: .utf8)
         #expect(
             try Tool.run(store, "convert", "--to", "rocksdb").text.contains("ceph-mon of reef (18), squid"))
@@ -71,7 +71,8 @@ import Testing
         #expect(try Tool.run(store, "rm-prefix", "osdmap", "--no-undo").status == 0)
         let before = try checksums(store)
         let names = try FileManager.default.contentsOfDirectory(atPath: store).sorted()
-        // These are left where a compaction was killed: before the copy was complete, and after it took its place.
+        // A killed compaction leaves these behind: one before the copy is complete, the other after it
+        // replaced the store.
         for left in ["store.db.converting.unfinished", "store.db.before-compaction-1"] {
             try FileManager.default.copyItem(atPath: "\(store)/store.db", toPath: "\(store)/\(left)")
         }
@@ -82,7 +83,7 @@ import Testing
         #expect(try FileManager.default.contentsOfDirectory(atPath: store).sorted() == names)
     }
 
-    @Test func `Commands that write know a RocksDB store by itself`() throws {
+    @Test func `Commands that write detect a RocksDB store automatically`() throws {
         #expect(try Tool.run(store, "convert", "--to", "rocksdb").status == 0)
         let before = try checksums(store)
         #expect(try Tool.run(store, "set", "paxos", "last_committed", "ver", "7").status == 0)
@@ -107,7 +108,7 @@ import Testing
         #expect(try checksums(copy) == before && checksums(other) == before)
     }
 
-    @Test func `Of a damaged RocksDB store all is saved but the damaged block`() throws {
+    @Test func `Everything in a RocksDB store except the corrupt block is salvaged`() throws {
         #expect(try Tool.run(store, "convert", "--to", "rocksdb").status == 0)
         let before = try checksums(store).split(separator: "\n")
         let names = try FileManager.default.contentsOfDirectory(atPath: "\(store)/store.db")
@@ -127,7 +128,7 @@ import Testing
         #expect(try Tool.run("\(store)/store.db.before-repair-1", "list-crc").status == 65)
     }
 
-    @Test func `A new store is kept by what Ceph's option says`() throws {
+    @Test func `A new store uses the backend that Ceph's option selects`() throws {
         let new = "\(folder.path)/random"
         let made = try Tool.run(
             new, "random-gen", "-k", "3", "-n", "2", "--no-undo", "--mon-keyvaluedb=rocksdb")

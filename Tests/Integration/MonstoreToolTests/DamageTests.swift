@@ -9,7 +9,7 @@ import Testing
     init() throws {
         folder = try TemporaryFolder()
         store = try SmallStore.copy(in: folder)
-        // Tables, not only a log, must be there to be damaged.
+        // Compact first, so that there are tables to corrupt and not only a log.
         try Tool.run(store, "compact")
         try Tool.run(store, "random-gen", "--", "--ntrans", "1", "--num-keys", "50", "--no-undo")
         try Tool.run(store, "set", "paxos", "extra", "ver", "1", "--no-undo")
@@ -34,7 +34,7 @@ import Testing
         try bytes.write(to: URL(fileURLWithPath: path))
     }
 
-    /// One line on standard error, a telling status, nothing changed.
+    /// Expects one line on standard error, a specific exit status, and an unchanged store.
     private func expectRefusal(_ status: Int32, mentioning word: String, _ command: [String] = ["list-crc"])
         throws
     {
@@ -47,36 +47,36 @@ import Testing
         #expect(try FileState.all(below: store) == before)
     }
 
-    @Test func `A flipped bit in a table is named with file and byte`() throws {
+    @Test func `A flipped bit in a table is reported with file and offset`() throws {
         let table = try file { $0.hasSuffix(".ldb") }
         try change(table) { $0[$0.count / 2] ^= 4 }
         try expectRefusal(65, mentioning: "\(URL(fileURLWithPath: table).lastPathComponent): at byte ")
     }
 
-    @Test func `A truncated table is named`() throws {
+    @Test func `A truncated table is reported`() throws {
         let table = try file { $0.hasSuffix(".ldb") }
         try change(table) { $0.removeLast($0.count / 3) }
         try expectRefusal(65, mentioning: URL(fileURLWithPath: table).lastPathComponent)
     }
 
-    @Test func `A missing table is named`() throws {
+    @Test func `A missing table is reported`() throws {
         let table = try file { $0.hasSuffix(".ldb") }
         try FileManager.default.removeItem(atPath: table)
         try expectRefusal(65, mentioning: URL(fileURLWithPath: table).lastPathComponent)
     }
 
-    @Test func `A flipped bit in the manifest is named`() throws {
+    @Test func `A flipped bit in the MANIFEST is reported`() throws {
         let manifest = try file { $0.hasPrefix("MANIFEST") }
         try change(manifest) { $0[20] ^= 1 }
         try expectRefusal(65, mentioning: "MANIFEST")
     }
 
-    @Test func `A CURRENT that points nowhere is named`() throws {
+    @Test func `A CURRENT that names a missing MANIFEST is reported`() throws {
         try "MANIFEST-999999\n".write(toFile: "\(store)/store.db/CURRENT", atomically: false, encoding: .utf8)
         try expectRefusal(65, mentioning: "MANIFEST-999999")
     }
 
-    @Test func `A path that is no store is refused with what it is`() throws {
+    @Test func `A path that is not a store is rejected with a description of what it is`() throws {
         for path in ["\(folder.path)/absent", folder.path, "/etc/hostname"] {
             let result = try Tool.run(path, "list")
             #expect(result.status == 66)
@@ -108,6 +108,6 @@ import Testing
 }
 
 extension FileState {
-    /// For comparing folders whose times differ.
+    /// The name and contents, for comparing directories whose timestamps differ.
     fileprivate var bytesAndName: String { "\(name)=\(bytes.base64EncodedString())" }
 }

@@ -7,7 +7,7 @@ import StoreAnalysis
 import TestSupport
 import Testing
 
-/// Command lines as Ceph's documentation and other people's guides have them, and files that they start from.
+/// Runs command lines from Ceph's documentation and from third-party guides.
 @Suite struct GuideTests {
     private static let store = SmallStore.path
     private static let database = "\(SmallStore.path)/store.db"
@@ -23,14 +23,15 @@ import Testing
         ([store, "get", "osdmap", "--", "--readable=0"], ["get", store, "osdmap"]),
         (["rocksdb", database, "list", "--log-to-stderr=false", "--quiet"], ["list", store]),
     ])
-    func `A guide's command line does what it does there`(_ guide: [String], _ own: [String]) throws {
+    func `A command line from a guide has its documented effect`(_ guide: [String], _ own: [String]) throws {
         let result = try Program.run(Tool.path, guide)
         #expect(result.status == 0, "\(result.errorText)")
         let expected = try Program.run(Tool.path, own).output
         #expect(!expected.isEmpty && result.output == expected)
     }
 
-    @Test func `rebuild takes the monitors of ceph.conf, and no other file for a monmap or a keyring`() throws
+    @Test func `rebuild takes the monitors from ceph.conf, and rejects invalid monmap and keyring files`()
+        throws
     {
         let folder = try TemporaryFolder()
         let store = try SmallStore.copy(in: folder)
@@ -48,7 +49,7 @@ import Testing
         #expect(made.status == 0 && made.errorText.contains("mon.beta"), "\(made.errorText)")
     }
 
-    /// The small store in one file, as `monctl backup` writes it: without what is a monitor's own.
+    /// The small store as `monctl backup` writes it: one file, without the monitor's private keys and values.
     private func backup(in folder: TemporaryFolder) throws -> String {
         let path = "\(folder.path)/my backup"
         var copy = StoreTransaction()
@@ -65,7 +66,7 @@ import Testing
         return path
     }
 
-    @Test func `A backup is a store for commands that read`() throws {
+    @Test func `Read-only commands accept a backup as a store`() throws {
         let folder = try TemporaryFolder()
         let path = try backup(in: folder)
         for command in [
@@ -90,7 +91,7 @@ import Testing
         (["ask", "status", "--now", "2026-12-01T09:30+0100"], 0),
         (["history", "--since", "2026-11-21T10:21:11+0100"], 0), (["history", "--since", "1 moon"], 64),
     ])
-    func `A time is read with its offset, or refused`(_ command: [String], _ status: Int) throws {
+    func `A time is parsed with its UTC offset, or rejected`(_ command: [String], _ status: Int) throws {
         let result = try Program.run(Tool.path, [Self.store] + command)
         #expect(Int(result.status) == status, "\(result.errorText)")
         if command[0] == "history", status == 0 { #expect(result.text.hasPrefix("2026-11-21T09:21:11")) }

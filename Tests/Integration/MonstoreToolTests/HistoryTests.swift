@@ -10,7 +10,7 @@ import Testing
         return result.text.split(separator: "\n").map(String.init)
     }
 
-    @Test func `Services are chosen, and versions to begin at`() throws {
+    @Test func `History can be filtered by service and first version`() throws {
         let all = try lines("history")
         let maps = try lines("history", "--service", "osdmap", "--service", "monmap")
         #expect(!maps.isEmpty && maps.count < all.count)
@@ -20,7 +20,7 @@ import Testing
             try lines("history", "--service", "osdmap", "--from", "3").first?.contains("osdmap e3: ") == true)
     }
 
-    @Test func `A time to begin at`() throws {
+    @Test func `History can start at a given time`() throws {
         let all = try lines("history")
         let last = try #require(all.last).drop { $0 == "~" }
         let tail = try lines("history", "--since", String(last.prefix(26)))
@@ -28,7 +28,7 @@ import Testing
         #expect(try lines("history", "--since", "2099-01-01").isEmpty)
     }
 
-    @Test func `The last seconds of a store, and the time before them`() throws {
+    @Test func `History can show a store's last seconds, or the time before them`() throws {
         let all = try lines("history", "--service", "logm")
         let end = try lines("history", "--service", "logm", "--since", "1s")
         #expect(!end.isEmpty && end.count < all.count && all.suffix(end.count) == end[...])
@@ -37,7 +37,7 @@ import Testing
         #expect(!beginning.isEmpty && beginning.allSatisfy { $0.hasPrefix(minute) })
     }
 
-    @Test func `Commands and lines that matter less are left out`() throws {
+    @Test func `History omits minor commands and lines`() throws {
         let usual = try lines("history", "--service", "logm")
         #expect(!usual.contains { $0.contains(" audit ") })
         #expect(try lines("history", "--service", "logm", "--audit").contains { $0.contains(" audit ") })
@@ -46,7 +46,7 @@ import Testing
         #expect(warnings.count < usual.count)
     }
 
-    @Test func `JSON has a line's parts`() throws {
+    @Test func `History in JSON has the fields of each line`() throws {
         let result = try Tool.run(SmallStore.path, "history", "-f", "json")
         let events = try #require(try JSONSerialization.jsonObject(with: result.output) as? [[String: Any]])
         #expect(events.count == (try lines("history").count))
@@ -54,7 +54,7 @@ import Testing
         #expect(events.allSatisfy { ($0["changes"] as? [String])?.isEmpty == false })
     }
 
-    @Test func `Two versions of a map`() throws {
+    @Test func `diff compares two versions of a map`() throws {
         #expect(try lines("diff", "osdmap", "1", "2").first == "epoch: 1 → 2")
         #expect(try lines("diff", "crushmap", "1", "1").isEmpty)
         let result = try Tool.run(SmallStore.path, "diff", "osdmap", "1", "2", "-f", "json")
@@ -63,7 +63,7 @@ import Testing
         #expect(differences.first?["path"] as? String == "epoch")
     }
 
-    @Test func `What is not there is said`() throws {
+    @Test func `Missing versions and invalid arguments are rejected`() throws {
         let result = try Tool.run(SmallStore.path, "diff", "osdmap", "1", "9999")
         #expect(result.status == 1 && result.errorText.contains("there is no osdmap of version 9999"))
         for bad in [["diff", "pgmap", "1", "2"], ["history", "--from", "3"], ["history", "--since", "x"]] {

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `monmap`: the members of a store whose monitor is stopped.
+/// Tests `monmap`, which edits the monmap in a stopped monitor's store.
 @Suite struct MonmapTests {
     private let folder: TemporaryFolder
     private let store: String
@@ -26,7 +26,7 @@ import Testing
         return found
     }
 
-    @Test func `Members come, go and move, and undo restores the folder's bytes`() throws {
+    @Test func `Monitors are added, removed and moved, and undo restores the directory exactly`() throws {
         let before = try contents()
         let grown = try Tool.run(store, "monmap", "--add", "b=10.0.0.2", "--add", "c=10.0.0.3:3300")
         #expect(grown.status == 0, "\(grown.errorText)")
@@ -48,13 +48,15 @@ import Testing
         ("fd09::1", "[v2:[fd09::1]:7690/0,v1:[fd09::1]:7691/0]"),
         ("[fd09::1]", "[v2:[fd09::1]:7690/0,v1:[fd09::1]:7691/0]"), ("[fd09::1]:3300", "v2:[fd09::1]:3300/0"),
     ])
-    func `A member moves to IPv6, with or without brackets`(address: String, expected: String) throws {
+    func `A monitor moves to an IPv6 address, with or without brackets`(address: String, expected: String)
+        throws
+    {
         let moved = try Tool.run(store, "monmap", "--move", "a=\(address)")
         #expect(moved.status == 0, "\(moved.errorText)")
         #expect(try members(store) == ["0: \(expected) mon.a"])
     }
 
-    @Test func `undo stops where the monitor has made OSD maps since`() throws {
+    @Test func `undo stops if the monitor has committed OSD maps since the change`() throws {
         #expect(try Tool.run(store, "monmap", "--add", "b=10.0.0.2").status == 0)
         let last = try #require(
             try Tool.run(store, "show-versions", "osdmap").text.split(whereSeparator: \.isWhitespace).last
@@ -68,7 +70,7 @@ import Testing
         #expect(try members(store).count == 1)
     }
 
-    @Test func `A change that makes no sense is refused and changes nothing`() throws {
+    @Test func `An invalid change is rejected and changes nothing`() throws {
         let before = try contents()
         for (words, reason) in [
             (["--only", "b"], "the monitors are a"), (["--remove", "a"], "at least one must remain"),
@@ -89,7 +91,7 @@ import Testing
         ("cephadm", "systemctl start ceph-062ada58-4365-4029-9b20-10746b4db03b@mon.a"),
         ("rook", "patch configmap rook-ceph-mon-endpoints"), ("proxmox", "/etc/pve/ceph.conf"),
     ])
-    func `The next steps are those of the system that starts the monitors`(
+    func `The suggested next steps match the system that manages the monitors`(
         name: String, step: String
     ) throws {
         let result = try Tool.run(store, "monmap", "--move", "a=10.0.0.7", "--for", name)

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `recover` with what lies on other hosts, and with Kubernetes.
+/// Tests `recover` with data on other hosts, and with Kubernetes.
 @Suite struct OtherHostsTests {
     private let staged: StagedOSDs
     private var folder: String { staged.folder.path }
@@ -10,7 +10,7 @@ import Testing
     init() throws {
         staged = try StagedOSDs()
         try staged.truncate(staged.old, to: 12)
-        // Each host is a folder: the command runs here, with the host's files.
+        // Each host is simulated by a directory: the command runs locally on that host's files.
         try staged.install(
             "ssh",
             """
@@ -34,7 +34,7 @@ import Testing
             ["recover", "--root", "\(folder)/nowhere", "--into", "\(folder)/ceph-a", staged.old] + arguments)
     }
 
-    @Test func `A file of gather has a host's stores, maps and keys`() throws {
+    @Test func `The output of gather has a host's stores, maps and keys`() throws {
         try makeHost("b", osd: 1, epoch: 20)
         let file = "\(folder)/host-b.tar"
         let gathered = try staged.run(["gather", "--root", "\(folder)/b", file])
@@ -51,7 +51,7 @@ import Testing
             })
     }
 
-    @Test func `What else people keep beside backups is left alone`() throws {
+    @Test func `Unrelated files in a backup directory are ignored`() throws {
         try makeHost("a", osd: 1, epoch: 20)
         for file in ["var/backups/dpkg.status.0", "root/backup.sh", "root/old-backups/notes"] {
             let path = "\(folder)/a/\(file)"
@@ -64,7 +64,7 @@ import Testing
         #expect(plan.status == 0 && plan.text.contains("epochs 1 to 20"), "\(plan.text) \(plan.errorText)")
     }
 
-    @Test func `gather takes nothing from a host whose OSDs run`() throws {
+    @Test func `gather takes nothing from a host whose OSDs are running`() throws {
         let osd = try staged.makeOSD(1, epoch: 20, in: "b/var/lib/ceph/osd")
         let lock = open("\(osd)/fsid", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         defer { close(lock) }
@@ -77,7 +77,7 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: "\(folder)/host-b.tar"))
     }
 
-    @Test func `recover asks hosts over ssh, and leaves nothing there`() throws {
+    @Test func `recover queries hosts over ssh, and leaves no files on them`() throws {
         _ = try staged.makeOSD(1, epoch: 20, in: "b/var/lib/ceph/osd")
         _ = try staged.makeOSD(2, epoch: 19, in: "c/var/lib/ceph/osd")
         func copies() throws -> [String] {
@@ -97,8 +97,8 @@ import Testing
             "\(missing.errorText)")
     }
 
-    @Test(.enabled(if: NetworkLab.isPossible, "no namespaces can be made here"))
-    func `With kubectl, Rook's settings follow and the monitor starts`()
+    @Test(.enabled(if: NetworkLab.isPossible, "cannot create namespaces on this host"))
+    func `With kubectl, Rook's settings are updated and the monitor starts`()
         throws
     {
         let port = try (CephMonitor.freePort(), CephMonitor.freePort())
@@ -120,7 +120,7 @@ import Testing
                 .trimmingCharacters(in: .whitespacesAndNewlines)
             if let pid = pid.flatMap({ Int32($0) }) { kill(pid, SIGKILL) }
         }
-        // Another cluster's files may lie on this machine.
+        // Hide the files of any real cluster on this machine.
         let hidden = "mount -t tmpfs none /var/lib && mount -t tmpfs none /etc/ceph; exec \"$@\""
         let path = "PATH=\(folder)/bin:\(ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin")"
         let result = try Program.run(

@@ -32,10 +32,11 @@ import Testing
         ["show-versions", "osdmap"], ["dump-paxos", "--start", "1"], ["stats", "-f", "json"], ["summary"],
         ["summary", "-f", "json-pretty"], ["store-copy"], ["store-crc"],
     ])
-    func `Reading changes no byte, name or time in the folder`(_ command: [String]) throws {
+    func `Reading changes no contents, names or timestamps in the directory`(_ command: [String]) throws {
         let folder = try TemporaryFolder()
         let store = try SmallStore.copy(in: folder)
-        // An access time before the last change is what reading would move first.
+        // Set each access time before the modification time, so that a read would update it even under
+        // relatime.
         for name in try FileManager.default.subpathsOfDirectory(atPath: store) {
             var times = [timespec(tv_sec: 1_000_000, tv_nsec: 0), timespec(tv_sec: 2_000_000, tv_nsec: 0)]
             #expect(utimensat(AT_FDCWD, "\(store)/\(name)", &times, 0) == 0)
@@ -49,7 +50,7 @@ import Testing
         #expect(try FileState.all(below: store) == before)
     }
 
-    @Test func `Ceph's order of words and ours mean the same`() throws {
+    @Test func `Ceph's argument order and monstore-tool's own are equivalent`() throws {
         let ceph = try Tool.run(SmallStore.path, "get", "paxos", "last_committed")
         #expect(try Tool.run("get", SmallStore.path, "paxos", "last_committed").output == ceph.output)
         #expect(
@@ -63,13 +64,13 @@ import Testing
         ["get-size"], ["get", "paxos", "pending_v"], ["show-versions", "paxos"], ["dump-paxos"], ["stats"],
         ["summary"],
     ])
-    func `Every output is also JSON`(_ command: [String]) throws {
+    func `Every output is also available as JSON`(_ command: [String]) throws {
         let result = try Program.run(Tool.path, [SmallStore.path] + command + ["-f", "json"])
         let value = try JSONSerialization.jsonObject(with: result.output)
         #expect((value as? [Any])?.isEmpty != true)
     }
 
-    @Test func `What is absent is said, with status 1`() throws {
+    @Test func `A missing item is reported with status 1`() throws {
         let key = try Tool.run(SmallStore.path, "get", "paxos", "nope")
         #expect(key.status == 1)
         #expect(key.text == "(paxos, nope) does not exist\n")
@@ -87,14 +88,14 @@ import Testing
         ["dump-paxos", "--start", "5", "--end", "2"], ["get-size", "paxos"], ["list", "%zz"], ["list", "%"],
         ["--leveldb_nope=1", "list"], ["list", "-f", "yaml"], [],
     ])
-    func `Bad usage is refused with status 64 and a sentence`(_ command: [String]) throws {
+    func `Bad usage is rejected with status 64 and a message`(_ command: [String]) throws {
         let result = try Program.run(Tool.path, [SmallStore.path] + command)
         #expect(result.status == 64)
         #expect(result.errorText.contains("Error:"))
         #expect(result.output.isEmpty)
     }
 
-    @Test func `Help is there for the tool and for each command`() throws {
+    @Test func `The tool and each command have help`() throws {
         let all = try Tool.run("--help")
         #expect(all.status == 0 && all.text.contains("COPY AND REPAIR"))
         let one = try Tool.run("help", "repair")

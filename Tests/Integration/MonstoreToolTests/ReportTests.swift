@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 @Suite struct ReportTests {
-    @Test func `A store's page shows its cluster and its damage, and no keys`() throws {
+    @Test func `A store's page shows its cluster and its corruption, and no keys`() throws {
         let folder = try TemporaryFolder()
         let store = try SmallStore.copy(in: folder)
         try Tool.run(store, "rm", "osdmap", "full_7", "--no-undo")

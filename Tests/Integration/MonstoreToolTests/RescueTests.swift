@@ -2,7 +2,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `rescue`: a new store from OSD maps and the remains of old stores; `compare` and `summary`.
+/// Tests `rescue`, which builds a store from OSD maps and the remains of old stores, and also `compare` and
+/// `summary`.
 @Suite struct RescueTests {
     private let folder: TemporaryFolder
     private let old: String
@@ -14,7 +15,7 @@ import Testing
         new = "\(folder.path)/ceph-a"
     }
 
-    /// What `ceph-objectstore-tool --op update-mon-db` collects: OSD maps alone.
+    /// Creates a store with only OSD maps, as `ceph-objectstore-tool --op update-mon-db` collects them.
     private func collectedMaps() throws -> String {
         let maps = try SmallStore.copy(in: folder, as: "maps")
         let prefixes = Set(
@@ -25,7 +26,7 @@ import Testing
         return maps
     }
 
-    @Test func `Everything of a whole old store is in the new one`() throws {
+    @Test func `Everything from an intact old store is in the new store`() throws {
         let result = try Tool.run(new, "rescue", "--old", old)
         #expect(result.status == 0, "\(result.errorText)")
         for question in [
@@ -41,7 +42,7 @@ import Testing
         #expect(!check.text.contains("ERROR"), "\(check.text)")
     }
 
-    @Test func `From OSDs alone, each missing thing has a name and a remedy`() throws {
+    @Test func `A rescue from OSDs alone lists each missing item with its remedy`() throws {
         let keyring = "\(folder.path)/keyring"
         try "[mds.m]\nkey = AQBTsyBqxWpRBRAA1qp6lDLyh2Yo0xkFX1Q3uw==\n"
             .write(toFile: keyring, atomically: true, encoding: .utf8)
@@ -59,7 +60,7 @@ import Testing
         #expect(keys[.posixPermissions] as? Int == 0o600)
     }
 
-    @Test func `A folder that holds something is left alone`() throws {
+    @Test func `A non-empty target directory is left unchanged`() throws {
         let result = try Tool.run(old, "rescue", "--old", old)
         #expect(result.status == 64)
         #expect(result.errorText.contains("is not empty"))
@@ -78,7 +79,7 @@ import Testing
         #expect(result.text.contains("members: a 127.0.0.1 (monmap 2)"))
     }
 
-    @Test func `summary says whose store it is, and explains dead space`() throws {
+    @Test func `summary names the store's monitor, and explains dead space`() throws {
         let text = try Tool.run(old, "summary").text
         #expect(text.contains("cluster    062ada58-4365-4029-9b20-10746b4db03b, pacific"))
         #expect(text.contains("Paxos version 59"))

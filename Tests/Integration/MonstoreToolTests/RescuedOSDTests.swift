@@ -17,7 +17,7 @@ import Testing
     private func truncate(_ store: String, to epoch: Int) throws { try staged.truncate(store, to: epoch) }
     private func epoch(_ store: String) throws -> String? { try staged.epoch(store) }
 
-    @Test func `The newest maps count, in whatever order OSDs are given`() throws {
+    @Test func `The newest maps are used, whatever the order of the OSDs`() throws {
         try truncate(old, to: 12)
         let osds = [try makeOSD(0, epoch: 15), try makeOSD(1, epoch: 20)]
         for (name, order) in [("x", osds), ("y", osds.reversed())] {
@@ -31,7 +31,7 @@ import Testing
         }
     }
 
-    @Test func `Maps of several hosts count, also in folders of one name`() throws {
+    @Test func `Maps from several hosts are used, even if their directories have the same name`() throws {
         for (host, epoch) in [("b", 20), ("c", 15)] {
             let osd = try makeOSD(epoch, epoch: epoch)
             try FileManager.default.createDirectory(
@@ -48,7 +48,7 @@ import Testing
         #expect(plan.text.contains("epochs 1 to 20"), "\(plan.text)")
     }
 
-    @Test func `A dead OSD leaves the maps of the others, and is named`() throws {
+    @Test func `A dead OSD is reported, and the maps of the other OSDs are still used`() throws {
         let osds = [try makeOSD(0, epoch: 15), try makeOSD(1, epoch: 20)]
         try FileManager.default.removeItem(atPath: "\(osds[0])/maps")
         let result = try run(
@@ -57,7 +57,7 @@ import Testing
         #expect(result.text.contains("could not read the maps of osd.0"), "\(result.text)")
     }
 
-    @Test func `recover finds a host's store and OSDs, and undo brings the old store back`() throws {
+    @Test func `recover finds a host's store and OSDs, and undo restores the old store`() throws {
         let root = "\(folder.path)/host/var/lib/ceph"
         try FileManager.default.createDirectory(atPath: "\(root)/mon", withIntermediateDirectories: true)
         let store = try SmallStore.copy(in: folder, as: "host/var/lib/ceph/mon/ceph-a")
@@ -82,13 +82,14 @@ import Testing
         #expect(try epoch(store) == "12")
     }
 
-    @Test func `cephadm runs Ceph's tool where the host has none`() throws {
+    @Test func `Ceph's tool runs through cephadm if the host does not have it`() throws {
         let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
         let osd = "\(folder.path)/\(fsid)/osd.1"
         try FileManager.default.createDirectory(
             atPath: "\(folder.path)/\(fsid)", withIntermediateDirectories: true)
         try FileManager.default.moveItem(atPath: makeOSD(1, epoch: 20), toPath: osd)
-        // As the container has it: the OSD's folder has another path, the mounted one its own.
+        // As in a real container, the OSD's directory has a different path, and the mounted directory keeps
+        // its path.
         let program = """
             #!/bin/bash
             export PATH=/usr/bin:/bin
@@ -121,7 +122,7 @@ import Testing
         #expect(plan.text.contains("epochs 1 to 20"), "\(plan.text) \(plan.errorText)")
     }
 
-    @Test func `Before a stop that closes encrypted disks comes what keeps them open`() throws {
+    @Test func `The steps that keep encrypted disks open come before a stop that would close them`() throws {
         let osd = try makeOSD(1, epoch: 20, in: "host/var/lib/ceph/osd")
         // A running OSD holds this lock.
         let lock = open("\(osd)/fsid", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
@@ -139,21 +140,21 @@ import Testing
             encrypted.errorText.contains("mv $f $f.kept; done; systemctl stop"), "\(encrypted.errorText)")
     }
 
-    @Test func `A store that goes on alone says first how old it is`() throws {
+    @Test func `Reducing the monmap to one monitor first reports the age of its store`() throws {
         let others = try Tool.run(old, "monmap", "--add", "b=127.0.0.1:1", "--add", "c=127.0.0.1:2")
         #expect(others.status == 0 && !others.text.contains("the last change"), "\(others.errorText)")
-        // Only this store knows of b and c, so they can have committed nothing.
+        // Only this store knows about b and c, so they cannot have committed anything.
         #expect(try Tool.run(old, "monmap", "--only", "a", "--dry-run").text.hasPrefix("mon.a"))
-        // Now they can.
+        // After this change, b and c could have committed.
         try Tool.run(old, "set", "config", "last_committed", "ver", "1", "--no-undo")
-        // No OSD here proves that it is old, so a script goes on.
+        // No local OSD shows that the store is outdated, so a script may continue.
         let alone = try Tool.run(old, "monmap", "--only", "a")
         #expect(alone.status == 0, "\(alone.errorText)")
         #expect(alone.text.hasPrefix("last change in this store: 2026-11-21T09:21:"), "\(alone.text)")
         #expect(alone.text.contains("monstore-tool recover"))
     }
 
-    @Test func `compare and summary work on ruins`() throws {
+    @Test func `compare and summary work on badly corrupt stores`() throws {
         let empty = "\(folder.path)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
         let result = try Tool.run(old, "compare", empty)

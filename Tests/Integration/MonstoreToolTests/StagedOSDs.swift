@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// An old store, and OSDs that have seen other maps, with a stand-in for the tool of Ceph that reads them.
+/// An old store and OSDs that have seen different maps, with a stub for `ceph-objectstore-tool`.
 struct StagedOSDs {
     let folder: TemporaryFolder
     let old: String
@@ -10,7 +10,8 @@ struct StagedOSDs {
     init() throws {
         folder = try TemporaryFolder()
         old = try SmallStore.copy(in: folder, as: "old")
-        // In place of Ceph's tool: an OSD is a folder with the store that it would add, and its newest map.
+        // The stub tool. Each OSD is a directory with the store that the real tool would produce, and its
+        // newest map.
         let program = """
             #!/bin/bash
             while (($#)); do
@@ -55,14 +56,14 @@ struct StagedOSDs {
         }
     }
 
-    /// Runs the tool where the programs in `bin` come first.
+    /// Runs the tool with `bin` at the front of the PATH.
     func run(_ arguments: [String], limit: Double = 60) throws -> ProgramResult {
         let path = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
         return try Program.run(
             Tool.path, arguments, environment: ["PATH": "\(folder.path)/bin:\(path)"], limit: limit)
     }
 
-    /// Makes a script that stands for an installed program.
+    /// Installs a script as a stub for a program.
     func install(_ name: String, _ script: String) throws {
         let path = "\(folder.path)/bin/\(name)"
         try FileManager.default.createDirectory(

@@ -6,7 +6,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Tests of what `check` says about the files and releases that decide whether ceph-mon starts.
+/// Tests how `check` reports the files and releases that decide whether ceph-mon starts.
 @Suite struct StartupCheckTests {
     private let folder: TemporaryFolder
     private let store: String
@@ -58,7 +58,8 @@ import Testing
         #expect(try Tool.run(store, "check").status == 0)
     }
 
-    @Test func `Repairing store.db alone asks for the data directory if only a file is corrupt`() throws {
+    @Test func `Repairing only store.db asks for the data directory if a file outside it is corrupt`() throws
+    {
         try write("", to: "external_log_to")
         let repair = try Tool.run("\(store)/store.db", "repair")
         #expect(repair.status == 64)
@@ -76,7 +77,7 @@ import Testing
             check.text.hasPrefix("\(severity) keyring: ") && !check.text.contains("secret"), "\(check.text)")
     }
 
-    @Test func `The magic needs its newline, because ceph-mon drops the last byte unseen`() throws {
+    @Test func `The magic needs its newline, because ceph-mon drops the last byte unchecked`() throws {
         try set("monitor", "magic", to: ByteBuffer(string: StoredText.monitorMagic.line))
         #expect(try Tool.run(store, "check").text.hasPrefix("ERROR monitor/magic: "))
     }
@@ -110,7 +111,7 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: store + ".repaired"))
     }
 
-    @Test func `A corrupt release number alone does not pass for a newer release`() throws {
+    @Test func `A corrupt release number alone is not mistaken for a newer release`() throws {
         try raiseRelease(addingFeature: false)
         let check = try Tool.run(store, "check")
         #expect(check.status == 65 && !check.text.contains("too new for this tool"), "\(check.text)")

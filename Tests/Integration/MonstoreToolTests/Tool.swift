@@ -11,7 +11,7 @@ enum Tool {
     }
 }
 
-/// The small store that Ceph's monitor made, and what Ceph's tools said of it.
+/// The small store that ceph-mon created, and the recorded output of Ceph's tools for it.
 enum SmallStore {
     static let path = "\(Fixtures.folder)/stores/small"
 

@@ -13,7 +13,7 @@ import Testing
 
     private func checksums(_ path: String) throws -> String { try Tool.run(path, "list-crc").text }
 
-    @Test func `A compaction keeps every key and value, and says the sizes`() throws {
+    @Test func `A compaction keeps every key and value, and prints the sizes`() throws {
         let before = try checksums(store)
         let result = try Tool.run(store, "compact")
         #expect(result.status == 0)
@@ -24,7 +24,7 @@ import Testing
         #expect(try checksums(store) == before)
     }
 
-    @Test func `A copy of a data folder is a data folder with the same keys`() throws {
+    @Test func `A copy of a data directory is a data directory with the same keys`() throws {
         let target = "\(folder.path)/copy"
         let result = try Tool.run(store, "store-copy", target)
         #expect(result.status == 0, "\(result.errorText)")
@@ -45,7 +45,7 @@ import Testing
         #expect(try checksums(target) == checksums(store))
     }
 
-    @Test func `A copy never goes over another store`() throws {
+    @Test func `A copy never overwrites another store`() throws {
         let target = try SmallStore.copy(in: folder, as: "other")
         let before = try FileState.all(below: target)
         let result = try Tool.run(store, "store-copy", target)
@@ -54,7 +54,7 @@ import Testing
         #expect(try FileState.all(below: target) == before)
     }
 
-    @Test func `What is changed can be brought back`() throws {
+    @Test func `Every change can be undone`() throws {
         let before = try checksums(store)
         let value = "\(folder.path)/value"
         try "some bytes".write(toFile: value, atomically: true, encoding: .utf8)
@@ -95,7 +95,7 @@ import Testing
         #expect(try checksums(store) == before)
     }
 
-    @Test func `A database without a data folder keeps its undo file beside it`() throws {
+    @Test func `A database outside a data directory gets its undo file next to it`() throws {
         let bare = "\(folder.path)/bare.db"
         #expect(try Tool.run("\(store)/store.db", "store-copy", bare).status == 0)
         let before = try checksums(bare)

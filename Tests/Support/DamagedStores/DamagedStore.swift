@@ -24,7 +24,7 @@ package enum SmallStore: String, CaseIterable, Sendable {
     var lastOSDMap: UInt64 { self == .pacific ? 20 : 23 }
 }
 
-/// A small store in memory, to be damaged.
+/// A small in-memory store to inject corruption into.
 package final class DamagedStore {
     package let store = MemoryStore()
     package var files: StoreChecker.SmallFiles
@@ -53,7 +53,7 @@ package final class DamagedStore {
         return try repairer.run(after: report, apply: { try store.apply($0) }, log: { repairs.append($0) })
     }
 
-    // MARK: Damage
+    // MARK: Corruption
 
     package subscript(prefix: String, key: String) -> ByteBuffer {
         get { store.value(of: StoreKey(prefix, key)) ?? ByteBuffer() }
@@ -96,7 +96,7 @@ package final class DamagedStore {
         self[prefix, key] = record.encoded(features: features(record))
     }
 
-    /// Leaves Paxos nothing but its last version, so that nothing can be replayed.
+    /// Trims the Paxos log to its last version, so that nothing can be replayed.
     package func forgetLog() {
         change {
             for version in 1..<firstCommit { $0.erase("paxos", "\(version)") }
@@ -104,7 +104,7 @@ package final class DamagedStore {
         }
     }
 
-    /// Agrees on one more transaction, and applies nothing of it.
+    /// Adds a transaction to the Paxos log without applying it.
     package func commit(_ body: (inout StoreTransaction) -> Void) {
         var transaction = StoreTransaction()
         body(&transaction)
@@ -114,7 +114,7 @@ package final class DamagedStore {
         set("paxos", "pending_v", lastCommit)
     }
 
-    /// Two more versions were proposed, and the first one's value is gone. `pending_v` has a wrong number.
+    /// Proposes two more versions, erases the first one's value, and leaves a wrong `pending_v`.
     package func loseLastButOne() {
         var transaction = StoreTransaction()
         transaction.put("kv", "8", self["kv", "7"])

@@ -165,7 +165,7 @@ extension PlantedDamage {
                 .left
             ) {
                 $0.forgetLog()
-                // Two whole tables with a change between that is not in the second.
+                // Two full versions, with an incremental between them that the second does not include.
                 var full = try AuthFull.decode(from: $0["auth", "full_1"])
                 full.keys.version = 3
                 $0["auth", "full_3"] = full.encoded()
@@ -210,7 +210,7 @@ extension PlantedDamage {
         ]
     }
 
-    /// 16.2 keeps a summary of the log with each version, later releases each line by itself.
+    /// 16.2 stores a log summary with each version; later releases store each line under its own key.
     static func log(_ store: SmallStore) -> [PlantedDamage] {
         guard store != .pacific else {
             return [

@@ -4,19 +4,20 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-/// A kind of damage: how it is done, how a check names it, and what repairing leaves.
+/// One kind of corruption: how to inject it, how the store check reports it, and the expected result of a
+/// repair.
 package struct PlantedDamage: Sendable, CustomStringConvertible {
     package enum Outcome: Sendable {
         /// Repairing makes the store clean.
         case mended
-        /// There is no safe way back: repairing changes nothing.
+        /// There is no safe repair, so repairing changes nothing.
         case left
     }
 
     package let description: String
     package let severity: Finding.Severity
     package let place: String
-    /// Part of the sentence.
+    /// A substring of the expected finding.
     package let says: String
     package let outcome: Outcome
     package let plant: @Sendable (DamagedStore) throws -> Void
@@ -167,7 +168,7 @@ extension PlantedDamage {
                 try $0.edit("monmap", "2", as: MonMap.self) { map in
                     _ = map.add(MonInfo(name: "b"))
                 }
-                // What Paxos wrote there is not the same any more.
+                // The value now differs from the one in the Paxos log.
                 $0.forgetLog()
                 $0.set("paxos", "last_committed", 999)
             },

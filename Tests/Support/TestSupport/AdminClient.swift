@@ -1,13 +1,13 @@
 import Foundation
 
-/// Asks a daemon over its admin socket, as `ceph daemon PATH …` does, without a program's start in between.
+/// Queries a daemon's admin socket as `ceph daemon PATH …` does, without the cost of starting a program.
 public enum AdminClient {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
     }
 
-    /// - Parameter command: the words of a command without arguments.
-    /// - Returns: its answer's bytes.
+    /// - Parameter command: a command without arguments.
+    /// - Returns: the reply.
     public static func ask(_ command: String, at path: String) throws -> Data {
         let descriptor = try connect(path)
         defer { close(descriptor) }
@@ -19,7 +19,7 @@ public enum AdminClient {
         return Data(try receive(length, from: descriptor, path))
     }
 
-    /// An answer that is one object of JSON.
+    /// Runs a command whose reply is a JSON object.
     public static func object(_ command: String, at path: String) throws -> [String: Any] {
         let answer = try ask(command, at: path)
         guard let object = try JSONSerialization.jsonObject(with: answer) as? [String: Any] else {

@@ -1,7 +1,7 @@
 import Foundation
 
-/// A real `ceph-mon` on a data folder, on free ports of the loopback address. It ends, by its own process
-/// id, when nothing refers to it any more.
+/// A real `ceph-mon` on a data directory, listening on free loopback ports. The process is stopped when this
+/// object is released.
 public final class CephMonitor {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
@@ -18,11 +18,11 @@ public final class CephMonitor {
     private let process = Process()
     private let root: CephRoot?
 
-    /// Starts the monitor `name` on a store, whose monmap is first given free ports.
+    /// Starts the monitor `name` on a store, after changing its monmap to free ports.
     /// - Parameters:
-    ///   - dataFolder: changed by the monitor.
-    ///   - known: fsid and address of a store whose monmap has free ports already.
-    ///   - root: has the `ceph-mon` of another release, and its `ceph`.
+    ///   - dataFolder: the data directory, which the monitor modifies.
+    ///   - known: the fsid and address of a store whose monmap already has free ports.
+    ///   - root: a root with the `ceph-mon` and `ceph` of another release.
     public init(
         name: String = "a", dataFolder: String, known: (fsid: String, address: String)? = nil,
         root: CephRoot? = nil
@@ -63,7 +63,7 @@ public final class CephMonitor {
         process.standardOutput = try folder.file("out")
         process.standardError = try folder.file("err")
         try process.start()
-        // It answers once it has formed its quorum of one.
+        // The monitor replies once it has formed its quorum of one.
         let answer = try ceph("-s", limit: 60)
         guard answer.status == 0 else { throw Failure(description: "ceph -s: \(answer.errorText)\n\(log)") }
     }
@@ -94,7 +94,7 @@ public final class CephMonitor {
         try Program.run("ceph", options(configuration, limit: limit) + arguments, limit: limit + 10)
     }
 
-    /// Ends the monitor cleanly; kills it if it does not end within ten seconds.
+    /// Stops the monitor cleanly, and kills it if it has not exited within ten seconds.
     public func stop() {
         guard process.isRunning else { return }
         process.end()
@@ -125,11 +125,11 @@ public final class CephMonitor {
         return String(line.dropFirst(5))
     }
 
-    /// Whether nobody listens on a port of the loopback address.
+    /// Whether a loopback port is free.
     public static func isFree(_ port: UInt16) -> Bool { (try? bound(to: port)) != nil }
 
-    /// A port that nobody listens on now. It is below those that the kernel gives to connections: one of these could have it
-    /// when a monitor starts again.
+    /// Returns a free port below the ephemeral range. An outgoing connection could take an ephemeral port
+    /// while a monitor restarts.
     public static func freePort() throws -> UInt16 {
         for _ in 0..<1000 {
             let port = UInt16.random(in: 10240..<32768)
@@ -138,7 +138,7 @@ public final class CephMonitor {
         return try bound(to: 0)
     }
 
-    /// Binds a socket to a port for a moment; 0 is one that the kernel chooses.
+    /// Briefly binds a socket to a port. Port 0 lets the kernel choose.
     private static func bound(to port: UInt16) throws -> UInt16 {
         let descriptor = socket(AF_INET, Int32(SOCK_STREAM.rawValue), 0)
         defer { close(descriptor) }

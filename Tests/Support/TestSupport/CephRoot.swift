@@ -1,15 +1,15 @@
 import Foundation
 
-/// A Debian root with another release of Ceph (`tools/dev/ceph-root`), named by `CEPH_REEF_ROOT` or `CEPH_TENTACLE_ROOT`.
-/// Only the superuser can use it.
+/// A Debian root with another release of Ceph (`tools/dev/ceph-root`), named by `CEPH_REEF_ROOT` or
+/// `CEPH_TENTACLE_ROOT`. Using it requires root privileges.
 public struct CephRoot: Sendable {
     public let path: String
-    /// `reef`, `tentacle`
+    /// The release name: `reef` or `tentacle`.
     public let release: String
 
     public static let reef = CephRoot(release: "reef")
     public static let tentacle = CephRoot(release: "tentacle")
-    /// Those that the environment names.
+    /// The roots that the environment names.
     public static let all = [reef, tentacle].compactMap { $0 }
 
     public init(path: String, release: String) { (self.path, self.release) = (path, release) }
@@ -20,7 +20,8 @@ public struct CephRoot: Sendable {
         self.init(path: path, release: release)
     }
 
-    /// A command that runs in the root, with the same temporary folders at the same paths. Its mounts end with it.
+    /// Wraps a command to run in the root, with the temporary directories mounted at the same paths. The
+    /// mounts disappear when the command exits.
     public func command(_ words: [String]) -> [String] {
         let temporary = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
         let script = """
@@ -30,7 +31,7 @@ public struct CephRoot: Sendable {
             done
             exec chroot "$root" "$@"
             """
-        // By its path: monitors are started without a shell.
+        // Use the full path, because monitors are started without a shell.
         let program = Program.installed("unshare") ?? "unshare"
         return [program, "--mount", "--propagation", "private", "sh", "-c", script, path, temporary] + words
     }

@@ -1,9 +1,9 @@
-/// Pools as users make them.
+/// Creates pools with the commands that users run.
 extension DataCluster {
-    /// Whether the cluster's OSDs know what 20.2 has brought.
+    /// Whether the cluster's OSDs run 20.2.
     public var isTentacle: Bool { root?.release == "tentacle" }
 
-    /// A pool of whole copies, one a `domain` (`osd`, `host`).
+    /// Creates a replicated pool with the failure domain `domain` (`osd` or `host`).
     public func createCopies(
         _ name: String, size: Int = 3, minSize: Int = 2, domain: String = "host", application: String = "test"
     ) throws {
@@ -20,8 +20,8 @@ extension DataCluster {
         try clients.run("osd pool application enable", ["pool": name, "app": application])
     }
 
-    /// An erasure coded pool.
-    /// - Parameter flags: those that are set, such as `allow_ec_overwrites`.
+    /// Creates an erasure-coded pool.
+    /// - Parameter flags: the pool flags to set, such as `allow_ec_overwrites`.
     public func createShards(_ name: String, k: Int, m: Int, domain: String = "host", flags: [String]) throws
     {
         let profile = ["k=\(k)", "m=\(m)", "crush-failure-domain=\(domain)", "stripe_unit=4096"]

@@ -1,10 +1,11 @@
 import Foundation
 
-/// Clusters with more than pools in them.
+/// File systems and stretch mode.
 extension DataCluster {
     // MARK: File systems
 
-    /// A file system with metadata servers of these names: one serves, the others stand by.
+    /// Creates a file system with MDS daemons of these names. One becomes active, and the others are
+    /// standbys.
     public func createFileSystem(_ name: String, servers: [String]) throws {
         let pools = ["\(name).meta", "\(name).data"]
         for pool in pools { try createCopies(pool, application: "cephfs") }
@@ -38,7 +39,7 @@ extension DataCluster {
 
     // MARK: Sites
 
-    /// Makes two sites of two hosts each, with the monitors `a` and `b`; `c` breaks ties.
+    /// Creates two sites of two hosts each, with the monitors `a` and `b`. `c` is the tiebreaker.
     public func stretch() throws {
         for (host, site) in [("h0", "east"), ("h1", "east"), ("h2", "west"), ("h3", "west")] {
             if host == "h0" || host == "h2" {
@@ -54,7 +55,8 @@ extension DataCluster {
         try ceph("mon", "enable_stretch_mode", "c", "sites", "datacenter")
     }
 
-    /// No command makes a rule with two steps.
+    /// Adds the stretch rule by editing the CRUSH map, because no command creates a rule with two choose
+    /// steps.
     private func addSiteRule() throws {
         let (map, text) = ("\(folder.path)/crush", "\(folder.path)/crush.txt")
         try ceph("osd", "getcrushmap", "-o", map)

@@ -1,17 +1,18 @@
 import Foundation
 
-/// A cluster with real OSDs that keep their data when they are killed, and clients that know what it must have.
+/// A cluster with real OSDs whose data survives a kill, and clients that track the data that it must have.
 ///
-/// All of Ceph's programs come from a root, or from this host; monitors are this package's unless they are named.
+/// Ceph's programs come from a root or from this host. Monitors run swift-ceph-mon unless they are listed in
+/// `originals`.
 public final class DataCluster {
     public typealias Failure = OwnCluster.Failure
 
     public let monitors: OwnCluster
     public let clients: ObjectClients
-    /// OSDs by their hosts.
+    /// The OSD ids on each host.
     public let hosts: [[Int]]
     let root: CephRoot?
-    /// Where the programs are of daemons that start from now on.
+    /// The root from which daemons are started from now on.
     public var programs: CephRoot?
     private var daemons: [String: Process] = [:]
 
@@ -19,9 +20,9 @@ public final class DataCluster {
     public var folder: TemporaryFolder { monitors.folder }
 
     /// - Parameters:
-    ///   - names: of the monitors.
-    ///   - originals: those that Ceph's program runs.
-    ///   - hosts: how many OSDs each has.
+    ///   - names: the names of the monitors.
+    ///   - originals: the monitors that run ceph-mon.
+    ///   - hosts: the number of OSDs on each host.
     ///   - options: lines for `[global]`.
     public init(
         _ names: [String], originals: Set<String> = [], root: CephRoot?, hosts counts: [Int],
@@ -49,11 +50,12 @@ public final class DataCluster {
 
     deinit {
         for name in daemons.keys { kill(name) }
-        // In order: a monitor of Ceph that is alone would take its time to end.
+        // Kill the monitors, because a ceph-mon without a quorum is slow to stop.
         for name in monitors.names { monitors.kill(name) }
     }
 
-    /// Timers that let a test see in seconds what takes minutes otherwise, and OSDs that fit on a small machine.
+    /// Short timeouts, so that tests take seconds instead of minutes, and OSD sizes that fit on a small
+    /// machine.
     private static let options = """
         osd_pool_default_pg_autoscale_mode = off
         osd_heartbeat_interval = 2
@@ -118,7 +120,7 @@ public final class DataCluster {
     }
 
     private func makeOSDs() throws {
-        // All at once: each waits for the disk most of the time.
+        // Create the OSDs concurrently, because each mostly waits for the disk.
         let made = try osds.map { osd in
             let uuid = UUID().uuidString.lowercased()
             try clients.run("osd new", ["uuid": uuid])
@@ -138,28 +140,28 @@ public final class DataCluster {
         return "\(name): \(text.suffix(2000))"
     }
 
-    /// Starts a daemon that does not run: `osd.0`, `mgr.x`.
+    /// Starts a stopped daemon, such as `osd.0` or `mgr.x`.
     public func start(_ name: String) throws { daemons[name] = try command(name, "-f") }
 
-    /// Kills a daemon as a power failure of its process would.
+    /// Kills a daemon with SIGKILL.
     public func kill(_ name: String) {
         guard let process = daemons.removeValue(forKey: name) else { return }
         process.crash()
     }
 
-    /// Lets a daemon stand still (SIGSTOP), or go on.
+    /// Sends a signal to a daemon, for example to pause it (SIGSTOP) or resume it.
     public func signal(_ name: String, _ signal: Int32) {
         if let process = daemons[name] { Foundation.kill(process.processIdentifier, signal) }
     }
 
-    /// Ends a daemon cleanly.
+    /// Stops a daemon cleanly.
     public func stop(_ name: String) { daemons.removeValue(forKey: name)?.end() }
 
     public func isRunning(_ name: String) -> Bool { daemons[name]?.isRunning ?? false }
 
     // MARK: Waiting
 
-    /// Repeats a question until it has an answer.
+    /// Polls until the closure returns a value.
     public func wait<Answer>(
         for what: String, limit: Double = 120, _ ask: () throws -> Answer?
     ) throws -> Answer {
@@ -173,7 +175,7 @@ public final class DataCluster {
         }
     }
 
-    /// For people.
+    /// Describes the cluster's state, for failure reports.
     private func situation() throws -> String {
         let ended = daemons.filter { !$0.value.isRunning }.keys.sorted().map(errors)
         let stat = try clients.command("pg stat", ["format": "plain"]).output
@@ -187,7 +189,7 @@ public final class DataCluster {
         try clients.run("osd dump").object["osds"] as? [[String: Any]] ?? []
     }
 
-    /// Waits until just these OSDs are up.
+    /// Waits until exactly these OSDs are up.
     public func waitForOSDs(up wanted: [Int], limit: Double = 120) throws {
         _ = try wait(for: "OSDs \(wanted) up", limit: limit) {
             let up = try osdDump().filter { $0["up"] as? Int == 1 }.compactMap { $0["osd"] as? Int }
@@ -195,7 +197,7 @@ public final class DataCluster {
         }
     }
 
-    /// Waits until every placement group is active and clean, by what the OSDs say of them now.
+    /// Waits until fresh OSD reports show that every PG is active and clean.
     public func waitForClean(limit: Double = 180) throws {
         _ = try wait(for: "clean placement groups", limit: limit) { try isClean() ? true : nil }
     }
@@ -214,8 +216,8 @@ public final class DataCluster {
             && states.allSatisfy { ($0["name"] as? String)?.hasPrefix("active+clean") ?? false }
     }
 
-    /// Has each OSD report its groups.
-    /// - Returns: the numbers of these reports; nil if an OSD does not answer.
+    /// Makes each OSD report its PG statistics.
+    /// - Returns: the sequence numbers of the reports; nil if an OSD does not reply.
     private func reportNumbers() throws -> [Int: Int]? {
         var numbers: [Int: Int] = [:]
         for osd in osds where isRunning("osd.\(osd)") {
@@ -228,7 +230,8 @@ public final class DataCluster {
         return numbers
     }
 
-    /// What is wrong with the maps. OSDs encode each one anew, with Ceph's code, and compare it with the monitors'.
+    /// The osdmap encoding errors that OSDs have reported. Each OSD re-encodes every map with Ceph's code,
+    /// and compares the result with the monitors' map.
     public func mapFaults() throws -> [String] {
         let lost = try lostOSDs().map { "osd.\($0) is marked lost" }
         return lost
@@ -240,7 +243,7 @@ public final class DataCluster {
             }
     }
 
-    /// OSDs that the map says have lost what they had.
+    /// The OSDs that the map marks as lost.
     public func lostOSDs() throws -> [Int] {
         try osdDump().filter { $0["lost_at"] as? Int != 0 }.compactMap { $0["osd"] as? Int }
     }

@@ -1,8 +1,8 @@
 import Foundation
 
-/// Commands over Ceph's own library, as programs send them (`Fixtures/interop/ask.py`).
+/// Sends commands through librados, as applications do (`Fixtures/interop/ask.py`).
 public enum LibradosClient {
-    /// Debian's own Python: Ceph's bindings are made for it.
+    /// Debian's Python, for which Ceph's bindings are built.
     public static let python = "/usr/bin/python3"
 
     public static let isInstalled: Bool = {
@@ -10,17 +10,17 @@ public enum LibradosClient {
         return (try? Program.run(python, ["-c", "import rados"]))?.status == 0
     }()
 
-    /// A line an answer: `[code, status, output]`; or the one line of a connection that failed.
+    /// Returns one line per reply, `[code, status, output]`, or a single line if the connection failed.
     /// - Parameters:
-    ///   - commands: JSON, one each.
-    ///   - options: `name=client.x`, `key=…`, any of Ceph's options.
+    ///   - commands: one JSON object per command.
+    ///   - options: Ceph options such as `name=client.x` or `key=…`.
     public static func ask(
         _ configuration: String, _ commands: [String], options: [String] = [], limit: Double = 120
     ) throws -> [String] {
         let files = try TemporaryFolder()
         try (commands.joined(separator: "\n") + "\n").write(
             toFile: "\(files.path)/commands", atomically: true, encoding: .utf8)
-        // The shell gives the file as input: a pipe would have to be fed while answers are read.
+        // Redirect the input from a file, because a pipe would have to be fed while the replies are read.
         let script = "\(Fixtures.folder)/interop/ask.py"
         let arguments = ["-c", "exec \"$@\" < \(files.path)/commands", "sh", python, script, configuration]
         let result = try Program.run("/bin/sh", arguments + options, limit: limit)

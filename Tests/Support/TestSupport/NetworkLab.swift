@@ -1,8 +1,9 @@
 import Foundation
 
-/// Hosts as network namespaces on one bridge, whose connections can be cut in each direction. Gone with this object.
+/// Simulates hosts as network namespaces on one bridge, with links that can be cut in either direction. The
+/// namespaces are deleted when this object is released.
 public final class NetworkLab {
-    /// Needs root, and a kernel that lets it.
+    /// Whether namespaces can be created, which needs root and kernel support.
     public static let isPossible: Bool = {
         guard getuid() == 0, Program.installed("ip") != nil else { return false }
         let probe = "sm-probe-\(getpid())"
@@ -43,7 +44,7 @@ public final class NetworkLab {
         "\(network).\((names.firstIndex(of: name) ?? 0) + 1)"
     }
 
-    /// Packets of a host to another vanish: they go to a hardware address that nobody has.
+    /// Drops the packets from one host to another, by sending them to an unused MAC address.
     public func cut(_ host: String, _ target: String) throws {
         try inside(
             host, "neigh", "replace", address(target), "lladdr", "02:00:00:00:00:99", "nud", "permanent",
@@ -51,7 +52,8 @@ public final class NetworkLab {
         cuts.append((host, target))
     }
 
-    /// Both ways, between a host and others; whoever is outside of the lab still reaches it.
+    /// Cuts the links between a host and others in both directions. The host stays reachable from outside the
+    /// lab.
     public func isolate(_ host: String, from others: [String]) throws {
         for other in others {
             try cut(host, other)
@@ -59,7 +61,7 @@ public final class NetworkLab {
         }
     }
 
-    /// Nothing at all comes or goes, as when the cable is pulled.
+    /// Takes a host's link down, as if its cable were unplugged.
     public func unplug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "down") }
     public func plug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "up") }
 

@@ -1,19 +1,20 @@
 import Foundation
 
-/// Clients over Ceph's own library that write and read objects while their cluster suffers, and know what it must still
-/// have (`Fixtures/interop/objects.py`). They end when nothing refers to them any more.
+/// librados clients that write and read objects during failures, and track the data that the cluster must
+/// have (`Fixtures/interop/objects.py`). They are stopped when this object is released.
 public final class ObjectClients {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
     }
 
-    /// What clients do to the objects of a pool.
+    /// The kinds of writes that clients make to a pool's objects.
     public enum Changes: Sendable {
         case all
-        /// Those that an erasure coded pool without overwrites allows.
+        /// Only the writes that an erasure-coded pool without overwrites allows.
         case whole
-        /// No overwrite reaches beyond its object's end. For pools with `allow_ec_optimizations`: where an OSD of 20.2.4 dies
-        /// during such a write, a read may get the new bytes with the old length, under Ceph's monitors too.
+        /// Overwrites that do not extend an object, for pools with `allow_ec_optimizations`. If an OSD of
+        /// 20.2.4 dies during an extending write, a read may return the new bytes with the old length, also
+        /// under ceph-mon.
         case withinEnds
 
         var names: [String] {
@@ -31,7 +32,7 @@ public final class ObjectClients {
     private var received = Data()
     private let errors: String
 
-    /// - Parameter folder: is seen at the same path where the program runs.
+    /// - Parameter folder: a directory that has the same path inside `root`.
     public init(_ configuration: String, in folder: TemporaryFolder, root: CephRoot?) throws {
         let script = "\(folder.path)/objects.py"
         try FileManager.default.copyItem(atPath: "\(Fixtures.folder)/interop/objects.py", toPath: script)
@@ -54,10 +55,10 @@ public final class ObjectClients {
         let request = arguments.merging(["do": what, "limit": limit]) { $1 }
         var line = try JSONSerialization.data(withJSONObject: request)
         line.append(0x0a)
-        // Writing to nobody would end this program.
+        // Writing to a closed pipe would kill the test process with SIGPIPE.
         guard process.isRunning else { return try answer(to: what, limit: 0) }
         try requests.fileHandleForWriting.write(contentsOf: line)
-        // The program knows the limit; it only fails to answer where it hangs itself.
+        // The script enforces the limit itself, so this timeout expires only if the script hangs.
         let answer = try answer(to: what, limit: limit + 60)
         if let error = answer["error"] { throw Failure(description: "\(what) \(arguments): \(error)") }
         return answer
@@ -94,7 +95,7 @@ public final class ObjectClients {
         public let status: String
         public let output: String
 
-        /// The output as an object of JSON.
+        /// The output, parsed as a JSON object.
         public var object: [String: Any] {
             (try? JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]) ?? [:]
         }
@@ -139,17 +140,17 @@ public final class ObjectClients {
             ], limit: 60)
     }
 
-    /// What reads have shown to be lost or stale, and what clients were refused.
+    /// The lost or stale data that reads have found, and the operations that failed.
     public private(set) var violations: [String] = []
 
-    /// How many changes each pool has acknowledged.
+    /// The number of acknowledged writes in each pool.
     public func progress() throws -> [String: Int] {
         let answer = try ask("progress", [:], limit: 30)
         violations = answer["violations"] as? [String] ?? []
         return answer["done"] as? [String: Int] ?? [:]
     }
 
-    /// Waits until every pool has acknowledged so many more changes.
+    /// Waits until every pool has acknowledged `more` further writes.
     public func waitForWrites(_ more: Int = 5, limit: Double = 120) throws {
         let wanted = try progress().mapValues { $0 + more }
         var patience = Patience(limit)
@@ -166,7 +167,7 @@ public final class ObjectClients {
     }
 
     /// Lets the clients finish, and reads everything back.
-    /// - Returns: how many objects, those of snapshots included.
+    /// - Returns: the number of objects, including those in snapshots.
     public func stopAndCheck(limit: Double = 120) throws -> Int {
         try ask("stop", [:], limit: limit)
         let answer = try ask("check", [:], limit: limit)
@@ -174,22 +175,22 @@ public final class ObjectClients {
         return answer["count"] as? Int ?? 0
     }
 
-    /// Lets clients go that have stopped; later checks do not ask for their objects.
+    /// Discards the stopped clients, so that later checks ignore their objects.
     public func forget() throws { try ask("forget", [:], limit: 60) }
 
-    /// Reads everything back while the clients go on.
+    /// Reads everything back while the clients keep writing.
     public func check(limit: Double = 120) throws -> Int {
         try ask("check", [:], limit: limit)["count"] as? Int ?? 0
     }
 
     /// Writes one object.
-    /// - Returns: whether that was acknowledged in time.
+    /// - Returns: whether the write was acknowledged in time.
     public func put(_ content: String, as name: String, in pool: String, limit: Double = 60) throws -> Bool {
         try ask("put", ["pool": pool, "name": name, "content": content], limit: limit)["code"] as? Int == 0
     }
 
     /// Reads one object.
-    /// - Returns: nil where there was no answer in time.
+    /// - Returns: nil on a timeout.
     public func get(_ name: String, in pool: String, limit: Double = 60) throws -> String? {
         try ask("get", ["pool": pool, "name": name], limit: limit)["content"] as? String
     }

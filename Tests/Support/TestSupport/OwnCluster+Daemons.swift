@@ -1,14 +1,14 @@
 import Foundation
 
-/// Ceph's managers, OSDs and metadata servers, on this host.
+/// Runs Ceph's managers, OSDs and MDS daemons on this host.
 extension OwnCluster {
-    /// Whether tests shall run Ceph's other daemons, and can.
+    /// Whether `CEPH_DAEMONS` is set and Ceph's daemons are installed.
     public static var wantsDaemons: Bool {
         ProcessInfo.processInfo.environment["CEPH_DAEMONS"] != nil && CephMonitor.isInstalled
             && ["ceph-mgr", "ceph-osd", "ceph-mds", "rados"].allSatisfy { Program.installed($0) != nil }
     }
 
-    /// An option for ``init(_:options:)``: sockets on several threads, as on a host with many processors.
+    /// An option for ``init(_:options:)`` that uses several network threads, as on a host with many cores.
     public static let manyThreads = "ms_async_op_threads = 3"
 
     /// Sections for ``init(_:options:)`` that Ceph's other daemons need.
@@ -30,7 +30,8 @@ extension OwnCluster {
         keyring = $run_dir/$name/keyring
         """
 
-    /// Makes and starts one of Ceph's daemons, or starts it again: `mgr.x`, `osd.0`, `mds.m`. OSDs are numbered from 0.
+    /// Starts one of Ceph's daemons, such as `mgr.x`, `osd.0` or `mds.m`, creating it if needed. OSDs are
+    /// numbered from 0.
     public func startDaemon(_ name: String) throws {
         let parts = name.split(separator: ".").map(String.init)
         guard parts.count == 2 else { throw Failure(description: "\(name) is no daemon's name") }

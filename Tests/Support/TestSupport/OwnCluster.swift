@@ -1,7 +1,7 @@
 import Foundation
 
-/// Monitors of this package, and Ceph's own among them where wanted, as processes of their own, on free ports of the
-/// loopback address. They end, each by its own process id, when nothing refers to the cluster any more.
+/// A cluster of swift-ceph-mon processes, optionally mixed with ceph-mon, on free loopback ports. The
+/// processes are stopped when this object is released.
 public final class OwnCluster {
     public struct Failure: Error, CustomStringConvertible {
         public let description: String
@@ -10,23 +10,24 @@ public final class OwnCluster {
 
     public let configuration: String
     public private(set) var names: [String]
-    /// `[v2:…,v1:…]`, one a monitor.
+    /// Each monitor's addresses, as `[v2:…,v1:…]`.
     public private(set) var addresses: [String]
     public let folder: TemporaryFolder
-    /// Those that Ceph's `ceph-mon` runs, from their next start on.
+    /// The monitors that run `ceph-mon`. A change takes effect at a monitor's next start.
     public var originals: Set<String>
     private var processes: [String: Process] = [:]
     var daemons: [String: Process] = [:]
 
-    /// Makes a new cluster's stores, and starts every monitor.
+    /// Creates the stores of a new cluster, and starts every monitor.
     /// - Parameters:
-    ///   - names: in the order of their ranks.
-    ///   - originals: whose program is Ceph's.
-    ///   - originalRoot: where that is, if not on this host.
-    ///   - root: where all of Ceph's programs are, if not on this host. The cluster begins with their release.
-    ///   - engine: of the stores, `leveldb` or `rocksdb`.
+    ///   - names: the monitors' names in rank order.
+    ///   - originals: the monitors that run ceph-mon.
+    ///   - originalRoot: the root that has ceph-mon; nil for this host.
+    ///   - root: the root that has all of Ceph's programs; nil for this host. The cluster starts at its
+    ///   release.
+    ///   - engine: the store backend, `leveldb` or `rocksdb`.
     ///   - options: lines for `[global]`.
-    ///   - network: where each monitor has a host of its own, by its name.
+    ///   - network: a lab with one host per monitor, named like the monitor.
     public init(
         _ names: [String] = ["a"], originals: Set<String> = [], originalRoot: CephRoot? = nil,
         root: CephRoot? = nil, engine: String = "leveldb", options: String = "",
@@ -41,7 +42,7 @@ public final class OwnCluster {
         self.environment = environment
         self.network = network
         configuration = "\(folder.path)/ceph.conf"
-        // Ranks go by address.
+        // Ranks are ordered by address.
         var ports: Set<UInt16> = []
         while ports.count < names.count * 2 { ports.insert(try CephMonitor.freePort()) }
         let sorted = ports.sorted()
@@ -94,7 +95,7 @@ public final class OwnCluster {
         try root?.run(words) ?? Program.run(words[0], Array(words.dropFirst()))
     }
 
-    /// The command that is a monitor's program.
+    /// The command that runs a monitor's program.
     private func program(_ name: String) -> [String] {
         guard originals.contains(name) else { return [Program.built("swift-ceph-mon")] }
         return originalRoot?.command(["ceph-mon"]) ?? [Program.installed("ceph-mon") ?? "ceph-mon"]
@@ -110,18 +111,18 @@ public final class OwnCluster {
         guard made.status == 0 else { throw Failure(description: made.errorText) }
     }
 
-    /// `--mkfs`, by the program that the monitor runs with.
+    /// Runs `--mkfs` with the program that the monitor uses.
     public func makeStore(_ name: String) throws {
         let words =
             program(name) + ["-c", configuration, "-i", name, "--mkfs", "--monmap", monMap]
             + ["--keyring", "\(folder.path)/keyring"]
-            // Ceph's programs of that release take part in the cluster.
+            // Start at the release of the Ceph programs that will join the cluster.
             + (originals.contains(name) ? [] : ["--release", root?.release ?? "pacific"])
         let made = try Program.run(words[0], Array(words.dropFirst()))
         guard made.status == 0 else { throw Failure(description: made.errorText) }
     }
 
-    /// Gives a monitor that does not run an empty store.
+    /// Replaces a stopped monitor's store with an empty one.
     public func wipe(_ name: String) throws {
         try FileManager.default.removeItem(atPath: dataFolder(name))
         try makeStore(name)
@@ -146,7 +147,7 @@ public final class OwnCluster {
         (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
-    /// Starts a monitor that the cluster does not know yet, as one more; its rank is the last.
+    /// Starts a new monitor, which joins the cluster at the last rank.
     public func join(_ name: String) throws {
         let map = try ceph("mon", "getmap", "-o", monMap)
         guard map.status == 0 else { throw Failure(description: map.errorText) }
@@ -161,7 +162,7 @@ public final class OwnCluster {
         try start(name, "--public-addrv", "[v2:127.0.0.1:\(port)]")
     }
 
-    /// How a monitor that has ended by itself did so.
+    /// Waits for a monitor to exit by itself, and returns its exit status.
     public func exitStatus(_ name: String, limit: Double = 20) -> Int32? {
         let deadline = Date().addingTimeInterval(limit)
         while let process = processes[name], Date() < deadline {
@@ -189,7 +190,7 @@ public final class OwnCluster {
 
     public func processID(_ name: String = "a") -> Int32? { processes[name]?.processIdentifier }
 
-    /// Bytes of a monitor's memory that are resident.
+    /// A monitor's resident memory in bytes.
     public func residentMemory(_ name: String = "a") -> Int? {
         guard let process = processID(name),
             let text = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8),
@@ -199,13 +200,13 @@ public final class OwnCluster {
             .map { $0 * 1024 }
     }
 
-    /// What a monitor says of itself (`mon_status`); nil where it does not answer.
+    /// A monitor's `mon_status`; nil if it does not reply.
     public func status(_ name: String) -> [String: Any]? {
         try? AdminClient.object("mon_status", at: socket(name))
     }
 
-    /// Waits until these monitors have one quorum of just themselves.
-    /// - Returns: how long that took, in seconds.
+    /// Waits until exactly these monitors form a quorum.
+    /// - Returns: the time that this took, in seconds.
     @discardableResult
     public func waitForQuorum(of members: [String]? = nil, limit: Double = 60) throws -> Double {
         let members = members ?? names
@@ -228,13 +229,13 @@ public final class OwnCluster {
         throw Failure(description: "no quorum of \(members) after \(limit) s: \(seen)")
     }
 
-    /// The leader's name, as the members see it; nil where there is none.
+    /// The leader's name; nil if there is no leader.
     public func leader() -> String? { names.first { status($0)?["state"] as? String == "leader" } }
 
-    /// Waits until all stores have the same in them, which they have when nothing is on its way; monitors that run
-    /// go on meanwhile.
-    /// - Parameter ignored: a prefix that does not count.
-    /// - Returns: how many keys that are.
+    /// Waits until all stores have the same contents, which is the case when no commit is in flight. The
+    /// monitors keep running.
+    /// - Parameter ignored: a prefix to exclude from the comparison.
+    /// - Returns: the number of keys compared.
     public func waitForEqualStores(limit: Double = 60, ignoring ignored: String? = nil) throws -> Int {
         let deadline = Date().addingTimeInterval(limit)
         var differences: [String] = []
@@ -255,30 +256,31 @@ public final class OwnCluster {
         throw Failure(description: "the stores differ after \(limit) s: \(differences)")
     }
 
-    /// `list-crc` of what all monitors have in common.
+    /// The `list-crc` output for the replicated keys.
     private func checksums(_ name: String) throws -> [String] {
         let listed = try Program.run(Program.built("monstore-tool"), [dataFolder(name), "list-crc"])
         guard listed.status == 0 else { throw Failure(description: listed.errorText) }
-        // Each has its own promises, its own way to the quorum, and what mkfs left.
+        // Exclude the keys that are local to each monitor: Paxos promises, election and sync state, and mkfs
+        // data.
         let own = ["monitor\t", "mon_sync\t", "mkfs\t", "paxos\taccepted_pn\t", "paxos\tlast_pn\t"]
         return listed.text.split(separator: "\n").map(String.init).filter { line in
             !line.hasPrefix("paxos\tpending") && !own.contains { line.hasPrefix($0) }
         }
     }
 
-    /// Ends a monitor cleanly; kills it if it does not end within ten seconds.
+    /// Stops a monitor cleanly, and kills it if it has not exited within ten seconds.
     public func stop(_ name: String = "a") {
         processes.removeValue(forKey: name)?.end()
     }
 
-    /// Kills a monitor as a power failure of its process would.
+    /// Kills a monitor with SIGKILL.
     public func kill(_ name: String = "a") {
         guard let process = processes.removeValue(forKey: name) else { return }
         process.crash()
     }
 
-    /// Asks until the answer is as wanted.
-    /// - Parameter limit: seconds until it fails.
+    /// Repeats a command until its output matches.
+    /// - Parameter limit: the timeout in seconds.
     @discardableResult
     public func wait(
         _ arguments: [String], limit: Double = 60, until isWanted: (String) -> Bool

@@ -1,12 +1,12 @@
 import Foundation
 
-/// A monitor of this package on a store that is there, whose monmap is first given free ports.
+/// Runs swift-ceph-mon on an existing store, after changing its monmap to free ports.
 public final class OwnMonitor {
     private let process = Process()
     public let configuration: String
 
     public static func start(on store: String, in folder: TemporaryFolder) throws -> OwnMonitor? {
-        // The original knows how to change a monmap's addresses; it is stopped before ours starts.
+        // `CephMonitor` changes the monmap's addresses. It is stopped before swift-ceph-mon starts.
         let original = try CephMonitor(dataFolder: store)
         let configuration = "\(folder.path)/own.conf"
         try FileManager.default.copyItem(atPath: original.configuration, toPath: configuration)
@@ -23,7 +23,7 @@ public final class OwnMonitor {
         return try OwnMonitor(configuration, folder)
     }
 
-    /// Starts mon.a of a configuration file.
+    /// Starts mon.a with a configuration file.
     public init(_ configuration: String, _ folder: TemporaryFolder) throws {
         self.configuration = configuration
         process.executableURL = URL(fileURLWithPath: Program.built("swift-ceph-mon"))

@@ -1,16 +1,17 @@
 import Foundation
 
-/// How long to wait for something, on a host that may be short of processors: then those that this process waits for get
-/// their turns late, and time counts less.
+/// A timeout that stretches under CPU pressure, because the awaited processes then run more slowly.
 public struct Patience {
     private var left: Double
     private var last = Date()
     private var waited = Self.secondsWaited()
 
-    /// - Parameter limit: seconds on a host with processors to spare. On the busiest one it is four times as long.
+    /// - Parameter limit: the timeout in seconds on an idle host. Under the heaviest load it is four times as
+    ///   long.
     public init(_ limit: Double) { left = limit }
 
-    /// Ask in each round. A round counts for half a second at most, since this process may get its own turns late too.
+    /// Whether the timeout has expired; call this in each polling round. A round counts for at most half a
+    /// second, because this process may be delayed too.
     public mutating func isOver() -> Bool {
         let (now, waitedNow) = (Date(), Self.secondsWaited())
         let passed = now.timeIntervalSince(last)
@@ -22,7 +23,7 @@ public struct Patience {
         return left <= 0
     }
 
-    /// For how long something on this host has waited for a processor; 0 where the kernel does not tell.
+    /// The total time for which tasks on this host have waited for a CPU; 0 if the kernel does not report it.
     private static func secondsWaited() -> Double {
         let text = try? String(contentsOfFile: "/proc/pressure/cpu", encoding: .utf8)
         let total = text?.split(whereSeparator: \.isWhitespace).first { $0.hasPrefix("total=") }

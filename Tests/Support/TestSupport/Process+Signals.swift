@@ -3,7 +3,8 @@ import Foundation
 extension Process {
     /// Starts the program as a shell does, with no signal blocked.
     ///
-    /// Threads of a pool have most signals blocked, a child inherits that, and ceph-mon would never see SIGTERM.
+    /// Pool threads block most signals and a child inherits the mask, so otherwise ceph-mon would never see
+    /// SIGTERM.
     public func start() throws {
         var none = sigset_t()
         var before = sigset_t()
@@ -13,23 +14,24 @@ extension Process {
         try run()
     }
 
-    /// Ends the program cleanly (SIGTERM), and kills it if it has not ended within ten seconds.
+    /// Stops the program with SIGTERM, and kills it if it has not exited within ten seconds.
     public func end() {
         if isRunning { terminate() }
         if waitForEnd(seconds: 10) == nil { crash() }
     }
 
-    /// Ends the program as a power failure would (SIGKILL).
+    /// Kills the program with SIGKILL.
     public func crash() {
         kill(processIdentifier, SIGKILL)
         waitForEnd()
     }
 
-    /// Waits until the program has ended.
+    /// Waits until the program has exited.
     ///
-    /// `waitUntilExit` may wait for ever. Foundation hears of an end by a socket, and when it closes that of one process, it can
-    /// forget the next one's, which has the same number.
-    /// - Returns: the status as a shell has it, 137 for a killed program; nil if it still runs after `seconds`.
+    /// `waitUntilExit` can hang. Foundation detects an exit through a socket, and closing one process's
+    /// socket can unregister the next process's socket if it has the same descriptor number.
+    /// - Returns: the exit status as a shell reports it (137 after SIGKILL); nil if the program is still
+    ///   running after `seconds`.
     @discardableResult
     public func waitForEnd(seconds: Double = 60) -> Int32? {
         let deadline = Date().addingTimeInterval(seconds)
@@ -38,7 +40,7 @@ extension Process {
                 return terminationReason == .exit ? terminationStatus : 128 + terminationStatus
             }
             var found = siginfo_t()
-            // Only looks: the status stays for Foundation.
+            // WNOWAIT leaves the status for Foundation to collect.
             if waitid(P_PID, id_t(processIdentifier), &found, WEXITED | WNOHANG | WNOWAIT) == 0,
                 found.si_signo == SIGCHLD
             {

@@ -10,13 +10,13 @@ public struct ProgramResult: Sendable {
     public var errorText: String { String(decoding: errors, as: UTF8.self) }
 }
 
-/// Runs programs for tests: bounded in time, with both outputs kept.
+/// Runs programs for tests with a timeout, and captures stdout and stderr.
 public enum Program {
     public struct TimeOut: Error, CustomStringConvertible {
         public let description: String
     }
 
-    /// Where an executable of this package was built: beside the test program.
+    /// The path of one of this package's executables, which are built next to the test program.
     public static func built(_ name: String) -> String {
         let tests = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
         var folder = tests.deletingLastPathComponent()
@@ -34,8 +34,8 @@ public enum Program {
         return folders.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 
-    /// Runs a program to its end.
-    /// - Parameter limit: seconds until it is killed and the test fails.
+    /// Runs a program to completion.
+    /// - Parameter limit: the seconds after which the program is killed and the test fails.
     @discardableResult
     public static func run(
         _ program: String, _ arguments: [String], environment: [String: String] = [:],
@@ -64,7 +64,7 @@ public enum Program {
     }
 }
 
-/// A folder that is gone when nothing refers to it any more.
+/// A temporary directory that is deleted when this object is released.
 public final class TemporaryFolder: Sendable {
     public let path: String
     public var url: URL { URL(fileURLWithPath: path) }
@@ -77,7 +77,7 @@ public final class TemporaryFolder: Sendable {
     }
 
     deinit {
-        // `KEEP_TEST_FOLDERS=1` leaves logs and stores for a look.
+        // `KEEP_TEST_FOLDERS=1` keeps logs and stores for inspection.
         guard ProcessInfo.processInfo.environment["KEEP_TEST_FOLDERS"] == nil else { return }
         try? FileManager.default.removeItem(atPath: path)
     }
@@ -89,7 +89,7 @@ public final class TemporaryFolder: Sendable {
         return try FileHandle(forWritingTo: url.appendingPathComponent(name))
     }
 
-    /// A copy of a folder or file in here.
+    /// Copies a file or directory into this directory.
     public func copy(of source: String, as name: String) throws -> String {
         try FileManager.default.copyItem(atPath: source, toPath: "\(path)/\(name)")
         return "\(path)/\(name)"
@@ -105,7 +105,7 @@ public enum Fixtures {
     }
 }
 
-/// A file's bytes and everything that `stat` tells of it that reading could change.
+/// A file's contents, and the `stat` fields that a read could change.
 public struct FileState: Equatable {
     public let name: String
     public let bytes: Data
@@ -113,10 +113,10 @@ public struct FileState: Equatable {
     let mode: UInt32
     let links: UInt64
 
-    /// Every file and folder below `path`, itself included.
+    /// The state of `path` and of every file and directory below it.
     public static func all(below path: String) throws -> [FileState] {
         let names = [""] + (FileManager.default.subpaths(atPath: path) ?? []).sorted()
-        // Times first: reading the bytes for this very list may change them.
+        // Take the timestamps first, because reading the contents may change them.
         let stats = try names.map { name -> stat in
             var status = stat()
             guard lstat(name.isEmpty ? path : "\(path)/\(name)", &status) == 0 else {
@@ -133,7 +133,7 @@ public struct FileState: Equatable {
         }
     }
 
-    /// Bytes without changing the access time.
+    /// Reads a file without changing its access time.
     private static func contents(of path: String) -> Data? {
         let withoutAccessTime: Int32 = 0o1000000
         let descriptor = open(path, O_RDONLY | withoutAccessTime)

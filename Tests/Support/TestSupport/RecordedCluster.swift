@@ -1,17 +1,17 @@
 import Foundation
 
-/// The store of a real cluster's monitor, and what that monitor answered in that very state: the archive
-/// `Fixtures/stores/NAME.tar.gz`, unpacked.
+/// The store of a real cluster's monitor and the monitor's recorded replies in that state, unpacked from
+/// `Fixtures/stores/NAME.tar.gz`.
 public struct RecordedCluster: Sendable {
     private let folder: TemporaryFolder
     private let name: String
 
-    /// The monitor's data folder.
+    /// The monitor's data directory.
     public let store: String
-    /// As people type them.
+    /// The recorded commands, as typed on the command line.
     public let commands: [String]
 
-    /// That of 16.2, unpacked once for all tests that only read.
+    /// The 16.2 cluster, unpacked once for all read-only tests.
     public static let shared = Result { try RecordedCluster() }
 
     /// - Parameter name: `pacific-rich`, `reef-rich` or `tentacle-rich`.
@@ -26,7 +26,7 @@ public struct RecordedCluster: Sendable {
             .split(separator: "\n").map(String.init)
     }
 
-    /// What `ceph COMMAND` printed (with `-f json`, or plain); nil where it is not kept.
+    /// The recorded output of `ceph COMMAND`, as JSON or plain text; nil if it was not recorded.
     public func answer(_ command: String, asJSON: Bool) -> String? {
         let name = command.replacingOccurrences(of: " ", with: "-") + (asJSON ? ".json" : ".txt")
         let data = FileManager.default.contents(atPath: "\(folder.path)/\(self.name)/answers/\(name)")

@@ -1,7 +1,7 @@
 @preconcurrency import Glibc
 
-/// The log of the tests, which are this process's output.
+/// Configures the test process's standard output.
 enum TestLog {
-    /// Tests that run programs can hang. The last line of a log that goes into a pipe tells then which one.
+    /// Makes the output line-buffered, so that the last line of a piped log shows which test hangs.
     static let writesLinesAtOnce: Void = { _ = setvbuf(stdout, nil, _IOLBF, 0) }()
 }

@@ -16,7 +16,8 @@ struct AES256KTests {
         return stride(from: 0, to: digits.count - 1, by: 2).map { UInt8(digits[$0] * 16 + digits[$0 + 1]) }
     }
 
-    /// Usage, random bytes, length of the text (0, 1, 2, …), message. The last is longer than the RFC's examples.
+    /// The usage, confounder, plaintext length (bytes 0, 1, 2, …) and ciphertext. The last example is longer
+    /// than those in the RFC.
     private static let examples: [(UInt32, String, Int, String)] = [
         (
             2, "F764E9FA15C276478B2C7D0C4E5F58E4", 0,
@@ -52,7 +53,7 @@ struct AES256KTests {
     ]
 
     @Test(arguments: examples.indices)
-    func `Texts become the messages of RFC 8009, and come back`(_ index: Int) throws {
+    func `Encryption matches the test vectors of RFC 8009, and decryption reverses it`(_ index: Int) throws {
         let (usage, confounder, length, message) = Self.examples[index]
         let cipher = try AES256K(secret: secret, usage: usage)
         let plain = (0..<length).map { UInt8($0) }
@@ -60,7 +61,7 @@ struct AES256KTests {
         #expect(try cipher.decrypt(Self.bytes(message)) == plain)
     }
 
-    @Test func `Whatever the length of a text, it comes back, and no changed bit goes unnoticed`() throws {
+    @Test func `Plaintexts of any length round-trip, and every flipped bit is detected`() throws {
         var random = SeededRandom(seed: 8009)
         let cipher = try AES256K(secret: secret, usage: usage)
         for length in 0...80 {
@@ -78,7 +79,7 @@ struct AES256KTests {
         for length in 0..<40 { #expect(try cipher.decrypt([UInt8](repeating: 0, count: length)) == nil) }
     }
 
-    @Test func `Proofs and signatures are the same on both sides, though messages never are`() throws {
+    @Test func `Challenge responses and signatures are deterministic, but ciphertexts are not`() throws {
         var random = SeededRandom(seed: 1)
         let key = CryptoKey.generate(.aes256k, now: .zero, using: &random)
         #expect(key.kind == .aes256k)

@@ -4,7 +4,7 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Authorizers: monitors among themselves, and clients before services.
+/// Tests authorizers between monitors, and from clients to services.
 struct AuthorizerTests {
     private let cluster = TestCluster()
     private let server: MonitorAuthServer
@@ -15,7 +15,7 @@ struct AuthorizerTests {
         peer = MonitorPeerAuthClient(name: AuthEntityName(.mon, "b"), environment: cluster.environment)
     }
 
-    @Test func `Monitors know each other by their common key`() throws {
+    @Test func `Monitors authenticate each other with their shared key`() throws {
         let agreement = try server.agree(with: peer, as: .mon)
         #expect(agreement.rounds == 1)
         #expect(agreement.server.entityName.description == "mon.")
@@ -37,18 +37,18 @@ struct AuthorizerTests {
         #expect(refusal { try server.agree(with: stranger, as: .mon) } == AuthError.noEntity)
     }
 
-    @Test func `Without cephx in the cluster, monitors believe each other`() throws {
+    @Test func `Without cephx in the cluster, monitors accept each other's claimed names`() throws {
         cluster.state.withLock { $0.policy.clusterMethods = [.none] }
         let result = try server.agree(with: peer, as: .mon).server
         #expect(result.entityName.description == "mon.b")
         #expect(result.allowAll)
     }
 
-    @Test func `A monitor connects to no clients`() {
+    @Test func `A monitor does not connect to clients`() {
         #expect(refusal { try server.agree(with: peer, peer: .osd) } == AuthError.accessDenied)
     }
 
-    @Test func `A monitor's ticket for the manager opens with the managers' key`() throws {
+    @Test func `A monitor's ticket for the manager decrypts with the managers' key`() throws {
         var session = peer.makeSession(peer: .mgr, peerAddresses: EntityAddressVector())
         let payload = try session.begin().payload
         let (check, keys) = (CephXAuthorizerCheck(), cluster.keys)
@@ -61,7 +61,7 @@ struct AuthorizerTests {
         #expect(done.sessionKey == result.ticket.sessionKey)
     }
 
-    @Test func `A client shows OSDs the ticket that the monitor gave it`() throws {
+    @Test func `A client presents its ticket from the monitor to OSDs`() throws {
         let client = cluster.client()
         let early = client.makeSession(peer: .osd, peerAddresses: EntityAddressVector())
         var tooEarly = early
@@ -74,14 +74,14 @@ struct AuthorizerTests {
         #expect(result.ticket.ticket.name == TestCluster.admin)
         #expect(result.ticket.ticket.globalID == client.globalID)
         #expect(try session.handleDone(globalID: 0, mode: .secure, payload: result.reply).peerType == .osd)
-        // When the OSDs' keys have gone on, the ticket is worth nothing.
+        // Once the OSDs' keys have rotated, the ticket is invalid.
         cluster.advance(4 * 3600)
         cluster.rotate()
         let later = Service(check: CephXAuthorizerCheck(), keys: cluster.keys)
         #expect(refusal { try later.accept(payload) { $0 } } == AuthError.accessDenied)
     }
 
-    @Test func `An authorizer that was overheard is worth nothing`() throws {
+    @Test func `A replayed authorizer is rejected`() throws {
         var session = peer.makeSession(peer: .mon, peerAddresses: EntityAddressVector())
         let payload = try session.begin().payload
         var (check, random) = (CephXAuthorizerCheck(), cluster.source)
@@ -93,7 +93,7 @@ struct AuthorizerTests {
             throw Refusal(errno: 0, reason: "")
         }
         let answer = try session.handleMore(challenge)
-        // The same authorizer without an answer.
+        // The same authorizer without a challenge response.
         #expect(refusal { try outcome(payload) } == AuthError.accessDenied)
         guard case .accepted(_, _, let reply) = try outcome(answer) else {
             throw Refusal(errno: 0, reason: "")
@@ -103,17 +103,17 @@ struct AuthorizerTests {
         #expect(throws: AuthError.self) {
             try session.handleDone(globalID: 0, mode: .secure, payload: reply)
         }
-        // The overheard answer, on another connection.
+        // The captured response, replayed on another connection.
         check = CephXAuthorizerCheck()
         guard case .challenge = try outcome(payload) else { throw Refusal(errno: 0, reason: "") }
         #expect(refusal { try outcome(answer) } == AuthError.accessDenied)
-        // A reply to somebody else.
+        // A reply that belongs to another session.
         var other = peer.makeSession(peer: .mon, peerAddresses: EntityAddressVector())
         _ = try other.begin()
         #expect(throws: AuthError.self) { try other.handleDone(globalID: 0, mode: .crc, payload: reply) }
     }
 
-    @Test func `Over msgr v1 monitors show authorizers in their connect messages`() throws {
+    @Test func `Over msgr v1, monitors present authorizers in their connect messages`() throws {
         var session = peer.makeV1Session(peer: .mon, peerAddresses: EntityAddressVector())
         let (method, payload) = try session.authorizer()
         #expect(method == .cephx)
@@ -131,7 +131,7 @@ struct AuthorizerTests {
         else { throw Refusal(errno: 0, reason: "refused") }
         #expect(try session.handleReply(reply).sessionKey == result.sessionKey)
         #expect(result.connectionSecret.isEmpty)
-        // One that came before challenges.
+        // A peer that predates challenges.
         guard
             case .done(_, let old) = try server.answer(request(payload, first: true, canAnswer: false, id: 2))
         else {
@@ -140,7 +140,7 @@ struct AuthorizerTests {
         #expect(try session.handleReply(old).sessionKey == result.sessionKey)
     }
 
-    @Test func `Over msgr v1 only clients come without an authorizer`() throws {
+    @Test func `Over msgr v1, only clients may connect without an authorizer`() throws {
         var session = cluster.client().makeV1Session(peer: .mon, peerAddresses: EntityAddressVector())
         let (method, payload) = try session.authorizer()
         #expect(method == .unknown && payload.readableBytes == 0)
@@ -164,7 +164,7 @@ struct AuthorizerTests {
     }
 }
 
-/// A service that looks at authorizers.
+/// A service that verifies authorizers.
 private struct Service {
     var check: CephXAuthorizerCheck
     let keys: KeyServer

@@ -4,7 +4,7 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Clusters with keys of both kinds.
+/// Tests clusters with keys of both ciphers.
 struct CipherSettingsTests {
     private static let kinds: [CryptoKey.Kind] = [.aes, .aes256k]
 
@@ -17,7 +17,7 @@ struct CipherSettingsTests {
     }
 
     @Test(arguments: kinds, kinds)
-    func `A service's ticket has a key that both client and service know`(
+    func `A service ticket's session key has a cipher that both client and service support`(
         _ client: CryptoKey.Kind, _ service: CryptoKey.Kind
     ) throws {
         let cluster = TestCluster(cipher: client, ciphers: Self.settings(service: service))
@@ -32,7 +32,7 @@ struct CipherSettingsTests {
         let secret = try #require(
             cluster.keys.serviceSecret(EntityType.osd.rawValue, id: ticket.blob.secretID))
         #expect(secret.kind == service)
-        // An OSD lets the client in, whatever the two keys are.
+        // An OSD accepts the client for every combination of key types.
         var session = holder.makeSession(peer: .osd, peerAddresses: EntityAddressVector())
         var (check, random) = (CephXAuthorizerCheck(), cluster.source)
         func shown(_ payload: ByteBuffer) throws -> CephXAuthorizerCheck.Outcome {
@@ -49,23 +49,23 @@ struct CipherSettingsTests {
         let result = try session.handleDone(globalID: 0, mode: .secure, payload: reply)
         #expect(result.connectionSecret == connectionSecret)
         #expect(info.ticket.name == TestCluster.admin)
-        // Coming back shows the old ticket, whose session key seals the new one.
+        // On reconnect the client presents its old ticket, whose session key seals the new one.
         #expect(try server.agree(with: holder).server.serverSession?.globalIDStatus == .reclaimOK)
     }
 
-    @Test func `A key whose cipher is not allowed proves nothing, except in an emergency`() throws {
+    @Test func `A key with a disallowed cipher is rejected, unless the emergency option allows it`() throws {
         let cluster = TestCluster(
             cipher: .aes, ciphers: Self.settings(service: .aes, allowed: [.aes256k]))
         let server = MonitorAuthServer(cluster.environment)
         #expect(refusal { try server.agree(with: cluster.client()) } == AuthError.accessDenied)
         cluster.state.withLock { $0.policy.emergencyCiphers = [.aes] }
         _ = try server.agree(with: cluster.client())
-        // The emergency's list stands for the cluster's, and does not add to it.
+        // The emergency list replaces the cluster's list instead of extending it.
         cluster.state.withLock { $0.policy.emergencyCiphers = [.none] }
         #expect(refusal { try server.agree(with: cluster.client()) } == AuthError.accessDenied)
     }
 
-    @Test func `The cluster's key for monitors counts more than a keyring file, since there are ciphers`()
+    @Test func `With cipher settings, the stored monitor key overrides the keyring file`()
         throws
     {
         let monitors = AuthEntityName(.mon)
@@ -81,7 +81,7 @@ struct CipherSettingsTests {
         #expect(cluster.keys.monitorsKey == old)
     }
 
-    @Test func `A ticket with changed bits is not taken for a monitor's`() throws {
+    @Test func `A ticket with flipped bits is rejected`() throws {
         let cluster = TestCluster()
         let holder = cluster.client()
         _ = try MonitorAuthServer(cluster.environment).agree(with: holder)

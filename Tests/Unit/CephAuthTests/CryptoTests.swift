@@ -16,23 +16,23 @@ struct CryptoTests {
         0x11, 0x90, 0x7b, 0xe9, 0xd8, 0x3c, 0x35, 0x70, 0x58, 0x7b, 0x97, 0x9b, 0x03, 0xd2, 0xa5, 0x01,
     ])
 
-    @Test mutating func `A text becomes the bytes that Ceph makes of it, and comes back`() throws {
+    @Test mutating func `Encryption produces the same bytes as Ceph, and decryption reverses it`() throws {
         #expect(key.secret == Array(0..<16))
         #expect(try key.encrypt(plain, for: usage, using: &random) == sealed)
         #expect(try key.decrypt(sealed, for: usage) == plain)
     }
 
-    @Test func `Only whole blocks are decrypted, and odd padding is no error of its own`() throws {
+    @Test func `Only complete blocks are decrypted, and bad padding is not a separate error`() throws {
         for length in [0, 1, 15, 17, 31] {
             let part = try #require(sealed.getSlice(at: 0, length: length))
             #expect(throws: AuthError.self) { try key.decrypt(part, for: usage) }
         }
-        // The first block alone: its last byte, 0xff, is taken for 16 bytes of padding at most.
+        // Decrypt only the first block. Its last byte, 0xff, counts as at most 16 bytes of padding.
         let first = try #require(sealed.getSlice(at: 0, length: 16))
         #expect(try key.decrypt(first, for: usage).readableBytes == 0)
     }
 
-    @Test mutating func `Keys that are empty, short or of an unknown kind encrypt nothing`() throws {
+    @Test mutating func `Keys that are empty, short or of an unknown type cannot encrypt`() throws {
         let short = try #require(CryptoKey(kind: .aes, created: .zero, secret: Array(0..<15)))
         let weak = try #require(CryptoKey(kind: .aes256k, created: .zero, secret: Array(0..<31)))
         let unknown = try #require(
@@ -48,7 +48,7 @@ struct CryptoTests {
         #expect(try none.decrypt(plain, for: usage) == plain)
     }
 
-    @Test mutating func `A value opens with its key only`() throws {
+    @Test mutating func `A sealed value decrypts only with its key`() throws {
         let value = CephXServiceTicketRequest(keys: 0x3d)
         let box = try key.seal(value, for: usage, using: &random)
         #expect(try key.open(from: box, for: usage) == value)
@@ -56,7 +56,7 @@ struct CryptoTests {
         #expect(throws: AuthError.self) {
             try other.open(CephXServiceTicketRequest.self, from: box, for: usage)
         }
-        // Too short for what it should be.
+        // The plaintext is too short for the requested type.
         #expect(throws: AuthError.self) { try key.open(AuthTicket.self, from: box, for: usage) }
     }
 
@@ -68,7 +68,7 @@ struct CryptoTests {
         #expect(hex == "5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843")
     }
 
-    @Test mutating func `A proof is the combined words of the sealed challenges`() throws {
+    @Test mutating func `A challenge response is the XOR of the words of the sealed challenges`() throws {
         let (server, client): (UInt64, UInt64) = (0x1234_5678_9abc_def0, 42)
         let challenges = CephXChallengeBlob(serverChallenge: server, clientChallenge: client)
         let bytes = [32, 0, 0, 0] + (try key.seal(challenges, for: usage, using: &random)).readableBytesView
@@ -80,7 +80,7 @@ struct CryptoTests {
         #expect(try key.proof(serverChallenge: server &+ 1, clientChallenge: client) != expected)
     }
 
-    @Test func `the system's numbers come once each, whichever thread asks`() async {
+    @Test func `the system generator never repeats a number across threads`() async {
         let words = await withTaskGroup(of: [UInt64].self) { group in
             for _ in 0..<4 { group.addTask { (0..<1000).map { _ in RandomSource.system.next() } } }
             return await group.reduce(into: Set<UInt64>()) { $0.formUnion($1) }

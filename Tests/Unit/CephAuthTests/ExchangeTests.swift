@@ -5,7 +5,7 @@ import NIOCore
 import Synchronization
 import Testing
 
-/// Clients against the server, over msgr2 in memory.
+/// Tests the msgr2 exchange between clients and the server, in memory.
 struct ExchangeTests {
     private let cluster = TestCluster()
     private let server: MonitorAuthServer
@@ -31,7 +31,7 @@ struct ExchangeTests {
             client.tickets.needed(of: 0x3f, now: now) == EntityType.client.rawValue | EntityType.mds.rawValue)
         #expect(client.tickets[.osd]?.expires == UTime(seconds: now.seconds + 3600))
         #expect(client.tickets[.osd]?.renewAfter == UTime(seconds: now.seconds + 2700))
-        // The ticket for OSDs says to them who this is and what it may do.
+        // The OSD ticket carries the client's identity and capabilities.
         let blob = try #require(client.tickets[.osd]?.blob)
         let secret = try #require(
             cluster.keys.serviceSecret(EntityType.osd.rawValue, id: blob.secretID))
@@ -42,7 +42,7 @@ struct ExchangeTests {
         #expect(info.sessionKey == client.tickets[.osd]?.sessionKey)
     }
 
-    @Test func `A wrong key, an unknown name and no capability are refused`() throws {
+    @Test func `A wrong key, an unknown name and missing capabilities are rejected`() throws {
         var keyring = KeyRing()
         keyring.keys[TestCluster.admin] = EntityAuth(key: CryptoKey(aes: (1, 2), created: .zero))
         let nobody = AuthEntityName(.client, "nobody")
@@ -59,14 +59,14 @@ struct ExchangeTests {
             refusal { try server.agree(with: cluster.client(keyring: KeyRing())) } == AuthError.noEntity)
     }
 
-    @Test func `A monitor's key in its own keyring is as good as a committed one`() throws {
+    @Test func `A key in the monitor's own keyring is accepted like a committed one`() throws {
         let client = cluster.client(AuthEntityName(.mon), keyring: cluster.keys.keyring)
         let result = try server.agree(with: client).server
         #expect(result.entityName.description == "mon.")
         #expect(result.capabilities == EntityAuth.encodeCap("allow *"))
     }
 
-    @Test func `Without a quorum or a global id clients are told to come later`() throws {
+    @Test func `Without a quorum or a global id, clients must retry later`() throws {
         cluster.state.withLock { $0.isFormed = false }
         #expect(refusal { try server.agree(with: cluster.client()) } == AuthError.busy)
         cluster.state.withLock {
@@ -81,7 +81,7 @@ struct ExchangeTests {
     @Test func `Without rotating keys there are no tickets yet`() throws {
         cluster.state.withLock { $0.keys.data.rotatingSecrets = [:] }
         #expect(refusal { try server.agree(with: cluster.client()) } == AuthError.inputOutput)
-        // One service without keys is no reason to give no tickets at all.
+        // One service without keys does not prevent tickets for the others.
         let other = TestCluster(seed: 2)
         other.state.withLock { _ = $0.keys.data.rotatingSecrets.removeValue(forKey: EntityType.osd.rawValue) }
         let client = other.client()
@@ -90,7 +90,7 @@ struct ExchangeTests {
         #expect(client.tickets[.mgr] != nil)
     }
 
-    @Test func `Who comes back takes up its global id with the old ticket`() throws {
+    @Test func `A reconnecting client reclaims its global id with the old ticket`() throws {
         let client = cluster.client()
         let first = try server.agree(with: client)
         cluster.advance(10)
@@ -101,23 +101,23 @@ struct ExchangeTests {
         #expect(second.client.sessionKey == second.server.sessionKey)
     }
 
-    @Test func `Nobody takes up another's global id`() throws {
+    @Test func `A client cannot reclaim another client's global id`() throws {
         let client = cluster.client()
         _ = try server.agree(with: client)
-        // Its own id, but the ticket's key is gone.
+        // The client's own id, but the key that sealed its ticket has expired.
         cluster.advance(10 * 24 * 3600)
         cluster.rotate()
         #expect(refusal { try server.agree(with: client) } == AuthError.accessDenied)
-        // Another's id and no ticket.
+        // Another client's id, without a ticket.
         let thief = try begin(globalID: 4100)
         #expect(thief.refusal(old: nil, promises: true) == AuthError.accessDenied)
-        // Another's id and one's own ticket.
+        // Another client's id, with the claimant's own ticket.
         let other = cluster.client()
         _ = try server.agree(with: other)
         #expect(thief.refusal(old: other.tickets[.auth]?.blob, promises: true) == AuthError.accessDenied)
     }
 
-    @Test func `Old clients may leave the ticket out as long as that is allowed`() throws {
+    @Test func `Old clients may omit the ticket while insecure reclaim is allowed`() throws {
         let client = cluster.client()
         _ = try server.agree(with: client)
         let returning = try begin(globalID: 4100)
@@ -143,7 +143,7 @@ struct ExchangeTests {
         return Reclaim(cluster: cluster, session: session)
     }
 
-    @Test func `An answer to another challenge is worth nothing`() throws {
+    @Test func `A response to a different challenge is rejected`() throws {
         let client = cluster.client()
         var session = client.makeSession(peer: .mon, peerAddresses: EntityAddressVector())
         let opening = try session.begin()
@@ -165,13 +165,13 @@ struct ExchangeTests {
         }
         #expect(
             try session.handleDone(globalID: result.globalID, mode: .crc, payload: reply).globalID == 4100)
-        // The exchange is over: the same again has nothing to belong to.
+        // The exchange has ended, so a repeated request is rejected.
         guard case .refused = try server.answer(request(1, false, proof)) else {
             throw Refusal(errno: 0, reason: "an answer after the end is taken")
         }
     }
 
-    @Test func `A client believes no monitor that does not know its key`() throws {
+    @Test func `A client rejects a monitor that does not have its key`() throws {
         let other = TestCluster(seed: 99)
         let client = cluster.client()
         var session = client.makeSession(peer: .mon, peerAddresses: EntityAddressVector())
@@ -200,7 +200,7 @@ struct ExchangeTests {
         }
     }
 
-    @Test func `Method none believes every name, where it is allowed`() throws {
+    @Test func `Method none accepts any name, if it is allowed`() throws {
         var policy = AuthPolicy(ownType: .client)
         policy.clientMethods = [.none]
         let client = cluster.client(keyring: KeyRing(), policy: policy)
@@ -211,7 +211,7 @@ struct ExchangeTests {
         #expect(agreement.server.allowAll)
         #expect(agreement.server.sessionKey == nil)
         #expect(agreement.client.globalID == 4100)
-        // A client that prefers cephx tries what is left.
+        // A client that prefers cephx falls back to its remaining methods.
         policy.clientMethods = [.cephx, .none]
         #expect(try server.agree(with: cluster.client(policy: policy)).server.allowAll)
     }
@@ -240,13 +240,13 @@ struct ExchangeTests {
     }
 }
 
-/// What a server waits for, and says.
+/// Captures a server's pending global id requests and its replies.
 private final class Waiting: Sendable {
     let uses = Mutex<[@Sendable (UInt64?) -> Void]>([])
     let replies = Mutex<[AuthServerReply]>([])
 }
 
-/// Answers to a challenge that say different things of an old ticket.
+/// Challenge responses that make different claims about an old ticket.
 private struct Reclaim {
     let cluster: TestCluster
     let session: CephXServerSession

@@ -5,11 +5,11 @@ import NIOCore
 import SeededRandom
 import Testing
 
-/// Damaged bytes before both sides, 100,000 in all. Whatever comes, it ends in an answer or an ``AuthError``.
+/// Feeds 100,000 corrupt inputs to both sides. Each must end in a reply or an ``AuthError``.
 struct FuzzTests {
     private static let ciphers: [CryptoKey.Kind] = [.aes, .aes256k]
 
-    /// Bytes that the peer's key has sealed, and that are not what they should be inside.
+    /// Corrupt plaintext, correctly sealed with the peer's key.
     private func sealed(
         _ value: some CephEncodable, _ key: CryptoKey, for usage: KeyUsage, _ random: inout SeededRandom
     ) throws -> ByteBuffer {
@@ -25,7 +25,7 @@ struct FuzzTests {
         ByteBuffer(bytes: random.damage(bytes.byteArray))
     }
 
-    /// Runs `body` many times; returns how often it threw.
+    /// Runs `body` many times, and returns the number of runs that threw.
     private func survive(_ times: Int, seed: UInt64, _ body: (inout SeededRandom) throws -> Void) -> Int {
         (0..<times).reduce(0) { failures, index in
             var random = SeededRandom(seed: seed &+ UInt64(index) << 16)
@@ -66,7 +66,7 @@ struct FuzzTests {
     }
 
     @Test(arguments: ciphers)
-    func `A server survives any answer and any request for tickets`(_ cipher: CryptoKey.Kind) throws {
+    func `A server survives any challenge response and any ticket request`(_ cipher: CryptoKey.Kind) throws {
         let cluster = TestCluster(cipher: cipher)
         let agreement = try MonitorAuthServer(cluster.environment).agree(with: cluster.client())
         let begun = try #require(agreement.server.serverSession)
@@ -92,7 +92,7 @@ struct FuzzTests {
             var session = begun
             var request = requests[Int(random.next() % 3)]
             if random.next() % 3 == 0 {
-                // A ticket and an authorizer that open, and are wrong inside.
+                // A ticket and an authorizer that decrypt, but have corrupt contents.
                 var encoder = CephEncoder()
                 encoder.encode(CephXRequestHeader(requestType: CephXRequestHeader.principalSessionKey))
                 encoder.integer(UInt8(1))
@@ -135,7 +135,7 @@ struct FuzzTests {
                 _ = try session.handle(damaged(responses[choice], &random), now: now)
                 return
             }
-            // Parts that open, and are wrong inside.
+            // Parts that decrypt, but have corrupt contents.
             var encoder = CephEncoder()
             encoder.encode(CephXResponseHeader(requestType: CephXRequestHeader.authSessionKey, status: 0))
             encoder.integer(UInt8(1))
@@ -157,7 +157,7 @@ struct FuzzTests {
         #expect((500..<9_950).contains(failures), "\(failures)")
     }
 
-    /// A challenge, the answer to its answer, and rotating keys.
+    /// A challenge, the reply that completes authentication, and rotating keys.
     private func recordedResponses(_ cluster: TestCluster) throws -> [ByteBuffer] {
         var source = cluster.source
         let key = try #require(cluster.keys.secret(of: TestCluster.osd))
@@ -209,7 +209,7 @@ struct FuzzTests {
                     globalID: 0, mode: .secure, payload: damaged(reply, &random))
             }
         }
-        // Damage to a padding's bytes can go unseen.
+        // Corruption of padding bytes can go undetected.
         #expect((4500...5_000).contains(failures), "\(failures)")
     }
 }

@@ -13,7 +13,7 @@ struct KeyServerTests {
         UTime(seconds: begin.seconds + seconds, nanoseconds: begin.nanoseconds)
     }
 
-    @Test mutating func `The first rotating keys are three for each service`() throws {
+    @Test mutating func `Each service starts with three rotating keys`() throws {
         let update = try #require(
             KeyServer().rotatingUpdate(now: begin, policy: AuthPolicy(), using: &random))
         #expect(update.version == 1)
@@ -30,7 +30,7 @@ struct KeyServerTests {
         }
     }
 
-    @Test mutating func `A key is added when the current one has ended`() throws {
+    @Test mutating func `A key is added when the current one expires`() throws {
         var server = KeyServer()
         let policy = AuthPolicy()
         func apply(_ update: KeyServerData.RotatingUpdate?) throws {
@@ -45,19 +45,21 @@ struct KeyServerTests {
         #expect(osd.secrets.map(\.key) == [2, 3, 4])
         #expect(osd.next?.expiration == later(4 * 3600))
         #expect(server.data.rotatingSecrets[EntityType.auth.rawValue]?.maxVersion == 3)
-        // After a long time without a monitor all three are new, and last from now on.
+        // After a long downtime all three keys are replaced, with lifetimes that start now.
         let year: UInt32 = 365 * 24 * 3600
         try apply(server.rotatingUpdate(now: later(year), policy: policy, using: &random))
         let renewed = try #require(server.data.rotatingSecrets[EntityType.osd.rawValue])
         #expect(renewed.current.map { $0.expiration > later(year) } == true)
         #expect(server.rotatingUpdate(now: later(year), policy: policy, using: &random) == nil)
-        // Tickets that live for no time make no endless work.
+        // A ticket lifetime of zero must not cause an endless loop.
         var broken = policy
         broken.serviceTicketLifetime = 0
         #expect(server.rotatingUpdate(now: later(2 * year), policy: broken, using: &random) != nil)
     }
 
-    @Test mutating func `Tickets are sealed with the current key, and end with the newest`() throws {
+    @Test mutating func `Tickets are sealed with the current key, and expire no later than the newest`()
+        throws
+    {
         var server = KeyServer()
         var policy = AuthPolicy()
         #expect(server.serviceSecret(.osd, now: begin, policy: policy) == nil)
@@ -71,14 +73,14 @@ struct KeyServerTests {
         #expect(try current(0) == (2, 3600))
         #expect(try current(7200) == (2, 3600))
         #expect(try current(7201) == (3, 3599))
-        // A lifetime that has just been made longer ends with the keys.
+        // A lifetime that was just raised is capped at the keys' expiry.
         policy.serviceTicketLifetime = 24 * 3600
         #expect(try current(0) == (2, 3 * 3600))
-        // None is left: the next rotation comes before the ticket is used.
+        // All keys have expired, so a rotation will happen before the ticket is used.
         #expect(try current(4 * 3600) == (3, 24 * 3600))
     }
 
-    @Test func `What a store has of keys answers who may do what`() throws {
+    @Test func `The stored keys determine each entity's capabilities`() throws {
         let folder = "auth/values/auth"
         let data = try storedKeys(folder)
         let server = KeyServer(data: data)
@@ -91,7 +93,7 @@ struct KeyServerTests {
         #expect(KeyServer.rotatingServices.allSatisfy { data.rotatingSecrets[$0.rawValue] != nil })
     }
 
-    @Test func `Spans and times are counted as Ceph counts them`() throws {
+    @Test func `Arithmetic on durations and times matches Ceph's`() throws {
         let cluster = TestCluster()
         cluster.state.withLock { $0.policy.serviceTicketLifetime = 1800.25 }
         cluster.now = UTime(seconds: 1_700_000_000, nanoseconds: 800_000_000)

@@ -4,11 +4,11 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Exchanges in `MAuth` messages: all of them over msgr v1, renewals over both.
+/// Tests exchanges in `MAuth` messages: authentication over msgr v1, and renewals over both protocols.
 struct MessageSessionTests {
     private let cluster = TestCluster()
 
-    /// A monitor's answers to one connection's `MAuth` messages.
+    /// The monitor side of one connection's `MAuth` messages.
     private struct Monitor {
         let cluster: TestCluster
         var exchange: AuthMessageExchange
@@ -51,7 +51,7 @@ struct MessageSessionTests {
         mutating func handle(_ payload: ByteBuffer) throws -> ByteBuffer { try reply(to: outcome(payload)) }
     }
 
-    @Test func `First messages that offer nothing, or make no sense, are refused`() throws {
+    @Test func `Initial messages that are malformed or offer no method are rejected`() throws {
         var monitor = Monitor(cluster: cluster)
         func refused(_ payload: ByteBuffer, _ method: AuthMethod = .unknown, _ features: CephFeatures = .all)
             -> Int32?
@@ -136,7 +136,7 @@ struct MessageSessionTests {
         var monitor = Monitor(cluster: cluster, session: agreement.server.serverSession)
         var random = cluster.source
         #expect(!client.needsTickets(now: cluster.now))
-        // After three quarters of an hour, services' tickets only.
+        // After 45 minutes, only the service tickets are renewed.
         cluster.advance(2700)
         #expect(client.needsTickets(now: cluster.now))
         let old = client.tickets
@@ -144,7 +144,7 @@ struct MessageSessionTests {
         #expect(!(try client.handle(services, now: cluster.now)).hasMoreToAsk)
         #expect(client.tickets[.osd]?.sessionKey != old[.osd]?.sessionKey)
         #expect(client.tickets[.auth] == old[.auth])
-        // After three quarters of three days, that for the monitors too; the old one is shown for it.
+        // After three quarters of its 72 hours, the auth ticket is renewed too, which requires the old one.
         cluster.advance(72 * 3600 * 3 / 4)
         cluster.rotate()
         let all = try monitor.handle(client.request(now: cluster.now, using: &random))
@@ -169,7 +169,7 @@ struct MessageSessionTests {
             refusal { try second.handle(CephXClientSession.rotatingKeysRequest) } == AuthError.accessDenied)
     }
 
-    @Test func `Requests that make no sense are refused`() throws {
+    @Test func `Malformed requests are rejected`() throws {
         let server = MonitorAuthServer(cluster.environment)
         let agreement = try server.agree(with: cluster.client())
         var monitor = Monitor(cluster: cluster, session: agreement.server.serverSession)
@@ -179,7 +179,7 @@ struct MessageSessionTests {
         #expect(refusal { try monitor.handle(ByteBuffer(bytes: [0, 2])) } == AuthError.accessDenied)
     }
 
-    @Test func `A service without keys is an error only where there are no others`() throws {
+    @Test func `A service without keys is an error only if no other service was requested`() throws {
         let server = MonitorAuthServer(cluster.environment)
         let agreement = try server.agree(with: cluster.client(wanted: [.osd]))
         let tickets = try #require(agreement.client.clientSession).tickets

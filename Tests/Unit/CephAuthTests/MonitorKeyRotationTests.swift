@@ -28,7 +28,7 @@ struct MonitorKeyRotationTests {
         return cluster.environment
     }
 
-    /// Which of four connections in a row are accepted.
+    /// Makes four consecutive connections, and reports which are accepted.
     private func attempts(
         from client: MonitorAuthServer.Environment, to server: MonitorAuthServer.Environment
     ) -> [Bool] {
@@ -41,7 +41,7 @@ struct MonitorKeyRotationTests {
         #expect(accepted == [false, true, false, true])
     }
 
-    @Test func `a monitor keeps showing the stored key while that key is accepted`() {
+    @Test func `a monitor keeps presenting the stored key while that key is accepted`() {
         let current = monitor(stored: new, file: old)
         #expect(attempts(from: current, to: current) == [true, true, true, true])
     }

@@ -4,7 +4,7 @@ import CephTypes
 import Testing
 
 struct PolicyTests {
-    @Test func `Lists of methods and modes are read as Ceph reads them`() {
+    @Test func `Lists of methods and modes are parsed as Ceph parses them`() {
         #expect(AuthPolicy.methods(parsing: "cephx, none").methods == [.cephx, .none])
         #expect(AuthPolicy.methods(parsing: "none;cephx\tgss").methods == [.none, .cephx])
         #expect(AuthPolicy.methods(parsing: "none gss").unknown == ["gss"])
@@ -15,7 +15,7 @@ struct PolicyTests {
         #expect(AuthPolicy.modes(parsing: "").modes.isEmpty)
     }
 
-    @Test func `Who is asked, and who asks, decides which options count`() {
+    @Test func `The types of both peers determine which options apply`() {
         var policy = AuthPolicy(ownType: .mon)
         policy.clusterMethods = [.cephx]
         policy.serviceMethods = [.none]
@@ -44,12 +44,12 @@ struct PolicyTests {
         #expect(policy.modes(for: .mon, method: .cephx) == [.secure])
         #expect(policy.modes(for: .osd, method: .cephx) == [.secure, .crc])
         #expect(policy.modes(for: .client, method: .cephx).isEmpty)
-        // By name, not by connection.
+        // The entity name decides, not the connection's peer type.
         #expect(policy.sessionMethods(for: AuthEntityName(.osd, "1")) == [.cephx])
         #expect(policy.sessionMethods(for: AuthEntityName(.client, "a")) == [.none])
     }
 
-    @Test func `A v1 client gets the best of what it offers`() {
+    @Test func `A v1 client gets the most preferred method that it offers`() {
         var policy = AuthPolicy()
         policy.serviceMethods = [.none, .cephx]
         let client = AuthEntityName(.client, "admin")
@@ -59,7 +59,7 @@ struct PolicyTests {
         #expect(pick([.none, .cephx]) == .cephx)
         #expect(pick([.none]) == AuthMethod.none)
         #expect(pick([AuthMethod(rawValue: 4)]) == nil)
-        // cephx of version 2 is wanted of who can sign at all.
+        // cephx version 2 is required only of peers that can sign.
         let old = CephFeatures.all.subtracting(.cephxV2)
         #expect(pick([.none, .cephx], old) == AuthMethod.none)
         let ancient = old.subtracting(.msgAuth)
@@ -79,7 +79,7 @@ struct PolicyTests {
         #expect(policy.requiredFeatures(for: .mon, method: .cephx) == .cephxV2)
     }
 
-    @Test func `A message's signature covers its numbers`() throws {
+    @Test func `A message's signature covers its header fields`() throws {
         let key = CryptoKey(aes: (0x0706_0504_0302_0100, 0x0f0e_0d0c_0b0a_0908), created: .zero)
         let subject = MessageSigner.Subject(
             headerCRC: 1, frontCRC: 2, middleCRC: 3, dataCRC: 4, frontLength: 5, middleLength: 6,
@@ -90,7 +90,7 @@ struct PolicyTests {
         let old = try #require(
             MessageSigner(key: key, features: CephFeatures.all.subtracting(.cephxV2), policy: policy))
         #expect(try new.signature(of: subject) != old.signature(of: subject))
-        // Numbers made with another implementation of AES.
+        // The expected values come from another implementation of AES.
         #expect(try new.signature(of: subject) == 0x8850_f00c_dd9d_64ab)
         #expect(try old.signature(of: subject) == 0x0779_7fbf_ce27_bb67)
         var other = subject
@@ -107,7 +107,7 @@ struct PolicyTests {
         #expect(MessageSigner(key: key, features: .all, policy: unsigned) == nil)
     }
 
-    @Test func `Options say what is allowed`() throws {
+    @Test func `The options determine the allowed methods and modes`() throws {
         var options = MonitorOptions(monitor: MonitorOptions.Identity(name: AuthEntityName(.mon, "a")))
         #expect(AuthPolicy(options: options) == AuthPolicy())
         #expect(AuthPolicy.warnings(of: options).isEmpty)
@@ -130,13 +130,13 @@ struct PolicyTests {
         try options.set("auth_supported", to: "none", at: .file)
         policy = AuthPolicy(options: options)
         #expect(policy.clusterMethods == [.none] && policy.serviceMethods == [.none])
-        // 20.2's monitors want keys all the same.
+        // Monitors of 20.2 ignore this option, and still require keys.
         options.level = .tentacle
         policy = AuthPolicy(options: options)
         #expect(policy.clusterMethods == [.cephx] && policy.serviceMethods == [.cephx])
     }
 
-    @Test func `No two monitors give the same global id`() {
+    @Test func `No two monitors allocate the same global id`() {
         var given: Set<UInt64> = []
         for rank in 0..<3 {
             var allocator = GlobalIDAllocator(maximum: 4096, monitors: 3, rank: rank)
@@ -150,7 +150,7 @@ struct PolicyTests {
                 #expect(given.insert(id).inserted)
             }
         }
-        // As the first client of a new cluster of one gets it, but the monitors' own numbers come first.
+        // A single monitor allocates ids only below the committed maximum.
         var alone = GlobalIDAllocator(maximum: 0, monitors: 1, rank: 0)
         #expect(alone.next() == nil)
         alone.maximum = 5

@@ -6,7 +6,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Sessions before Ceph's own monitor and its own clients, over msgr2.
+/// Tests msgr2 authentication against ceph-mon and Ceph's clients.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RealCephTests {
     private let cluster: RealCluster
@@ -39,14 +39,15 @@ struct RealCephTests {
         return (result, connection)
     }
 
-    @Test func `A real monitor lets a client in, and its tickets open with the keys of its store`() throws {
+    @Test func `ceph-mon authenticates a client, and its tickets decrypt with the keys of its store`() throws
+    {
         let monitor = try cluster.startMonitor()
         let client = client(admin)
         let (first, _) = try connect(client)
         #expect(first.globalID >= AuthFull.firstGlobalID)
         #expect(
             client.tickets.needed(of: EntityType.auth.rawValue | EntityType.osd.rawValue, now: now()) == 0)
-        // Back again, with the old ticket.
+        // Reconnect with the old ticket.
         let tickets = client.tickets
         let (second, connection) = try connect(client)
         #expect(second.globalID == first.globalID)
@@ -67,7 +68,8 @@ struct RealCephTests {
         let (common, _) = try connect(self.client(AuthEntityName(.mon)))
         #expect(common.globalID != first.globalID)
 
-        // A service without keys spoils its list of tickets; here it would be left out.
+        // A service without keys makes ceph-mon's ticket list undecodable. swift-ceph-mon would omit the
+        // service.
         #expect(throws: AuthError.self) { try connect(self.client(admin, wanted: [.mon, .client])) }
 
         monitor.stop()
@@ -86,14 +88,14 @@ struct RealCephTests {
             let caps =
                 [EntityType.osd, .mgr].contains(service) ? EntityAuth.encodeCap("allow *") : ByteBuffer()
             #expect(info.ticket.caps == AuthCapsInfo(caps: caps))
-            // What is sealed here is what the real monitor sealed, byte for byte.
+            // Sealing the same ticket must produce ceph-mon's exact bytes.
             #expect(try secret.seal(info, for: .ticketInfo, using: &random) == held.blob.blob)
             #expect(
                 keys.serviceSecret(service, now: now(), policy: AuthPolicy())?.id == held.blob.secretID)
         }
     }
 
-    @Test func `A real monitor takes this monitor for one of its quorum`() throws {
+    @Test func `ceph-mon accepts this implementation as a peer monitor`() throws {
         let monitor = try cluster.startMonitor()
         let keys = KeyServer(keyring: keyring)
         let environment = MonitorAuthServer.Environment(
@@ -109,7 +111,7 @@ struct RealCephTests {
         var session = peer.makeSession(peer: .mon, peerAddresses: EntityAddressVector())
         let result = try connection.authenticate(&session)
         try connection.exchangeSignatures(try #require(result.sessionKey))
-        // With another key for `mon.`:
+        // A different `mon.` key must be rejected.
         var random = SystemRandomNumberGenerator()
         let foreign = KeyServer(
             keyring: KeyRing([AuthEntityName(.mon): EntityAuth(key: .generate(now: now(), using: &random))]))
@@ -125,7 +127,7 @@ struct RealCephTests {
         withExtendedLifetime(monitor) {}
     }
 
-    @Test func `A real client is let in here, and believes it`() throws {
+    @Test func `A Ceph client and this server authenticate each other`() throws {
         let listener = try WireListener()
         let process = Process()
         process.executableURL = URL(fileURLWithPath: Program.installed("ceph") ?? "/usr/bin/ceph")
@@ -146,11 +148,11 @@ struct RealCephTests {
         #expect(result.globalID == 4711)
         #expect(result.serverSession?.globalIDStatus == .newOK)
         try connection.exchangeSignatures(try #require(result.sessionKey))
-        // It goes on only if it could read its tickets.
+        // The client continues only if it could decrypt its tickets.
         _ = try connection.readFrame(WireConnection.Tag.clientIdent)
     }
 
-    @Test func `A real monitor shows itself here as one of the quorum`() throws {
+    @Test func `ceph-mon authenticates to this server as a peer monitor`() throws {
         let listener = try WireListener()
         try cluster.makeStore(others: [("b", listener.port)])
         let process = Process()

@@ -6,7 +6,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// A new cluster of Ceph's own monitor, and the keys that it is made with.
+/// A new ceph-mon cluster, and its initial keys.
 final class RealCluster {
     let folder: TemporaryFolder
     let store: String
@@ -33,8 +33,8 @@ final class RealCluster {
         try keyring.plain.write(toFile: "\(folder.path)/keyring", atomically: true, encoding: .utf8)
     }
 
-    /// Makes a monitor's store.
-    /// - Parameter others: monitors of the monmap beside `a`, and their ports.
+    /// Creates a monitor's store.
+    /// - Parameter others: the monitors in the monmap other than `a`, with their ports.
     func makeStore(others: [(String, UInt16)] = []) throws {
         let configuration = "\(folder.path)/mkfs.conf"
         try """
@@ -67,7 +67,7 @@ final class RealCluster {
         return try CephMonitor(dataFolder: store, known: (fsid, "[v2:127.0.0.1:\(port)]"))
     }
 
-    /// The keys in the store of a monitor that has ended.
+    /// The keys in the store of a stopped monitor.
     func keysInStore() throws -> KeyServer {
         func value(_ key: String) throws -> ByteBuffer {
             let file = "\(folder.path)/value"
@@ -87,7 +87,7 @@ final class RealCluster {
         return KeyServer(data: full.keys, keyring: keyring)
     }
 
-    /// The same keys, with rotating ones, as this side would have them.
+    /// The same keys plus rotating keys, as swift-ceph-mon would hold them.
     func keys() throws -> KeyServer {
         var keys = KeyServer(keyring: keyring)
         var random = SystemRandomNumberGenerator()
@@ -97,7 +97,7 @@ final class RealCluster {
         return keys
     }
 
-    /// A server on this side, in mode crc where it is asked.
+    /// Creates an auth server of this implementation that allows crc mode.
     func server(_ keys: KeyServer) -> MonitorAuthServer {
         MonitorAuthServer(
             MonitorAuthServer.Environment(

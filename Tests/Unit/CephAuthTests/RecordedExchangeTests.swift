@@ -7,7 +7,7 @@ import Testing
 
 @testable import CephAuth
 
-/// What a real monitor said to a client, and sealed with the keys of its store.
+/// Tests with recorded ceph-mon replies to a client, sealed with the keys of its store.
 struct RecordedExchangeTests {
     private let admin = AuthEntityName(.client, "admin")
     private let keys: KeyServer
@@ -26,7 +26,7 @@ struct RecordedExchangeTests {
         ByteBuffer(bytes: try Fixtures.data("auth/exchange/\(name)"))
     }
 
-    /// The bufferlist in a frame's body, after so many bytes.
+    /// The bufferlist at offset `count` of a frame's body.
     private func payload(_ name: String, behind count: Int) throws -> ByteBuffer {
         var decoder = CephDecoder(try Self.file(name))
         try decoder.skip(count)
@@ -46,7 +46,7 @@ struct RecordedExchangeTests {
         return (session, progress)
     }
 
-    /// A ticket as its service opens it, ready to be sealed again.
+    /// A ticket as its service decrypts it, ready to be sealed again.
     private func grant(_ service: EntityType, _ tickets: TicketHolder) throws -> TicketGrant {
         let held = try #require(tickets[service])
         let secret = try #require(keys.serviceSecret(service.rawValue, id: held.blob.secretID))
@@ -60,7 +60,7 @@ struct RecordedExchangeTests {
             ticket: info.ticket, validity: UTime(span: lifetime.rounded()))
     }
 
-    @Test func `Tickets of a real monitor open with the keys of its store`() throws {
+    @Test func `Tickets of ceph-mon decrypt with the keys of its store`() throws {
         let (session, progress) = try receive(1)
         #expect(!progress.hasMoreToAsk)
         #expect(progress.connectionSecret.isEmpty)
@@ -74,7 +74,7 @@ struct RecordedExchangeTests {
         }
     }
 
-    @Test func `The same tickets are sealed here to the same bytes`() throws {
+    @Test func `Sealing the same tickets produces the same bytes`() throws {
         let (session, _) = try receive(1)
         let sessionKey = try #require(session.tickets[.auth]?.sessionKey)
         var random = SystemRandomNumberGenerator()
@@ -90,7 +90,7 @@ struct RecordedExchangeTests {
         #expect(encoder.buffer == (try payload("done-1", behind: 12)))
     }
 
-    @Test func `The ticket of who comes back is sealed with the old one's session key`() throws {
+    @Test func `A reconnecting client's ticket is sealed with the old ticket's session key`() throws {
         let (first, _) = try receive(1)
         // Without the old ticket the new one cannot be read.
         #expect(throws: AuthError.self) { try receive(2, globalID: 0x1003) }
@@ -110,7 +110,7 @@ struct RecordedExchangeTests {
         #expect(reply.getSlice(at: 0, length: encoder.buffer.readableBytes) == encoder.buffer)
     }
 
-    @Test func `Rotating keys end when a real monitor's do`() throws {
+    @Test func `Rotating keys expire at the same times as ceph-mon's`() throws {
         var random = SystemRandomNumberGenerator()
         let update = try #require(
             KeyServer().rotatingUpdate(now: now, policy: AuthPolicy(), using: &random))
@@ -124,7 +124,7 @@ struct RecordedExchangeTests {
                 #expect(abs(expiration.seconds(since: key.expiration)) < 0.1, "\(service) \(id)")
             }
         }
-        // What is committed says the same as what the store has.
+        // The committed update must equal the stored one.
         let stored = try CephDecoder.decode(
             AuthVersion.self, from: ByteBuffer(bytes: Fixtures.data("auth/exchange/values/auth/1")))
         let changes = try stored.changes.compactMap { change -> KeyServerData.Incremental? in

@@ -6,15 +6,15 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Requests that are wrong in one way each, before a real monitor and before this one.
+/// Sends requests with one defect each to both ceph-mon and this implementation.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct SameRefusalsTests {
-    /// Requests of one connection, from the first on.
+    /// The requests of one connection, in order.
     private struct Script {
         let name: String
         var method = AuthMethod.cephx
         var first: ByteBuffer
-        /// What is said after the challenge.
+        /// Builds the response to the challenge.
         var second: ((CephXServerChallenge) throws -> ByteBuffer)?
     }
 
@@ -80,7 +80,7 @@ struct SameRefusalsTests {
         return scripts
     }
 
-    /// What became of a script: a frame and its result.
+    /// Runs a script, and returns the final frame and its result.
     private func play(_ script: Script, port: UInt16) throws -> String {
         let connection = try WireConnection(port: port)
         _ = try connection.greet(as: .client)
@@ -133,7 +133,7 @@ struct SameRefusalsTests {
         }
     }
 
-    @Test func `What a real monitor refuses is refused here, with the same number`() throws {
+    @Test func `Requests that ceph-mon rejects are rejected with the same errno`() throws {
         let monitor = try cluster.startMonitor()
         let server = cluster.server(try cluster.keys())
         var seen: [String: Int] = [:]

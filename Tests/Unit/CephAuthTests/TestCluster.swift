@@ -7,7 +7,7 @@ import Synchronization
 import TestSupport
 import Testing
 
-/// A monitor's keys, a clock that stands, and sessions with it, all in memory.
+/// A monitor's keys, a manual clock and client sessions, all in memory.
 final class TestCluster: Sendable {
     struct State {
         var now = UTime(seconds: 1_700_000_000)
@@ -25,8 +25,8 @@ final class TestCluster: Sendable {
     static let powerless = AuthEntityName(.client, "powerless")
 
     /// - Parameters:
-    ///   - cipher: of the keys that entities have.
-    ///   - ciphers: the cluster's settings; nil for one that has none.
+    ///   - cipher: the type of the entities' keys.
+    ///   - ciphers: the cluster's cipher settings; nil if it has none.
     init(seed: UInt64 = 1, cipher: CryptoKey.Kind = .aes, ciphers: CipherSettings? = nil) {
         state = Mutex(State(random: SeededRandom(seed: seed)))
         var random = source
@@ -55,7 +55,7 @@ final class TestCluster: Sendable {
     var policy: AuthPolicy { state.withLock { $0.policy } }
     var source: RandomSource { RandomSource { [self] in state.withLock { $0.random.next() } } }
 
-    /// Makes the rotating keys that are due, as a committed change brings them.
+    /// Generates and applies the rotating keys that are due, as a commit would.
     func rotate() {
         var random = source
         guard let update = keys.rotatingUpdate(now: now, policy: policy, using: &random) else { return }
@@ -90,22 +90,22 @@ final class TestCluster: Sendable {
     }
 }
 
-/// What one exchange over msgr2 came to, on both sides.
+/// The results of one msgr2 exchange, on both sides.
 struct Agreement {
     let client: AuthResult
     let server: AuthResult
-    /// Replies before the last one.
+    /// The number of replies before the final one.
     let rounds: Int
 }
 
-/// Why a server did not let a client in.
+/// The reason why a server rejected a client.
 struct Refusal: Error, Equatable {
     let errno: Int32
     let reason: String
 }
 
 extension AuthServer {
-    /// A reply that comes at once.
+    /// Sends a request whose reply is synchronous.
     func answer(_ request: AuthServerRequest) throws -> AuthServerReply {
         let box = Mutex<AuthServerReply?>(nil)
         authenticate(request) { reply in box.withLock { $0 = reply } }
@@ -175,7 +175,7 @@ func refusal(_ body: () throws -> some Any) -> Int32? {
     }
 }
 
-/// The keys in a folder of a store's values below prefix `auth`, as the newest version left them.
+/// The keys as of the newest version, from a directory with the values of a store's `auth` prefix.
 func storedKeys(_ folder: String) throws -> KeyServerData {
     func value(_ key: String) throws -> ByteBuffer {
         ByteBuffer(bytes: try Fixtures.data("\(folder)/\(key)"))

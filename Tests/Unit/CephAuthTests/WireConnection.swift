@@ -4,12 +4,12 @@ import CephTypes
 import Foundation
 import NIOCore
 
-/// As much of msgr2 (revision 0, mode crc) as comes before the first message, on a blocking socket: enough to put
-/// a session before Ceph's own programs.
+/// A minimal msgr2 handshake (revision 0, crc mode) on a blocking socket, enough to authenticate with Ceph's
+/// programs.
 final class WireConnection {
     struct Failure: Error, CustomStringConvertible { let description: String }
 
-    /// Frames' tags (src/msg/async/frames_v2.h).
+    /// The frame tags (src/msg/async/frames_v2.h).
     enum Tag {
         static let hello: UInt8 = 1
         static let authRequest: UInt8 = 2
@@ -24,7 +24,7 @@ final class WireConnection {
     }
 
     private let descriptor: Int32
-    /// All that went either way until the signatures.
+    /// All bytes sent and received before the signatures.
     private(set) var sent = ByteBuffer()
     private(set) var received = ByteBuffer()
 
@@ -111,8 +111,8 @@ final class WireConnection {
         return CephDecoder(frame.body)
     }
 
-    /// Banners and HELLO, which each side sends.
-    /// - Returns: what the peer says that it is.
+    /// Exchanges banners and HELLO frames.
+    /// - Returns: the entity type that the peer claims.
     func greet(as type: EntityType) throws -> EntityType {
         var banner = CephEncoder()
         banner.raw(Array("ceph v2\n".utf8))
@@ -126,14 +126,15 @@ final class WireConnection {
         _ = try read(Int(length))
         try writeFrame(Tag.hello) { frame in
             frame.integer(UInt8(type.rawValue))
-            // Where the peer is seen.
+            // The peer's address as seen from this side.
             frame.encode(EntityAddress(loopbackPort: 40_000, nonce: 0))
         }
         var hello = try readFrame(Tag.hello)
         return EntityType(rawValue: UInt32(try hello.integer(UInt8.self)))
     }
 
-    /// Both signatures, which show that nobody has changed anything on its way, and that both have the key.
+    /// Exchanges the signatures, which show that the handshake was not altered and that both sides have the
+    /// key.
     func exchangeSignatures(_ key: CryptoKey) throws {
         let (sent, received) = (sent, received)
         let signature = try key.hmacSHA256(received)
@@ -191,7 +192,7 @@ extension sockaddr_in {
     }
 }
 
-/// Why a server of msgr2 did not let a client in: `AUTH_BAD_METHOD`.
+/// The contents of `AUTH_BAD_METHOD`, with which a msgr2 server rejects a client.
 struct BadMethod: Error, Equatable {
     let result: Int32
     let methods: [UInt32]
@@ -229,7 +230,7 @@ extension WireConnection {
         }
     }
 
-    /// Lets a client in, or another monitor.
+    /// Authenticates a client or another monitor.
     func serve(_ server: MonitorAuthServer, peer: EntityType) throws -> AuthResult {
         var decoder = try readFrame(Tag.authRequest)
         let method = AuthMethod(rawValue: try decoder.integer())
@@ -278,7 +279,7 @@ extension WireConnection {
         _ = try readFrame(Tag.serverIdent)
     }
 
-    /// Asks a monitor for its monmap, and waits for any message: only who is let in gets an answer.
+    /// Requests the monmap, and waits for any message. Only an authenticated peer gets a reply.
     func askForMonMap() throws {
         try writeFrame(Tag.message) { frame in
             frame.integer(UInt64(1))

@@ -34,7 +34,7 @@ import Testing
         "v2:127.0.0.1:6700/0", "v1:127.0.0.1:6701/77", "[v2:[::1]:3300/0,v1:[::1]:6789/0]", "-",
         "127.0.0.1:0/1234", "v2:[2001:db8::17]:3300/9",
     ])
-    func `Text goes there and back`(_ text: String) throws {
+    func `Addresses round-trip through text`(_ text: String) throws {
         let addresses = try #require(EntityAddressVector(text))
         #expect(addresses.description == text)
         let bytes = CephEncoder.encode(addresses)
@@ -44,11 +44,11 @@ import Testing
     @Test(arguments: [
         "", "v2:", "1.2.3:5", "[v2:1.2.3.4:5", "1.2.3.4:99999", "1.2.3.4:1/x", "[::1", "host:1",
     ])
-    func `Text that is no address is refused`(_ text: String) {
+    func `Text that is not an address is rejected`(_ text: String) {
         #expect(EntityAddressVector(text) == nil)
     }
 
-    /// The right column is what Ceph 20.2 makes of the left one.
+    /// The right column is Ceph 20.2's result for the left column.
     @Test(arguments: [
         ("10.0.0.1", "v2:10.0.0.1:0/0"), ("[10.0.0.1]", "v2:10.0.0.1:0/0"),
         ("v1:10.0.0.1", "v1:10.0.0.1:0/0"),
@@ -58,7 +58,7 @@ import Testing
         ("[v2:fd00::1,v1:[fd00::1]:6789]", "[v2:[fd00::1]:0/0,v1:[fd00::1]:6789/0]"),
         ("[10.0.0.1:1,v1:10.0.0.1:2]", "[v2:10.0.0.1:1/0,v1:10.0.0.1:2/0]"),
     ])
-    func `Every form that Ceph takes is read`(text: String, expected: String) {
+    func `Every address format that Ceph accepts is parsed`(text: String, expected: String) {
         #expect(EntityAddressVector(text, defaultKind: .msgr2)?.description == expected)
     }
 
@@ -79,7 +79,7 @@ import Testing
         #expect(UTime(seconds: 12, nanoseconds: 345_000).description == "12.000345")
     }
 
-    @Test func `A uuid goes there and back`() throws {
+    @Test func `A UUID round-trips through text`() throws {
         let text = "648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9"
         let uuid = try #require(CephUUID(text))
         #expect(uuid.description == text)

@@ -14,8 +14,7 @@ import Testing
         #expect(decoder.remaining == 0)
     }
 
-    @Test func `A slice is read where it lies, and written to without a change of what it is part of`() throws
-    {
+    @Test func `A slice is read in place, and writing to it leaves the original buffer unchanged`() throws {
         let whole = ByteBuffer(bytes: 0..<16)
         var slice = try #require(whole.getSlice(at: 4, length: 5))
         slice.moveReaderIndex(forwardBy: 2)
@@ -31,7 +30,7 @@ import Testing
     }
 
     @Test(arguments: 0..<19)
-    func `A byte that is not UTF-8 comes back from any place in a string`(place: Int) throws {
+    func `A byte that is not UTF-8 round-trips at any position in a string`(place: Int) throws {
         var bytes = [UInt8](repeating: 0x61, count: 19)
         bytes[place] = 0xff
         #expect(CephEncoder.encode(String(cephBytes: bytes)).byteArray == [19, 0, 0, 0] + bytes)
@@ -73,7 +72,7 @@ import Testing
         #expect(try decoder.decode("next", as: UInt8.self) == 42)
     }
 
-    @Test func `An envelope for newer readers is refused by name`() {
+    @Test func `An envelope that needs a newer decoder is rejected with the record's name`() {
         var decoder = CephDecoder(bytes: [9, 8, 0, 0, 0, 0])
         let error = #expect(throws: CephDecodingError.self) {
             try decoder.versioned(upTo: 7, named: "MonMap") { _, _ in }
@@ -102,7 +101,7 @@ import Testing
             } == 78)
     }
 
-    @Test func `Bytes after a whole value are an error`() {
+    @Test func `Bytes after a complete value are an error`() {
         #expect(throws: CephDecodingError.self) {
             try CephDecoder.decode(UInt8.self, from: ByteBuffer(bytes: [1, 2]))
         }
@@ -115,7 +114,7 @@ import Testing
         #expect(try CephDecoder.decode(T.self, from: ByteBuffer(bytes: bytes)) == value)
     }
 
-    @Test func `Primitives have Ceph's forms`() throws {
+    @Test func `Primitives have Ceph's encodings`() throws {
         try roundTrip(true, [1])
         try roundTrip("ceph", [4, 0, 0, 0, 0x63, 0x65, 0x70, 0x68])
         try roundTrip(UTime(seconds: 1, nanoseconds: 2), [1, 0, 0, 0, 2, 0, 0, 0])
@@ -146,7 +145,7 @@ import Testing
         #expect(map[100] == nil)
     }
 
-    @Test func `An envelope says version, compat and length`() {
+    @Test func `An envelope has version, compat and length`() {
         var encoder = CephEncoder()
         encoder.versioned(3, compatible: 2) { body in
             body.integer(UInt16(7))
@@ -170,8 +169,8 @@ import Testing
         }
     }
 
-    @Test func `Any four bytes survive, as what Swift calls valid or as escapes`() {
-        // At and beside the ends of each range in UTF-8's grammar.
+    @Test func `Any four bytes round-trip, as valid UTF-8 or as escapes`() {
+        // The boundaries of each range in UTF-8's grammar, and their neighbours.
         let edges: [UInt8] = [
             0x41, 0x7F, 0x80, 0x8F, 0x90, 0x9F, 0xA0, 0xBB, 0xBC, 0xBF, 0xC1, 0xC2, 0xE0, 0xED, 0xEF, 0xF0,
             0xF4, 0xF5,
@@ -196,12 +195,12 @@ import Testing
         #expect(wrong == [])
     }
 
-    @Test(.timeLimit(.minutes(1))) func `A long string with an odd byte takes linear time`() {
+    @Test(.timeLimit(.minutes(1))) func `A long string with an invalid byte takes linear time`() {
         let bytes = [UInt8](repeating: 0x61, count: 1 << 20) + [0xFF]
         #expect(String(cephBytes: bytes).cephBytes == bytes)
     }
 
-    @Test func `Valid UTF-8 stays what it is`() {
+    @Test func `Valid UTF-8 is unchanged`() {
         #expect(String(cephBytes: Array("Köln 🐙".utf8)) == "Köln 🐙")
     }
 
@@ -219,13 +218,13 @@ import Testing
         #expect(CRC32C.checksum([], seed: 7) == 7)
     }
 
-    @Test func `A checksum goes on where another ended`() {
+    @Test func `A checksum can continue from an earlier one`() {
         let bytes = (0..<1000).map { UInt8(truncatingIfNeeded: $0 &* 7) }
         let first = CRC32C.checksum(Array(bytes[..<377]), seed: 0)
         #expect(CRC32C.checksum(Array(bytes[377...]), seed: first) == CRC32C.checksum(bytes, seed: 0))
     }
 
-    @Test func `Long input, which is computed by other instructions, has the same checksum`() {
+    @Test func `Long input, which takes the vectorized path, has the same checksum`() {
         for count in 0..<1500 {
             let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 &* $0 &+ count) }
             var pieces = UInt32.max

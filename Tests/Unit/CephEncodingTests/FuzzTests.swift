@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 @Suite struct FuzzTests {
-    @Test func `Damaged input gives an error or a value, never a trap`() {
+    @Test func `Corrupt input gives an error or a value, never a trap`() {
         let whole = AddressTests.vector
         var random = SeededRandom(seed: 1)
         var refused = 0
@@ -18,7 +18,7 @@ import Testing
         #expect(refused > 1000)
     }
 
-    @Test func `Nested collections of damaged input stay bounded`() {
+    @Test func `Nested collections of corrupt input stay bounded`() {
         typealias Nested = CephMap<String, [CephMap<UInt32, ByteBuffer>]>
         let value: Nested = ["pools": [[1: ByteBuffer(bytes: [1, 2, 3]), 9: ByteBuffer()]], "x": []]
         let whole = CephEncoder.encode(value).byteArray

@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 import Testing
 
-/// Version 2 of a record, whose version 3 came later. Version 2 has `second`.
+/// A record that knows versions up to 2, which added `second`. The tests feed it version 3.
 private struct Record: TailKeeping, CephCodable, Equatable {
     var first: UInt8
     var second: UInt8 = 0
@@ -32,7 +32,7 @@ private struct Record: TailKeeping, CephCodable, Equatable {
         try CephDecoder.decode(from: ByteBuffer(bytes: bytes))
     }
 
-    @Test("Fields of a newer release go back out as they came, with its version")
+    @Test("Fields of a newer release are re-encoded unchanged, with their version")
     func newerFieldsAreKept() throws {
         let newer: [UInt8] = [4, 2, 5, 0, 0, 0, 10, 20, 30, 40, 50]
         var record = try record(newer)
@@ -43,13 +43,13 @@ private struct Record: TailKeeping, CephCodable, Equatable {
         #expect(CephEncoder.encode(record) == ByteBuffer(bytes: [4, 2, 5, 0, 0, 0, 11, 20, 30, 40, 50]))
     }
 
-    @Test("A newer version that has no more bytes stays the record's version")
+    @Test("A newer version is preserved even if it adds no bytes")
     func newerVersionAlone() throws {
         let newer: [UInt8] = [3, 1, 2, 0, 0, 0, 10, 20]
         #expect(CephEncoder.encode(try record(newer)) == ByteBuffer(bytes: newer))
     }
 
-    @Test("An older form has no place for fields that come after newer ones")
+    @Test("An older encoding omits the unknown fields")
     func olderFormHasNone() throws {
         let record = try record([3, 1, 3, 0, 0, 0, 10, 20, 30])
         #expect(CephEncoder.encode(record, level: .octopus) == ByteBuffer(bytes: [1, 1, 1, 0, 0, 0, 10]))

@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 
-/// Messages that no recording has, because 16.2's programs send them seldom or no more.
+/// Messages that no recording has, because 16.2's programs send them rarely or never.
 enum ComposedMessages {
     static let fsid = CephUUID(high: 0x2647_7958_208e_4e8e, low: 0xa4de_d5d3_9d57_db25)
     static let stamp = UTime(seconds: 1_795_262_522, nanoseconds: 190_565_000)

@@ -41,7 +41,7 @@ struct FramedMessage {
         )
     }
 
-    /// Reads the front segment as its type does, and returns how many bytes are left after it.
+    /// Decodes the front segment, and returns the number of unread bytes.
     func bytesLeftBehind() throws -> Int? {
         guard let kind = MessageCatalog.message(of: type) else { return nil }
         var decoder = CephDecoder(front)
@@ -56,7 +56,7 @@ extension ByteBuffer {
     }
 }
 
-/// Files of a folder, in order; hidden ones are none.
+/// The sorted files of a directory, without hidden ones.
 func files(in folder: String) throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: folder).filter { !$0.hasPrefix(".") }.sorted()
 }

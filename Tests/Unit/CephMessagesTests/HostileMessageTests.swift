@@ -4,9 +4,9 @@ import NIOCore
 import SeededRandom
 import Testing
 
-/// Damaged messages give an error or a message, and never a trap.
+/// Corrupt messages give an error or a message, and never a trap.
 @Suite struct HostileMessageTests {
-    /// Everything that is done with a message that came in.
+    /// Runs every operation that a monitor applies to a received message.
     private func use(_ message: any CephMessage) {
         _ = message.encodedPayload()
         _ = message.encodedPayload(features: .nautilus)
@@ -20,7 +20,7 @@ import Testing
         if let message { use(message) }
     }
 
-    @Test func `Messages that end early are read or refused`() throws {
+    @Test func `Truncated messages are decoded or rejected`() throws {
         for (_, framed) in try RecordedTrafficTests.messages(in: "recorded") {
             let bytes = framed.front.byteArray
             for length in stride(from: 0, to: bytes.count, by: max(1, bytes.count / 200)) {
@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    @Test func `Damaged messages, and those of other versions, are read or refused`() throws {
+    @Test func `Corrupt messages, and messages with other versions, are decoded or rejected`() throws {
         for (index, (_, framed)) in try RecordedTrafficTests.messages(in: "recorded").enumerated() {
             let bytes = framed.front.byteArray
             var random = SeededRandom(seed: UInt64(index))

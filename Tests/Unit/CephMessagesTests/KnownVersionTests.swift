@@ -5,10 +5,10 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// What daemons and clients of 18.2 and 20.2 send to monitors: the versions that their sources write, and that all of it is
-/// read here. A release that is not in this table gets a column when it is supported.
+/// The message versions that daemons and clients of 18.2 and 20.2 send to monitors, according to their
+/// sources. All of them must decode completely. Add a column for each newly supported release.
 @Suite struct KnownVersionTests {
-    /// The versions in the headers of 18.2 and 20.2; nil where a release does not send it.
+    /// The header versions in 18.2 and 20.2; nil if the release does not send the message.
     struct Row: Sendable, CustomTestStringConvertible {
         let kind: any CephMessage.Type
         let reef: UInt16?
@@ -29,11 +29,11 @@ import Testing
         Row(MOSDPGReadyToMerge.self, 1, 1), Row(MMonGetPurgedSnaps.self, 1, 1), Row(MRemoveSnaps.self, 1, 1),
         // Managers
         Row(MMgrBeacon.self, 11, 11), Row(MMonMgrReport.self, 3, 3),
-        // Metadata servers
+        // MDS daemons
         Row(MMDSBeacon.self, 8, 8), Row(MMDSLoadTargets.self, 1, 1),
         // Gateways
         Row(MNVMeofGwBeacon.self, nil, 2),
-        // Everybody
+        // All programs
         Row(MAuth.self, 1, 1), Row(MMonCommand.self, 1, 1), Row(MCommand.self, 1, 1),
         Row(MMonSubscribe.self, 3, 3), Row(MMonGetMap.self, 1, 1), Row(MMonGetOSDMap.self, 1, 1),
         Row(MMonGetVersion.self, 1, 1), Row(MGetConfig.self, 1, 1), Row(MLog.self, 1, 1),
@@ -42,17 +42,17 @@ import Testing
     ]
 
     @Test(arguments: messages)
-    func `messages are read up to the version that they are sent in`(_ row: Row) {
+    func `each message decodes up to the version in which it is sent`(_ row: Row) {
         #expect(row.kind.headVersion >= row.reef ?? 0 && row.kind.headVersion >= row.tentacle ?? 0)
     }
 
-    /// What daemons and clients of 20.2.4 sent to a monitor.
+    /// Messages that daemons and clients of 20.2.4 sent to a monitor.
     private static func recorded() throws -> [(kind: String, message: FramedMessage)] {
         let folder = "\(Fixtures.folder)/messages/tentacle"
         return try files(in: folder).map { ($0, try FramedMessage(ByteBuffer(file: "\(folder)/\($0)"))) }
     }
 
-    @Test func `messages of 20_2 are read whole, and written as they were`() throws {
+    @Test func `messages of 20_2 decode completely, and re-encode to the same bytes`() throws {
         for (kind, framed) in try Self.recorded() {
             let message = try framed.decode(features: .tentacle)
             #expect("\(type(of: message))" == kind)
@@ -63,7 +63,7 @@ import Testing
         }
     }
 
-    @Test func `an OSD of 20_2 tells which maps it has`() throws {
+    @Test func `an OSD of 20_2 reports which maps it has`() throws {
         let framed = try #require(try Self.recorded().first { $0.kind == "MOSDBoot" }).message
         let boot = try #require(try framed.decode() as? MOSDBoot)
         #expect(boot.superblock.oldestMap == 1 && boot.superblock.newestMap == 63)
@@ -75,7 +75,7 @@ import Testing
         let name: String
         let reef: UInt8
         let tentacle: UInt8
-        /// Whether something is unknown here in a record of that version and release.
+        /// Whether a record of this version and release has fields that the decoder does not know.
         let hasUnknown: @Sendable (UInt8, CephRelease) throws -> Bool
 
         init<T: CephCodable & TailKeeping & Sendable>(
@@ -104,7 +104,7 @@ import Testing
     ]
 
     @Test(arguments: records)
-    func `records within them are read whole, and what a newer program adds is kept`(_ record: Record) throws
+    func `records within messages decode completely, and newer fields are preserved`(_ record: Record) throws
     {
         #expect(try !record.hasUnknown(record.reef, .reef))
         #expect(try !record.hasUnknown(record.tentacle, .tentacle))

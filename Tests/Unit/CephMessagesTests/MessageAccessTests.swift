@@ -5,12 +5,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Who may send what to a monitor, as the messages declare it.
+/// Tests the access rules that the message types declare.
 @Suite struct MessageAccessTests {
     private static let page = Repository.root.appendingPathComponent("docs/access.md")
 
     /// `WRITE_DOCS=1` regenerates the table.
-    @Test func `The documentation has the table that the monitor goes by`() throws {
+    @Test func `The documentation has the access table that the monitor enforces`() throws {
         let heading = "| message | senders | capability |\n| --- | --- | --- |\n"
         let text = try String(contentsOf: Self.page, encoding: .utf8)
         let begin = try #require(text.range(of: heading)).upperBound
@@ -39,7 +39,7 @@ import Testing
         return kinds.count == 5 ? "any authenticated peer" : kinds.joined(separator: ", ")
     }
 
-    @Test func `What only monitors may say is not forwarded for anybody`() {
+    @Test func `Messages reserved for monitors are never forwarded`() {
         for kind in MessageCatalog.all where !kind.access.admits(.client) && kind.access.admits(.mon) {
             #expect(!kind.access.isForwardable, "\(kind)")
         }

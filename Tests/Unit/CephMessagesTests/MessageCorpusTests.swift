@@ -4,8 +4,9 @@ import Foundation
 import NIOCore
 import Testing
 
-/// The messages of Ceph's object corpus, `archive/VERSION/objects/CLASS/HASH` below `CEPH_OBJECT_CORPUS`; and what
-/// Ceph 14.2 printed of them, `VERSION/CLASS/HASH.json` in the folder beside it.
+/// Tests the messages of Ceph's object corpus, `archive/VERSION/objects/CLASS/HASH` below
+/// `CEPH_OBJECT_CORPUS`. Ceph 14.2's dumps of them are `VERSION/CLASS/HASH.json` in the sibling directory
+/// whose name ends in `-json`.
 @Suite(.enabled(if: MessageCorpus.root != nil, "CEPH_OBJECT_CORPUS is not set"))
 struct MessageCorpusTests {
     @Test func `Every message is read to its last byte`() throws {
@@ -22,14 +23,14 @@ struct MessageCorpusTests {
         }
     }
 
-    @Test func `Every message comes back from what is written of it`() throws {
+    @Test func `Every message round-trips`() throws {
         for object in try MessageCorpus.objects() where MessageCorpus.unreadable[object.kind] == nil {
             let message = try FramedMessage(ByteBuffer(file: object.path)).decode()
             let (front, version) = message.encodedPayload()
             var again = CephDecoder(front)
             let copy = try type(of: message).init(from: &again, version: version.version)
             #expect(again.remaining == 0, "\(object.key)")
-            // Those within another are told with their version, which is today's then.
+            // An embedded message is printed with its version, which changes on re-encoding.
             if !(message is MForward), !(message is MRoute) {
                 #expect("\(copy)" == "\(message)", "\(object.key)")
             }
@@ -47,7 +48,7 @@ struct MessageCorpusTests {
             else { continue }
             let text = try "\(FramedMessage(ByteBuffer(file: object.path)).envelope())"
             compared += 1
-            // 14.2 did not read the beacon of 0.94 in it, as a 14.2 does not read ours of 9.
+            // Ceph 14.2 could not decode the embedded 0.94 beacon, so its output cannot be compared.
             guard !summary.hasPrefix("forward( ") else { continue }
             #expect(MessageCorpus.asNautilus(text) == MessageCorpus.asNautilus(summary), "\(object.key)")
         }
@@ -69,7 +70,7 @@ enum MessageCorpus {
 
     static let root = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS"]
 
-    /// By version and class: why 16.2 does not read them either.
+    /// The messages that 16.2 cannot decode either, by version and class, with the reason.
     static let unreadable = [
         "0.52/MMonPaxos": "each service had its own Paxos, and the message another form: Ceph misreads it",
         "0.52/MMonProbe": "the form before 0.66, which Ceph misreads",
@@ -77,11 +78,11 @@ enum MessageCorpus {
         "0.61.4-60-g24c59be/MMonSync": "another protocol of copying: Ceph ends with an assertion",
     ]
 
-    /// A text of ours as 14.2 would have said it.
+    /// Converts a description to the format of 14.2.
     static func asNautilus(_ text: String) -> String {
         var text = text
         for (pattern, with) in [
-            // Dates became ISO 8601; what the leader is, is told since octopus; so is the status.
+            // Octopus changed dates to ISO 8601, and added the leader and the status.
             ("(\\d{4}-\\d\\d-\\d\\d)T([0-9:.]+)\\+0000", "$1 $2"), (" leader -?\\d+", ""),
             (" status=\\d+", ""),
             (" seq=", " seq "), ("pgs seq \\d+", "pgs"), ("pgs tid \\d+", "pgs"),
@@ -91,7 +92,7 @@ enum MessageCorpus {
         return text
     }
 
-    /// The folders whose names are those of messages of this library.
+    /// The objects of all message types that this library supports.
     static func objects() throws -> [Object] {
         let names = Set(MessageCatalog.all.map { "\($0)" })
         return try files(in: "\(root ?? "")/archive").flatMap { version in

@@ -5,7 +5,7 @@ import Testing
 @testable import CephMessages
 
 @Suite struct OSDMapFormsTests {
-    /// How often a form was made for these features, one after the other.
+    /// The number of times that maps are re-encoded for this sequence of features.
     static func made(_ features: [CephFeatures], in forms: OSDMapForms) -> Int {
         var count = 0
         for wanted in features {
@@ -19,13 +19,13 @@ import Testing
         return count
     }
 
-    @Test func `a form is made once for all who have the same features`() {
+    @Test func `maps are re-encoded once for all peers with the same features`() {
         let old = CephFeatures(rawValue: 1)
         let older = CephFeatures(rawValue: 2)
         #expect(Self.made([old, older, old, older, old], in: OSDMapForms()) == 2)
     }
 
-    @Test func `few forms are kept, and none of a message that is not the newest any more`() {
+    @Test func `the cache is bounded, and a retired message caches nothing`() {
         let forms = OSDMapForms()
         let many = (1...5).map { CephFeatures(rawValue: $0) }
         #expect(Self.made(many, in: forms) == 5)

@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct OSDSuperblockTests {
     @Test(arguments: [.reef, .tentacle] as [CephRelease])
-    func `an OSD's maps are the same in both forms`(_ release: CephRelease) throws {
+    func `an OSD's maps are the same in both encodings`(_ release: CephRelease) throws {
         var block = OSDSuperblock()
         (block.oldestMap, block.newestMap, block.mounted) = (5, 9, 8)
         let bytes = CephEncoder.encode(block, level: release)
@@ -27,7 +27,7 @@ import Testing
         #expect(numbers == [3, 5, 5, 15, 5, 21, 10])
     }
 
-    @Test func `runs that no OSD has are survived`() throws {
+    @Test func `invalid map ranges do not trap`() throws {
         let empty = CephEncoder.encode(OSDSuperblock(), level: .tentacle)
         for runs in [
             [(0, 0)], [(.max, 1)], [(.max, .max)], [(1, .max), (2, 5)], [(5, 9), (6, 1), (.max, 2)],

@@ -4,9 +4,10 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Messages that a monitor passes on, from a client to the leader and back: as they came, with what is unknown here.
+/// Messages that a monitor forwards between a client and the leader must keep their original bytes, including
+/// unknown fields.
 @Suite struct PassedOnTests {
-    /// A boot message of a newer OSD: its superblock has a field more, and so has the message.
+    /// The boot message of a newer OSD, with one extra field in the superblock and one in the message.
     private static func newerBoot(features: CephFeatures) throws -> OriginalMessage {
         let boot = MOSDBoot(metadata: ["hostname": "h"], features: features.rawValue)
         var front = boot.encodedPayload(features: features).front
@@ -24,20 +25,20 @@ import Testing
         return try #require(copy as? MForward).message
     }
 
-    @Test func `the leader gets what an OSD wrote`() throws {
+    @Test func `the leader receives the OSD's original bytes`() throws {
         let original = try Self.newerBoot(features: .tentacle)
         let received = try #require(try forwarded(original, to: .tentacle).message.original)
         #expect(received.front == original.front && received.version == original.version)
     }
 
-    @Test func `a leader of an older release gets the form that it reads`() throws {
+    @Test func `a leader of an older release receives an encoding that it can decode`() throws {
         let original = try Self.newerBoot(features: .tentacle)
         let received = try #require(try forwarded(original, to: .reef).message.original)
         let own = MOSDBoot(metadata: ["hostname": "h"], features: CephFeatures.tentacle.rawValue)
         #expect(received.front == own.encodedPayload(features: .reef).front)
     }
 
-    @Test func `a client gets what the leader answered`() throws {
+    @Test func `a client receives the leader's original reply`() throws {
         var front = MPoolOpReply(replyCode: 0, epoch: 7).encodedPayload().front
         front.writeBytes([9, 9])
         let answer = OriginalMessage(
@@ -49,7 +50,7 @@ import Testing
         #expect(changed.encodedPayload(features: .all).front != front)
     }
 
-    @Test func `what needs a newer leader does not end the connection between monitors`() throws {
+    @Test func `an undecodable forwarded message does not close the connection between monitors`() throws {
         let front = try Self.newerBoot(features: .tentacle).front
         var encoder = CephEncoder()
         EmbeddedMessage(

@@ -6,10 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Messages that programs of Ceph 16.2.15 sent each other, `TYPE/FILE`; what Ceph prints of each
-/// (`printed.txt`); and the forms in which it writes them for older peers where that is another
-/// (`older/RELEASE/TYPE/FILE`).
-/// `MESSAGE_RECORDINGS` names a folder with more of them than the fixtures.
+/// Tests with messages recorded between programs of Ceph 16.2.15 (`TYPE/FILE`), Ceph's description of each
+/// (`printed.txt`), and its encodings for older peers if they differ (`older/RELEASE/TYPE/FILE`).
+/// `MESSAGE_RECORDINGS` names a directory with more recordings.
 @Suite struct RecordedTrafficTests {
     static let root =
         ProcessInfo.processInfo.environment["MESSAGE_RECORDINGS"] ?? "\(Fixtures.folder)/messages"
@@ -24,7 +23,7 @@ import Testing
         "oldest": CephFeatures(rawValue: 0x240),
     ]
 
-    /// Every message of the folder, by its path within it.
+    /// Every message in the directory, with its relative path.
     static func messages(in folder: String = "recorded") throws -> [(path: String, message: FramedMessage)] {
         try files(in: "\(root)/\(folder)").flatMap { type in
             try files(in: "\(root)/\(folder)/\(type)").map { file in
@@ -40,7 +39,7 @@ import Testing
         }
     }
 
-    @Test func `Messages are written as they were`() throws {
+    @Test func `Messages re-encode to the same bytes`() throws {
         for (path, framed) in try Self.messages() {
             let message = try framed.decode()
             let (front, version) = message.encodedPayload()
@@ -61,11 +60,11 @@ import Testing
     }
 
     @Test(arguments: releases.keys.sorted())
-    func `Older peers get the form that Ceph gives them`(_ release: String) throws {
+    func `Older peers get the same encoding as from Ceph`(_ release: String) throws {
         let features = try #require(Self.releases[release])
         for (path, framed) in try Self.messages() {
             let message = try framed.decode()
-            // Ceph was asked for those in MRoute as they had come, which it does not do on the wire.
+            // The fixtures keep the messages inside MRoute unchanged, which Ceph does not do on the wire.
             guard !(message is MRoute) else { continue }
             // None of these releases has gateways.
             guard !(message is MNVMeofGwMap) else { continue }

@@ -2,17 +2,17 @@ import CephEncoding
 import Foundation
 import NIOCore
 
-/// A program of Ceph's: the one that is installed (of 16.2), or one of another release in a Debian root that
-/// `CEPH_REEF_ROOT` or `CEPH_TENTACLE_ROOT` names.
+/// A Ceph program: the installed one (16.2), or another release's in the Debian root that `CEPH_REEF_ROOT` or
+/// `CEPH_TENTACLE_ROOT` names.
 struct CephTool: Sendable, CustomStringConvertible {
     let level: CephRelease
     private let name: String
-    /// The program, and what stands before its arguments.
+    /// The command that runs the program, without its arguments.
     private let command: [String]
 
     var description: String { "\(name) of \(level)" }
 
-    /// Those that there are.
+    /// The available releases of a program.
     static func all(named name: String) -> [CephTool] {
         let environment = ProcessInfo.processInfo.environment
         let installed = (environment["PATH"] ?? "").split(separator: ":").map { "\($0)/\(name)" }
@@ -20,7 +20,7 @@ struct CephTool: Sendable, CustomStringConvertible {
         var tools = installed.map { [CephTool(level: .pacific, name: name, command: [$0])] } ?? []
         for (variable, level) in [("CEPH_REEF_ROOT", CephRelease.reef), ("CEPH_TENTACLE_ROOT", .tentacle)] {
             guard let root = environment[variable] else { continue }
-            // The root's own loader and libraries: the program need not be locked up there.
+            // Using the root's own loader and libraries avoids the need for chroot.
             let libraries = "\(root)/usr/lib/x86_64-linux-gnu"
             tools.append(
                 CephTool(
@@ -33,8 +33,8 @@ struct CephTool: Sendable, CustomStringConvertible {
         return tools
     }
 
-    /// Runs it in a folder.
-    /// - Returns: what it printed on standard output, and its status.
+    /// Runs the program in a directory.
+    /// - Returns: its standard output and exit status.
     @discardableResult
     func run(_ arguments: [String], in folder: URL? = nil) throws -> (output: String, status: Int32) {
         let process = Process()
@@ -51,7 +51,7 @@ struct CephTool: Sendable, CustomStringConvertible {
     }
 }
 
-/// A folder for one test's files, in which it runs a program.
+/// A temporary directory in which a test runs a program.
 struct ToolFolder {
     let tool: CephTool
     let folder: URL
@@ -85,6 +85,6 @@ struct ToolFolder {
 /// Ceph's crushtool.
 enum CrushTool {
     static let all = CephTool.all(named: "crushtool")
-    /// That of 16.2.
+    /// The crushtool of 16.2.
     static let installed = all.first { $0.level == .pacific }
 }

@@ -3,9 +3,11 @@ import CephTypes
 import Foundation
 import NIOCore
 
-/// Ceph's object corpus: `archive/VERSION/objects/TYPE/HASH`, found by `CEPH_OBJECT_CORPUS`, and what
-/// Ceph's own decoder said of an object, `VERSION/TYPE/HASH.json`, in the folder beside it whose name ends
-/// in `-json` (or `CEPH_OBJECT_CORPUS_JSON`).
+/// Ceph's object corpus, `archive/VERSION/objects/TYPE/HASH` below `CEPH_OBJECT_CORPUS`.
+///
+/// The dumps that Ceph 14.2's `ceph-dencoder` made of the objects are optional. They are
+/// `VERSION/TYPE/HASH.json` below `CEPH_OBJECT_CORPUS_JSON`, which defaults to the corpus's path with `-json`
+/// appended.
 struct Corpus {
     struct Object {
         let version: String
@@ -44,7 +46,7 @@ struct Corpus {
     }
 }
 
-/// The places where `actual` lacks or differs from something that `expected` has; more is no difference.
+/// The paths at which `actual` lacks or differs from a value in `expected`. Additional fields are allowed.
 func differences(_ expected: Any, _ actual: Any, at path: String = "") -> [String] {
     switch (expected, actual) {
     case (let expected as [String: Any], let actual as [String: Any]):

@@ -1,14 +1,17 @@
 import CephEncoding
 
-/// Objects and fields of the corpus that cannot be equal, each with the reason; one file a folder of types.
+/// Corpus objects and fields that cannot match, each with the reason. Each family of record types has its own
+/// file.
 struct CorpusExceptions {
     /// Objects (`VERSION/TYPE/HASH`) that Ceph's own decoder refuses too.
     var undecodable: [String: String] = [:]
     /// Objects of 16.2 that were not written with 16.2's own feature bits, or by other means.
     var notReencoded: [String: String] = [:]
-    /// By `VERSION/TYPE`: objects that an early build wrote in the form of the release before, and why.
+    /// By `VERSION/TYPE`: objects that an early build wrote in the previous release's encoding, with the
+    /// reason.
     var earlier: [String: (level: CephRelease, reason: String)] = [:]
-    /// By type: a part of a difference's text, and why 16.2 differs there from the 14.2 that made the dumps.
+    /// By type: a substring of a difference, and the reason why 16.2 differs there from 14.2, which made the
+    /// dumps.
     var renamed: [String: [String: String]] = [:]
 
     private static let families: [CorpusExceptions] = [

@@ -3,7 +3,7 @@ import Testing
 
 @testable import CephTypes
 
-/// Maps of which only a part is written anew.
+/// Tests encoding that reuses the unchanged parts of the previous map.
 @Suite struct OSDMapWriterTests {
     private func map() throws -> OSDMap {
         var map = OSDMap()
@@ -21,7 +21,7 @@ import Testing
         return map
     }
 
-    @Test func `A map that is written after others has the bytes of one that is written alone`() throws {
+    @Test func `A map has the same bytes whether or not earlier maps were written first`() throws {
         var writer = OSDMapWriter()
         var map = try map()
         let changes: [(inout OSDMap) -> Void] = [
@@ -41,7 +41,7 @@ import Testing
         }
     }
 
-    @Test func `What is left without the parts of another map has what differs`() throws {
+    @Test func `Removing the parts shared with another map leaves the parts that differ`() throws {
         let before = try map()
         var after = before
         after.osdWeights[3] = 7
@@ -52,7 +52,7 @@ import Testing
         #expect(read.osdWeights == after.osdWeights)
     }
 
-    @Test func `Exceptions from CRUSH are looked at again when something changes on which they depend`()
+    @Test func `Upmaps are rechecked when something that they depend on changes`()
         throws
     {
         let map = try map()

@@ -3,7 +3,7 @@ import Testing
 
 @testable import DatabaseReader
 
-@Suite("Damaged stores")
+@Suite("Corrupt stores")
 struct DamageTests {
     /// A store with a few small tables in two levels, and a log.
     private static func makeStore() throws -> TemporaryFolder {
@@ -43,7 +43,7 @@ struct DamageTests {
         return try failure(folder)
     }
 
-    @Test("Folders that are no store are told apart from damaged stores")
+    @Test("Directories that are not stores are distinguished from corrupt stores")
     func noStore() throws {
         let folder = TemporaryFolder()
         #expect(try failure(folder).kind == .notADatabase)
@@ -108,7 +108,7 @@ struct DamageTests {
         #expect(error.description.contains("/\(name): at byte 0: block checksum mismatch (stored 0x"))
     }
 
-    @Test("A table that lost its end is reported with both sizes")
+    @Test("A truncated table is reported with both sizes")
     func truncatedTable() throws {
         let folder = try Self.makeStore()
         let table = try #require(try DatabaseSnapshot(path: folder.path).tableFiles.last)
@@ -130,7 +130,7 @@ struct DamageTests {
         #expect(error.reason.contains("checksum"))
     }
 
-    @Test("A MANIFEST cut short holds the records before the cut, or too little")
+    @Test("A truncated MANIFEST yields the records before the cut, or is rejected as incomplete")
     func truncatedManifest() throws {
         let folder = try Self.makeStore()
         let name = try Self.manifest(folder)
@@ -143,7 +143,7 @@ struct DamageTests {
             } catch let error as DatabaseReaderError {
                 #expect(error.kind == .corruption || error.kind == .missingFile)
             }
-            // The beginning of one more record, as a writer leaves it for a moment.
+            // Append the start of one more record, as a writer briefly leaves it.
             folder.write(bytes + bytes.prefix(size % 20), to: name)
             #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
         }
@@ -151,7 +151,7 @@ struct DamageTests {
         #expect(try failure(folder).reason.contains("next file number is missing"))
     }
 
-    @Test("Whatever is damaged, reading ends with an error or a clean scan", arguments: [true, false])
+    @Test("Any corruption ends in an error or a clean scan", arguments: [true, false])
     func randomDamage(verifyChecksums: Bool) throws {
         let folder = try Self.makeStore()
         let names = folder.names().filter { !["LOCK", "LOG", "LOG.old"].contains($0) }
@@ -172,7 +172,7 @@ struct DamageTests {
             folder.write(originals[victim], to: names[victim])
         }
         #expect(errors > 500)
-        // With checksums only a log or MANIFEST whose tail is gone can look whole.
+        // With checksums, only a truncated log or MANIFEST can appear intact.
         if verifyChecksums { #expect(unnoticed < 400) }
         #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
     }
@@ -185,7 +185,7 @@ struct DamageTests {
         _ = snapshot.approximateSize(from: [], to: key)
         _ = try snapshot.get(key)
         _ = try snapshot.entries(from: key, limit: 10)
-        // Far more than all entries of all files: a scan that goes in circles is noticed.
+        // The limit is far above the number of entries, so it detects a scan that loops.
         let entries = try snapshot.entries(limit: 100_000)
         #expect(entries.count < 100_000)
         return entries

@@ -5,7 +5,7 @@ import Testing
 
 @Suite("Ranges of deleted keys")
 struct DeletedRangesTests {
-    @Test("Of overlapping ranges the newest one decides about each key")
+    @Test("The newest of overlapping ranges decides each key")
     func overlapping() {
         var random = SeededRandom(seed: 12)
         for _ in 0..<200 {

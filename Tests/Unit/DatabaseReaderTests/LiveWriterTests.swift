@@ -13,7 +13,7 @@ struct LiveWriterTests {
     enum Writer: CaseIterable {
         case levelDB, rocksDB, rocksDBOverOldLogs
 
-        /// Opens a store with so small a buffer that logs and tables change all the time.
+        /// Opens a store with a write buffer so small that logs and tables change constantly.
         func open(_ path: String) throws -> any TestWriter {
             if self == .levelDB { return try TestDatabase(path, writeBuffer: 64 << 10) }
             var form = RocksDBForm()
@@ -37,7 +37,7 @@ struct LiveWriterTests {
         var batch = 0
         while !stop.isSet.load(ordering: .relaxed) {
             batch += 1
-            // Still a change of the set of files many times a second, which is far more than a monitor's.
+            // The set of files still changes many times a second, far more often than in a monitor.
             if batch.isMultiple(of: 10) { usleep(500) }
             let value = Array("\(batch)".utf8) + padding
             try database.write([
@@ -50,14 +50,14 @@ struct LiveWriterTests {
     }
 
     @Test(
-        "Every snapshot is exactly what some prefix of the batches left", .timeLimit(.minutes(5)),
+        "Every snapshot equals the result of some prefix of the batches", .timeLimit(.minutes(5)),
         arguments: Writer.allCases)
     func consistentPrefixes(kind: Writer) throws {
         let folder = TemporaryFolder()
         _ = try kind.open(folder.path)
         let stop = StopFlag()
         let writer = StopFlag()
-        // A thread of its own: the pool of tasks may be full of other tests.
+        // Use a dedicated thread, because other tests may occupy the task pool.
         Thread.detachNewThread {
             defer { writer.isSet.store(true, ordering: .releasing) }
             do {
@@ -78,7 +78,7 @@ struct LiveWriterTests {
         }
     }
 
-    /// Answers the counter.
+    /// Checks a snapshot, and returns its counter.
     private static func check(_ folder: TemporaryFolder, atLeast last: Int) throws -> Int {
         let snapshot = try DatabaseSnapshot(path: folder.path)
         let counter = try snapshot.get(Array("counter".utf8)).flatMap(number) ?? 0

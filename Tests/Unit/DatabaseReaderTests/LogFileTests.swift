@@ -49,7 +49,7 @@ struct LogFileTests {
         }
     }
 
-    @Test("Pieces are put together across blocks, and padding is skipped")
+    @Test("Fragments are joined across blocks, and padding is skipped")
     func pieces() throws {
         let first = [UInt8](repeating: 1, count: LogFile.blockSize - 7)
         let middle = [UInt8](repeating: 2, count: LogFile.blockSize - 7)
@@ -62,16 +62,16 @@ struct LogFileTests {
         #expect(records.map(\.offset) == [0, 3 * LogFile.blockSize])
         #expect(records.first?.bytes == first + middle + last)
         #expect(records.last?.bytes == Array("hello".utf8))
-        // Without its end, the record was being written.
+        // A record without its last fragment was still being written.
         #expect(try Self.read(Array(log.prefix(2 * LogFile.blockSize))).isEmpty)
     }
 
-    @Test("An empty first piece before a whole record is tolerated")
+    @Test("An empty first fragment before a full record is tolerated")
     func emptyFirstPiece() throws {
         #expect(try Self.read(Self.piece(2, []) + Self.hello).count == 1)
     }
 
-    @Test("Zeros up to the end are skipped, zeros before a record are damage")
+    @Test("Trailing zeros are skipped, but zeros before a record are corruption")
     func zeros() throws {
         let rest = [UInt8](repeating: 0, count: LogFile.blockSize - Self.hello.count)
         #expect(try Self.read(Self.hello + rest).count == 1)
@@ -81,7 +81,7 @@ struct LogFileTests {
         #expect(failure(Self.hello + [0, 0, 0, 0, 0, 0, 0, 1])?.offset == Self.hello.count)
     }
 
-    @Test("A header that a sector boundary tears ends the log, unless data follows", arguments: 1...6)
+    @Test("A header torn at a sector boundary ends the log, unless data follows", arguments: 1...6)
     func tornHeader(written: Int) throws {
         let first = Self.piece(1, [UInt8](repeating: 1, count: 512 - 7 - written))
         let torn = first + Self.hello.prefix(written) + [UInt8](repeating: 0, count: 600)
@@ -89,7 +89,7 @@ struct LogFileTests {
         #expect(throws: DatabaseReaderError.self) { try Self.read(torn + Self.hello, number: 1) }
     }
 
-    @Test("What no writer can have written is damage")
+    @Test("Bytes that no writer can have produced are corruption")
     func damage() throws {
         var flipped = Self.hello + Self.hello
         flipped[8] ^= 0x20
@@ -105,7 +105,7 @@ struct LogFileTests {
         #expect(failure(long)?.reason.contains("extends past") == true)
     }
 
-    @Test("A piece that runs over the file's end is damage where no writer made it, or where others follow")
+    @Test("A fragment that overruns the file is corruption if it is impossible or others follow")
     func falseEnd() throws {
         var long = Self.hello + Self.hello
         long[5] = 0x20

@@ -2,7 +2,8 @@ import Testing
 
 @testable import DatabaseReader
 
-/// Values that contain what looks like a record of the log, written by somebody who waits for a crash or a bad disk.
+/// Tests values that contain forged log records, as an attacker might store them in the hope of a crash or a
+/// bad disk.
 @Suite struct PlantedRecordTests {
     private static func batch(_ sequence: UInt8, _ key: String, _ value: [UInt8]) -> [UInt8] {
         let header = [sequence, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0]
@@ -13,7 +14,7 @@ import Testing
         number < 128 ? [UInt8(number)] : [UInt8(number & 127) | 128] + varint(number >> 7)
     }
 
-    /// As many pieces as a writer makes of it.
+    /// Splits a record into fragments as a writer does.
     private static func record(_ batch: [UInt8], at start: Int) -> [UInt8] {
         var (log, rest) = ([UInt8](), batch[...])
         while true {
@@ -29,7 +30,7 @@ import Testing
     private static let planted = LogFileTests.piece(1, batch(9, "auth", Array("mine".utf8)))
     private static let first = record(batch(1, "a", [1]), at: 0)
 
-    /// A log whose second record has a value full of planted ones.
+    /// A log whose second record has a value full of forged records.
     private static func log(valueSize: Int) -> (bytes: [UInt8], second: Range<Int>) {
         var value: [UInt8] = []
         while value.count < valueSize { value += [0, 0, 0] + planted }
@@ -52,7 +53,8 @@ import Testing
     }
 
     @Test(arguments: [50, 3000, 40_000, 70_000])
-    func `A crash in the middle of such a value ends the log, and nothing planted counts`(size: Int) throws {
+    func `A crash in the middle of such a value ends the log, and no forged record is read`(size: Int) throws
+    {
         let (log, second) = Self.log(valueSize: size)
         #expect(try keys(log) == ["a", "b", "c"])
         for end in stride(from: second.lowerBound, to: second.upperBound, by: max(1, size / 100)) {
@@ -63,30 +65,30 @@ import Testing
     }
 
     @Test(arguments: [50, 3000, 40_000, 70_000])
-    func `A bit that turns in such a value brings nothing planted to light`(size: Int) throws {
+    func `A flipped bit in such a value exposes no forged record`(size: Int) throws {
         let (log, second) = Self.log(valueSize: size)
         for place in stride(from: second.lowerBound, to: second.upperBound, by: max(1, size / 100)) {
             var damaged = log
             damaged[place] ^= 4
-            // The record itself comes back where only its length was hit.
+            // The record itself is recovered if only its length was corrupted.
             #expect(try keys(damaged).filter { $0 != "b" } == ["a", "c"], "bit of \(place)")
         }
     }
 
     @Test(arguments: [3000, 40_000], [0, 0x41] as [UInt8])
-    func `A sector that is lost at the end of such a value brings nothing planted to light`(
+    func `A lost sector at the end of such a value exposes no forged record`(
         size: Int, filler: UInt8
     ) throws {
         let (log, second) = Self.log(valueSize: size)
         for start in stride(from: second.upperBound - 1000, to: second.upperBound, by: 50) {
-            // With the next record's header.
+            // The lost sector includes the next record's header.
             var damaged = log
             for place in start..<second.upperBound + 8 { damaged[place] = filler }
             #expect(try keys(damaged) == ["a"], "from \(start)")
         }
     }
 
-    /// Their sequence number is one that the store has not reached.
+    /// The forged records have a sequence number that the store has not reached.
     private static let far = LogFileTests.piece(1, [0, 0, 0, 0, 0, 1] + batch(0, "auth", [1]).dropFirst(6))
 
     @Test(arguments: [
@@ -94,7 +96,7 @@ import Testing
         LogFileTests.piece(9, [1, 0, 0, 0]) + far,
         Array((1...29).map { LogFileTests.piece(8, [$0, 0, 0, 0]) }.joined()) + far,
     ])
-    func `A sector that is lost at the beginning of such a record brings nothing planted to light`(
+    func `A lost sector at the start of such a record exposes no forged record`(
         planted: [UInt8]
     ) throws {
         let value = [UInt8](repeating: 0x41, count: 600) + planted + [0x41]
@@ -107,8 +109,8 @@ import Testing
         #expect(try keys(log) == ["a", "c3", "c4", "c5"])
     }
 
-    @Test func `Records after two damages come back`() throws {
-        // Of one record 2,000 changes are lost, and of a small one after it everything.
+    @Test func `Records after two corrupt regions are recovered`() throws {
+        // One record loses 2,000 changes, and a small record after it is lost entirely.
         let deletion: [UInt8] = [0, 20] + [UInt8](repeating: 7, count: 20)
         let header: [UInt8] = [1, 0, 0, 0, 0, 0, 0, 0, 0xd0, 7, 0, 0]
         let deletions = header + [[UInt8]](repeating: deletion, count: 2000).joined()
@@ -126,7 +128,7 @@ import Testing
         #expect(try keys(log) == (0..<20).map { "c\($0)" })
     }
 
-    @Test func `A record whose length or type alone is damaged is told, and read`() throws {
+    @Test func `A record with only a corrupt length or type is reported and recovered`() throws {
         let (log, second) = Self.log(valueSize: 50)
         for (record, byte) in [
             (second.lowerBound, 4), (second.lowerBound, 5), (second.upperBound, 4), (second.upperBound, 5),

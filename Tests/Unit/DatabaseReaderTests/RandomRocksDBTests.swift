@@ -7,7 +7,7 @@ import Testing
 /// The number of random stores: `RANDOM_STORES=1000 tools/dev/test-module DatabaseReader` takes longer and finds more.
 let randomStores = ProcessInfo.processInfo.environment["RANDOM_STORES"].flatMap(Int.init) ?? 20
 
-@Suite("Reading what RocksDB wrote, in every form")
+@Suite("Reading RocksDB stores in every format")
 struct RandomRocksDBTests {
     @Test("Random stores are read as RocksDB reads them", arguments: 0..<randomStores)
     func randomStore(seed: Int) throws {
@@ -43,7 +43,7 @@ struct RandomRocksDBTests {
         }
     }
 
-    /// Cuts the last log anywhere: RocksDB must find the same in it.
+    /// Truncates the last log at a random offset. RocksDB must read the same entries from it.
     private static func compareCut(
         _ folder: TemporaryFolder, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
     ) throws {
@@ -56,7 +56,7 @@ struct RandomRocksDBTests {
     }
 }
 
-/// Changes a store in all ways that there are.
+/// Applies every kind of write to a store.
 struct RandomWriter {
     let folder: TemporaryFolder
     var random: SeededRandom
@@ -89,7 +89,7 @@ struct RandomWriter {
         switch Int.random(in: 0..<100, using: &random) {
         case 0..<20: return .delete(key)
         case 20:
-            // Mostly a few keys, at times a good part of all.
+            // Usually delete a few keys, and occasionally a large share of them.
             let end = Int.random(in: 0..<10, using: &random) == 0 ? Self.key(&random) : key + [0xff]
             return key.lexicographicallyPrecedes(end) ? .deleteRange(key, end) : .deleteRange(end, key)
         case 21: return .remark(key)
@@ -97,7 +97,7 @@ struct RandomWriter {
             onlyOnce += 1
             return .put(Array("once\0\(onlyOnce)".utf8), key)
         case 26..<28 where onlyOnce > 0:
-            // A key that was written and not deleted; there is no other that this may be done to.
+            // A single delete is valid only for a key that was written once and not deleted.
             onlyOnce -= 1
             return .deleteOnlyValue(Array("once\0\(onlyOnce + 1)".utf8))
         case 28: return .put(key, random.bytes(40_000))
@@ -105,7 +105,7 @@ struct RandomWriter {
         }
     }
 
-    /// New entries between those that are there, and over them.
+    /// Ingests new entries between and over the existing ones.
     private mutating func ingest(into database: TestRocksDB) throws {
         let keys = Set((0..<30).map { _ in Self.key(&random) }).sorted { $0.lexicographicallyPrecedes($1) }
         let entries = keys.map { Entry(key: $0, value: random.bytes(50)) }

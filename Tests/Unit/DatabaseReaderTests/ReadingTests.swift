@@ -4,7 +4,7 @@ import Testing
 
 @testable import DatabaseReader
 
-@Suite("Reading what the original library wrote")
+@Suite("Reading what LevelDB wrote")
 struct ReadingTests {
     @Test("An empty store has no entries")
     func emptyStore() throws {
@@ -36,7 +36,7 @@ struct ReadingTests {
         #expect(snapshot.lastSequence == 7)
     }
 
-    @Test("Cursor, look-ups and sizes agree with the original library", arguments: [true, false])
+    @Test("Cursor, look-ups and sizes agree with LevelDB", arguments: [true, false])
     func manyLevels(snappy: Bool) throws {
         let folder = TemporaryFolder()
         let database = try TestDatabase(folder.path, snappy: snappy, writeBuffer: 64 << 10)
@@ -64,14 +64,14 @@ struct ReadingTests {
             #expect(try snapshot.get(key) == database.get(key))
             #expect(try snapshot.entries(from: key, limit: 3) == database.entries(from: key, limit: 3))
             if let end = expected.randomElement(using: &random)?.key {
-                // Its own compactions may go on between the snapshot and the question.
+                // LevelDB may compact between the snapshot and this query.
                 let size = snapshot.approximateSize(from: key, to: end)
                 #expect(size <= snapshot.tableFiles.reduce(0) { $0 + $1.size })
             }
         }
     }
 
-    @Test("Approximate sizes are those of the original library")
+    @Test("Approximate sizes equal LevelDB's")
     func approximateSizes() throws {
         let folder = TemporaryFolder()
         var random = SeededRandom(seed: 3)
@@ -80,7 +80,7 @@ struct ReadingTests {
             try churn(database, &random, keys: 3000, changes: 6000)
             database.compact()
         }
-        // Opened again with an empty log, nothing is left to compact.
+        // Reopen with an empty log, so that nothing is left to compact.
         let database = try TestDatabase(folder.path)
         let snapshot = try DatabaseSnapshot(path: folder.path)
         let keys = [[], [255]] + database.entries().map(\.key)
@@ -99,7 +99,7 @@ struct ReadingTests {
         let folder = TemporaryFolder()
         let database = try TestDatabase(folder.path)
         var random = SeededRandom(seed: 4)
-        // 32740 to 32775 let records end at each place near the end of a block.
+        // Sizes from 32740 to 32775 make records end at every offset near the end of a block.
         for size in [0, 1, 100_000, 3_000_000] + Array(32_740...32_775) {
             try database.put(Array("size\(size)".utf8), random.bytes(size))
         }
@@ -123,7 +123,7 @@ struct ReadingTests {
         for entry in before { #expect(try snapshot.get(entry.key) == entry.value) }
     }
 
-    @Test("Look-ups and cursor agree after the original library's repair")
+    @Test("Look-ups and cursor agree after LevelDB's repair")
     func repairedStore() throws {
         let folder = TemporaryFolder()
         var random = SeededRandom(seed: 6)
@@ -165,7 +165,7 @@ struct ReadingTests {
         #expect(cursor.withKey(Array.init) == [0, 0])
     }
 
-    @Test("Without descriptors for every table, an unused store is read all the same")
+    @Test("An unused store can be read with fewer descriptors than tables")
     func fewDescriptors() throws {
         let folder = TemporaryFolder()
         var random = SeededRandom(seed: 7)
@@ -183,7 +183,7 @@ struct ReadingTests {
             try DatabaseSnapshot(path: folder.path, verifyChecksums: true, maximumTables: 0)
         }
         #expect(error?.description.contains("ulimit -n") == true)
-        // The question must not have taken the lock away from the database in this process.
+        // The check must not have released the lock of the database that is open in this process.
         #expect(throws: DatabaseReaderError.self) {
             try DatabaseSnapshot(path: folder.path, verifyChecksums: true, maximumTables: 0)
         }

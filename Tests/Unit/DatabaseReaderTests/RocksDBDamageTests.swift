@@ -5,10 +5,10 @@ import Testing
 
 @testable import DatabaseReader
 
-@Suite("RocksDB's stores that are damaged, or of a kind that is not read")
+@Suite("RocksDB stores that are corrupt or use unsupported features")
 struct RocksDBDamageTests {
     @Test(
-        "Whatever is damaged, reading ends with an error or a clean scan",
+        "Any corruption ends in an error or a clean scan",
         arguments: 0..<max(8, randomStores / 4))
     func randomDamage(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed) + 1 << 32)
@@ -27,7 +27,7 @@ struct RocksDBDamageTests {
             let original = folder.read(name)
             folder.write(DamageTests.damaged(original, &random), to: name)
             do {
-                // Without checksums more of the damage gets through to where blocks are taken apart.
+                // Without checksums, more of the corruption reaches the block parser.
                 _ = try DamageTests.readAll(folder, Int.random(in: 0..<4, using: &random) == 0, &random)
             } catch let error as DatabaseReaderError {
                 #expect(!error.file.isEmpty && !error.reason.isEmpty)
@@ -113,7 +113,7 @@ struct RocksDBDamageTests {
         #expect(Self.failure(folder)?.reason.contains("blob files") == true)
     }
 
-    @Test("Logs that are kept in another folder are missed")
+    @Test("Logs that are kept in another directory are reported as missing")
     func foreignLogs() throws {
         let (folder, logs) = (TemporaryFolder(), TemporaryFolder())
         let database = try TestRocksDB(folder.path) { rocksdb_options_set_wal_dir($0, logs.path) }
@@ -123,7 +123,7 @@ struct RocksDBDamageTests {
         #expect(error?.reason.contains("wal_dir=\(logs.path)") == true)
     }
 
-    @Test("A cut-off log before one that goes on with later changes is damage, before any other it is not")
+    @Test("A truncated log is corruption only if the next log continues with later changes")
     func gapBetweenLogs() throws {
         let folder = TemporaryFolder()
         var form = RocksDBForm()
@@ -135,7 +135,7 @@ struct RocksDBDamageTests {
         let names = folder.names(ending: ".log")
         #expect(try DatabaseSnapshot(path: folder.path).logs.count == 2)
         let log = folder.read(names[0])
-        // A record that was begun, and never acknowledged.
+        // A partly written record that was never acknowledged.
         folder.write(log + log.prefix(20), to: names[0])
         #expect(try DatabaseSnapshot(path: folder.path).entries().count == 20)
         folder.write(Array(log.dropLast(3)), to: names[0])

@@ -4,7 +4,7 @@ import SeededRandom
 
 @testable import DatabaseReader
 
-/// A folder under /tmp that goes away with the last reference.
+/// A directory under /tmp that is deleted when this object is released.
 final class TemporaryFolder: Sendable {
     let path: String
 
@@ -55,7 +55,7 @@ final class TemporaryFolder: Sendable {
 enum Change {
     case put([UInt8], [UInt8])
     case delete([UInt8])
-    // RocksDB alone has these.
+    // Only RocksDB has the following operations.
     case deleteOnlyValue([UInt8])
     case deleteRange([UInt8], [UInt8])
     case remark([UInt8])
@@ -189,7 +189,7 @@ extension DatabaseSnapshot {
 
 extension SeededRandom {
     mutating func bytes(_ count: Int) -> [UInt8] {
-        // Half of it repeats, so that snappy has something to do.
+        // Half of the bytes repeat, so that snappy can compress them.
         (0..<count).map { $0 % 2 == 0 ? UInt8.random(in: 0...255, using: &self) : 0x20 }
     }
 }

@@ -5,10 +5,10 @@ import SeededRandom
 
 /// The options that RocksDB gets for a store.
 struct RocksDBForm: CustomStringConvertible {
-    /// As in a block's trailer; 0 for none.
+    /// The compression type in a block's trailer; 0 for none.
     var compression: Int32 = 0
     var format: Int32 = 5
-    /// As in a table's footer.
+    /// The checksum type in a table's footer.
     var checksum: Int8 = 4
     var indexType: Int32 = 0
     var hasHashTables = false
@@ -28,7 +28,7 @@ struct RocksDBForm: CustomStringConvertible {
     init(using random: inout SeededRandom) {
         compression = [0, 1, 2, 3, 4, 5, 7].randomElement(using: &random) ?? 0
         format = Int32.random(in: 0...5, using: &random)
-        // Format 0 has no place to name another than CRC-32C.
+        // Format 0 supports only CRC-32C.
         checksum = format == 0 ? 1 : Int8.random(in: 0...4, using: &random)
         indexType = Int32.random(in: 0...3, using: &random)
         hasHashTables = Bool.random(using: &random)
@@ -60,10 +60,10 @@ struct RocksDBForm: CustomStringConvertible {
         rocksdb_options_set_target_file_size_base(options, 64 << 10)
         rocksdb_options_set_max_bytes_for_level_base(options, 256 << 10)
         rocksdb_options_set_recycle_log_file_num(options, recyclesLogs ? 3 : 0)
-        // "Tolerate corrupted tail records": the others do not go with recycled logs.
+        // Select "tolerate corrupted tail records". The other modes are incompatible with recycled logs.
         rocksdb_options_set_wal_recovery_mode(options, 0)
         rocksdb_options_set_wal_compression(options, compressesLogs ? 7 : 0)
-        // A hash index is over prefixes, and other tables have only some use of them.
+        // A hash index requires a prefix extractor, which is optional for other tables.
         if indexType == 1 {
             rocksdb_options_set_prefix_extractor(options, rocksdb_slicetransform_create_fixed_prefix(3))
         }
@@ -80,7 +80,7 @@ struct RocksDBForm: CustomStringConvertible {
         rocksdb_block_based_options_set_filter_policy(tables, rocksdb_filterpolicy_create_bloom_full(10))
         rocksdb_options_set_block_based_table_factory(options, tables)
         guard keepsLogs else { return options }
-        // There is no function for this one.
+        // The C API has no setter for this option.
         defer { rocksdb_options_destroy(options) }
         let changed = rocksdb_options_create()
         var message: UnsafeMutablePointer<CChar>?
@@ -153,7 +153,7 @@ final class TestRocksDB: TestWriter {
 
     func put(_ key: [UInt8], _ value: [UInt8]) throws { try write([.put(key, value)]) }
 
-    /// Puts what the memory table holds into a table of level 0.
+    /// Flushes the memtable to a level-0 table.
     func flush() throws {
         let options = rocksdb_flushoptions_create()
         defer { rocksdb_flushoptions_destroy(options) }
@@ -162,7 +162,7 @@ final class TestRocksDB: TestWriter {
 
     func compact() { rocksdb_compact_range(handle, nil, 0, nil, 0) }
 
-    /// Makes a table of ascending keys outside of the store, and adds it.
+    /// Builds an external table of ascending keys, and ingests it.
     func ingest(_ entries: [Entry], by path: String) throws {
         let environment = rocksdb_envoptions_create()
         let writer = rocksdb_sstfilewriter_create(environment, options)

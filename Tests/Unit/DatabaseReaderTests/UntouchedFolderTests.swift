@@ -4,9 +4,9 @@ import Testing
 
 @testable import DatabaseReader
 
-@Suite("Leaving the folder as it is")
+@Suite("Reading leaves the directory unchanged")
 struct UntouchedFolderTests {
-    /// Size and times in seconds and nanoseconds, of the folder first and then of each file.
+    /// The size and timestamps of the directory, followed by those of each file.
     private func times(of folder: TemporaryFolder) -> [[Int]] {
         ([""] + folder.names()).map { name in
             var status = stat()
@@ -16,7 +16,7 @@ struct UntouchedFolderTests {
         }
     }
 
-    /// Makes every access time older than the modification, so that any plain read moves it.
+    /// Sets every access time before the modification time, so that an ordinary read would update it.
     private func ageAccessTimes(of folder: TemporaryFolder) {
         for name in [""] + folder.names() {
             let old = timespec(tv_sec: 1000, tv_nsec: 0)

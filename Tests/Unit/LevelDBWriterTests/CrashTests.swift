@@ -6,7 +6,7 @@ import Testing
 
 @testable import LevelDBWriter
 
-/// A rewrite that ends in the middle, at each of its operations.
+/// Interrupts a rewrite at each of its file operations.
 @Suite struct CrashTests {
     private let folder: TemporaryFolder
     private let original: String
@@ -23,12 +23,12 @@ import Testing
 
     @discardableResult
     private func rewrite(_ folder: DurableDirectory) throws -> DatabaseRewrite.Outcome {
-        // Small tables: many operations.
+        // Small tables produce many operations.
         try DatabaseRewrite.run(folder, blockSize: 4096, compresses: true, tableSize: 24 << 10)
     }
 
     @Test(arguments: Fault.Kind.allCases)
-    func `The old store or the new one is there, whole, wherever it ends`(kind: Fault.Kind) throws {
+    func `The old or the new store is intact, wherever the rewrite stops`(kind: Fault.Kind) throws {
         let path = "\(folder.path)/store.db"
         let before = try contents(of: original)
         var number = 1
@@ -49,8 +49,8 @@ import Testing
                 case .success(.locked): Issue.record("locked")
                 case .failure: #expect(kind == .error)
                 }
-                // One or the other, with nothing left over: but that both stay when it is not certain which
-                // one a power failure would leave, and old files that can't be removed.
+                // Only one store remains, with two exceptions: both stay if it is uncertain which would
+                // survive a power failure, and old files stay if they cannot be removed.
                 let isNew = try filesInUse(path).isDisjoint(with: before.keys.filter { $0 != "CURRENT" })
                 #expect(isOld || isNew)
                 if isNew {
@@ -59,7 +59,7 @@ import Testing
             }
             #expect(try DatabaseSnapshot(path: path).entries() == expected)
             if number % 4 == 0 { #expect(try OriginalDatabase(path).entries() == expected) }
-            // Whatever is lying about, the next one goes through and leaves nothing but the store.
+            // The next rewrite must succeed despite any leftovers, and leave only the store.
             try rewrite(DurableDirectory(path: path))
             #expect(try storeFiles(path) == filesInUse(path))
             #expect(try OriginalDatabase(path).entries() == expected)
@@ -68,7 +68,7 @@ import Testing
         #expect(number > 30)
     }
 
-    /// A disk for every operation after which the power may fail, several times.
+    /// Generates several possible disk states for a power failure after each operation.
     private func powerFailures(
         _ operations: [FileOperation], ignoring isIgnored: (FileOperation) -> Bool = { _ in false },
         _ body: (String) throws -> Void
@@ -99,7 +99,7 @@ import Testing
         return journal.operations
     }
 
-    @Test func `A power failure leaves one of both, whole`() throws {
+    @Test func `A power failure leaves either the old or the new store intact`() throws {
         try powerFailures(try journal()) { (path) throws in
             #expect(try OriginalDatabase(path).entries() == expected)
             #expect(try DatabaseSnapshot(path: path).entries() == expected)
@@ -114,7 +114,7 @@ import Testing
     ]
 
     @Test(arguments: 0..<4)
-    func `Without any one of the syncs a power failure would be seen here`(index: Int) throws {
+    func `Omitting any one sync makes the power failure test fail`(index: Int) throws {
         var broken = 0
         try powerFailures(try journal(), ignoring: Self.syncs[index]) { (path) throws in
             let entries = try? OriginalDatabase(path).entries()

@@ -7,13 +7,13 @@ import SystemSupport
 /// Fails a writer at one of its operations.
 final class Fault: Sendable {
     enum Kind: Sendable, CaseIterable {
-        /// That operation fails, the disk being full, and what is done after it works.
+        /// The operation fails because the disk is full, and later operations succeed.
         case fullDisk
-        /// It fails for another reason.
+        /// The operation fails for another reason.
         case error
-        /// It is the last; of what was being written, half got to the file.
+        /// The process crashes during the operation, after writing half of the data.
         case crash
-        /// It is done, and the last.
+        /// The process crashes right after the operation.
         case crashBehind
     }
 
@@ -31,7 +31,7 @@ final class Fault: Sendable {
     }
 
     var folder: DurableDirectory { DurableDirectory(path: path) { try self.meet($0) } }
-    /// Operations so far.
+    /// The number of operations so far.
     var operations: Int { count.withLock { $0 } }
     var wasMet: Bool { operations >= number }
 
@@ -54,8 +54,8 @@ final class Fault: Sendable {
     }
 }
 
-/// What a disk may hold after a power failure: bytes that were not synced are there or not, and so are changes
-/// of names since the folder was synced last, in any combination.
+/// A model of a disk after a power failure. Unsynced bytes, and name changes since the last directory sync,
+/// may survive in any combination.
 struct Disk {
     private enum NameChange {
         case link(String, Int)
@@ -67,7 +67,7 @@ struct Disk {
     private var durable: [String: Int] = [:]
     private var pending: [NameChange] = []
 
-    /// A folder whose files are all on the disk.
+    /// Creates a disk on which all files are durable.
     init(_ files: [String: Data]) {
         for (name, bytes) in files {
             durable[name] = contents.count
@@ -100,7 +100,7 @@ struct Disk {
         }
     }
 
-    /// What is there after the failure.
+    /// One possible set of files after the failure.
     func files(_ random: inout some RandomNumberGenerator) -> [String: Data] {
         var names = durable
         for change in pending where Bool.random(using: &random) {
@@ -113,13 +113,13 @@ struct Disk {
             guard let (bytes, isSynced) = contents[file] else { return Data() }
             if isSynced || bytes.isEmpty { return bytes }
             let kept = Int.random(in: 0...bytes.count, using: &random)
-            // Some file systems make a file as long as it was to be, and of zeros.
+            // Some file systems extend a file to its new length but fill it with zeros.
             return Bool.random(using: &random) ? bytes.prefix(kept) : Data(count: bytes.count)
         }
     }
 }
 
-/// Notes down what a writer does.
+/// Records a writer's operations.
 final class Journal: Sendable {
     private let noted = Mutex<[FileOperation]>([])
 

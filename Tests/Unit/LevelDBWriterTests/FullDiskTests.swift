@@ -4,7 +4,7 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// A disk of a few megabytes, for as long as this lives.
+/// A tmpfs of a few megabytes, which is unmounted when this object is released.
 final class SmallDisk: Sendable {
     static let canBeMade = (try? SmallDisk(megabytes: 1)) != nil
 
@@ -20,14 +20,14 @@ final class SmallDisk: Sendable {
     }
 
     deinit {
-        // Emptied first: what this process has open of it keeps the disk in memory.
+        // Delete the files first, because files that this process has open keep the tmpfs in memory.
         for name in (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] {
             try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
         }
         _ = try? Program.run("umount", ["-l", path])
     }
 
-    /// Leaves no more than so many bytes free.
+    /// Fills the disk until at most `free` bytes remain.
     func fill(leaving free: Int) throws {
         var status = statvfs()
         statvfs(path, &status)
@@ -36,7 +36,7 @@ final class SmallDisk: Sendable {
     }
 }
 
-/// The tool where files can't be written.
+/// Tests the tool when writes fail.
 @Suite struct FullDiskTests {
     private let folder: TemporaryFolder
 
@@ -62,16 +62,16 @@ final class SmallDisk: Sendable {
     }
 
     @Test(
-        .enabled(if: SmallDisk.canBeMade, "a tmpfs can't be mounted here"),
+        .enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"),
         arguments: [0, 100_000, 1_000_000, 3_000_000])
-    func `A compaction that finds no room leaves the store as it was`(free: Int) throws {
+    func `A compaction that runs out of space leaves the store unchanged`(free: Int) throws {
         let disk = try SmallDisk(megabytes: 24)
         let store = try makeStore(in: disk.path, compressible: false)
         let expected = try Tool.checksums(store)
         let database = "\(store)/store.db"
         try disk.fill(leaving: free)
         let result = try Tool.run([store, "compact"])
-        // LevelDB makes do with little.
+        // LevelDB may succeed with very little free space.
         if result.status != 0 || free == 0 { expectOneLine(result, "No space left on device") }
         #expect(try Tool.checksums(store) == expected)
         #expect(try storeFiles(database) == filesInUse(database))
@@ -80,8 +80,8 @@ final class SmallDisk: Sendable {
         #expect(try Tool.checksums(store) == expected)
     }
 
-    @Test(.enabled(if: SmallDisk.canBeMade, "a tmpfs can't be mounted here"))
-    func `A disk that is full sooner than reckoned leaves the store as it was`() throws {
+    @Test(.enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"))
+    func `A disk that fills up sooner than estimated leaves the store unchanged`() throws {
         let disk = try SmallDisk(megabytes: 60)
         let store = try makeStore(in: folder.path, compressible: true)
         let copy = "\(disk.path)/mon"
@@ -90,20 +90,20 @@ final class SmallDisk: Sendable {
         try disk.fill(leaving: 30 << 20)
         let database = "\(copy)/store.db"
         let before = try contents(of: database)
-        // Zeros take little room until they are no longer compressed.
+        // Zeros take little space until they are written uncompressed.
         let outcome = try DatabaseRewrite.run(path: database, blockSize: 4096, compresses: false)
         guard case .noSpace = outcome else { throw OriginalDatabase.Failure(message: "\(outcome)") }
         #expect(try contents(of: database) == before)
-        // LevelDB itself finds nothing to do.
+        // LevelDB's own compaction has nothing to do.
         try Tool.succeed([copy, "compact", "--leveldb_compression=false"])
         #expect(try Tool.checksums(copy) == expected)
         #expect(try storeFiles(database) == filesInUse(database))
     }
 
     @Test(
-        .enabled(if: SmallDisk.canBeMade, "a tmpfs can't be mounted here"),
+        .enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"),
         arguments: [0, 4096, 100_000, 2_000_000], ["", "/store.db"])
-    func `A copy that finds no room leaves nothing`(free: Int, part: String) throws {
+    func `A copy that runs out of space leaves nothing behind`(free: Int, part: String) throws {
         let store = try makeStore(in: folder.path, compressible: false)
         let disk = try SmallDisk(megabytes: 8)
         try disk.fill(leaving: free)
@@ -114,16 +114,16 @@ final class SmallDisk: Sendable {
         }
     }
 
-    /// Runs the tool with a limit of what a file may hold, in KiB.
+    /// Runs the tool with a file size limit in KiB.
     private func run(limit: Int, _ arguments: [String]) throws -> ProgramResult {
         let script = "ulimit -f \(limit); trap '' XFSZ; exec \"$@\""
         return try Program.run("bash", ["-c", script, "bash", Tool.path] + arguments)
     }
 
-    @Test func `Without a standard error to complain to the status tells`() throws {
+    @Test func `If standard error cannot be written, the exit status still reports the failure`() throws {
         let store = try makeStore(in: folder.path, compressible: false)
         let before = try contents(of: "\(store)/store.db")
-        // Its file may not grow either.
+        // The limit also applies to the file that receives standard error.
         #expect(try run(limit: 0, [store, "compact"]).status == 74)
         let closed = "exec \"$0\" \"$@\" 2>&-"
         #expect(try Program.run("bash", ["-c", closed, Tool.path, store, "get", "x"]).status == 1)
@@ -133,7 +133,7 @@ final class SmallDisk: Sendable {
     @Test(arguments: [1, 100, 1000])
     func `A write that fails changes nothing`(limit: Int) throws {
         let store = try makeStore(in: folder.path, compressible: false)
-        // Tables that are written anew are larger than the limit.
+        // The rewritten tables are larger than the limit.
         let database = "\(store)/store.db"
         let before = try contents(of: database)
         expectOneLine(try run(limit: limit, [store, "compact"]), "File too large")

@@ -4,7 +4,7 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// The tool's process killed at any moment.
+/// Kills the tool's process at arbitrary moments.
 @Suite struct KillTests {
     private let folder: TemporaryFolder
     private let original: String
@@ -52,7 +52,7 @@ import Testing
         var round = 0
         while killed < 40 && round < 100 {
             defer { round += 1 }
-            // Fresh ones, and such as were left by several kills.
+            // Test both fresh stores and stores left by several kills.
             if round % 5 == 0 {
                 try FileManager.default.removeItem(atPath: store)
                 _ = try folder.copy(of: original, as: "store")
@@ -73,7 +73,7 @@ import Testing
     }
 
     @Test(.timeLimit(.minutes(3)))
-    func `A killed copy is whole, or refused as none`() throws {
+    func `A killed copy is either intact or not recognized as a store`() throws {
         var random = SeededRandom(seed: 51)
         let target = "\(folder.path)/copy"
         let usual = try duration { try Tool.succeed([original, "store-copy", target]) }

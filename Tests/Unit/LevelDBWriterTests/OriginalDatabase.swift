@@ -5,7 +5,7 @@ import LevelDBWriter
 import SeededRandom
 import TestSupport
 
-/// A store opened by LevelDB's own library, which checks all that it can check.
+/// A store opened by the LevelDB library, with all of its checks enabled.
 final class OriginalDatabase {
     struct Failure: Error { let message: String }
 
@@ -108,14 +108,14 @@ struct Entry: Equatable {
 }
 
 extension Data {
-    /// Never nil, even without bytes.
+    /// The pointer is never nil, even for empty data.
     fileprivate func withCharacters<R>(_ body: (UnsafePointer<CChar>, Int) -> R) -> R {
         guard !isEmpty else { return withUnsafePointer(to: CChar(0)) { body($0, 0) } }
         return withUnsafeBytes { body($0.baseAddress!.assumingMemoryBound(to: CChar.self), count) }
     }
 }
 
-/// What a store should hold.
+/// The expected contents of a store.
 typealias Model = [Data: Data]
 
 extension Model {
@@ -134,7 +134,7 @@ extension Model {
 extension SeededRandom {
     mutating func below(_ limit: Int) -> Int { Int.random(in: 0..<limit, using: &self) }
 
-    /// Keys of a monitor, and such as no monitor has: empty, of one byte, with all ones, long.
+    /// Generates typical monitor keys and unusual ones: empty, single-byte, all 0xff, and long.
     mutating func key() -> Data {
         switch below(40) {
         case 0: return Data([UInt8(below(256))])
@@ -155,7 +155,7 @@ extension SeededRandom {
         }
     }
 
-    /// Half of it repeats, so that there is something to compress; but for some that can't be.
+    /// Generates bytes that are usually half repeats, and so compressible, but sometimes entirely random.
     mutating func bytes(_ count: Int) -> Data {
         let compressible = below(4) != 0
         var bytes = Data(capacity: count + 8)
@@ -166,7 +166,8 @@ extension SeededRandom {
         return bytes.prefix(count)
     }
 
-    /// Puts, overwrites and deletes, and now and then compacts a part: tables on several levels, and a log.
+    /// Puts, overwrites, deletes and occasionally compacts a range, which yields tables on several levels and
+    /// a log.
     mutating func change(
         _ database: OriginalDatabase, _ model: inout Model, times: Int, largest: Int = 300_000,
         compacting: Bool = true
@@ -186,8 +187,8 @@ extension SeededRandom {
         }
     }
 
-    /// A closed store made with LevelDB, and what it holds.
-    /// - Parameter largest: bytes of a value.
+    /// Creates and closes a store with LevelDB, and returns its contents.
+    /// - Parameter largest: the maximum size of a value in bytes.
     mutating func makeStore(
         at path: String, changes: Int, snappy: Bool = true, largest: Int = 300_000
     ) throws -> Model {
@@ -198,18 +199,18 @@ extension SeededRandom {
             database.compact()
             try change(database, &model, times: changes / 2, largest: largest, compacting: false)
         }
-        // Closing breaks off compactions, and leaves what they wrote.
+        // Closing aborts running compactions, and leaves their partial output.
         try DatabaseRewrite.tidy(path: path)
         return model
     }
 }
 
-/// Names of a store's own files. LevelDB's log of events is none of the data.
+/// The names of a store's data files, excluding LevelDB's info log.
 func storeFiles(_ path: String) throws -> Set<String> {
     Set(try FileManager.default.contentsOfDirectory(atPath: path)).subtracting(["LOG", "LOG.old", "LOCK"])
 }
 
-/// The files that the store in a folder is made of; leftovers are the others.
+/// The files that the store in a directory refers to. All other files are leftovers.
 func filesInUse(_ path: String) throws -> Set<String> { try DatabaseSnapshot(path: path).namesInUse }
 
 extension DatabaseSnapshot {

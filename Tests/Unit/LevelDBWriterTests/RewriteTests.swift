@@ -6,7 +6,7 @@ import Testing
 
 @testable import DatabaseReader
 
-/// Stores that LevelDB made, after a rewrite.
+/// Tests rewrites of stores that LevelDB created.
 @Suite struct RewriteTests {
     private let folder: TemporaryFolder
     private let path: String
@@ -22,7 +22,7 @@ import Testing
         guard case .done = outcome else { throw OriginalDatabase.Failure(message: "\(outcome)") }
     }
 
-    /// Both readers see what should be there, and nothing else is.
+    /// Checks that both readers see exactly the expected contents.
     private func check(_ model: Model, _ random: inout SeededRandom) throws {
         let expected = model.sorted
         let snapshot = try DatabaseSnapshot(path: path)
@@ -31,7 +31,7 @@ import Testing
         let database = try OriginalDatabase(path)
         #expect(try database.entries() == expected)
         for _ in 0..<200 {
-            // Most of them are there, or were.
+            // Most of these keys exist, or once did.
             let key = random.key()
             #expect(try database.get(key) == model[key])
             #expect(try snapshot.get(Array(key)).map { Data($0) } == model[key])
@@ -42,7 +42,7 @@ import Testing
         (1, true, 4096), (2, false, 4096), (3, true, 256), (4, false, 65536), (5, true, 1 << 20),
         (6, true, 1), (7, true, 4096), (8, true, 4096),
     ])
-    func `Every key and value is there, and LevelDB goes on from it`(
+    func `Every key and value is preserved, and LevelDB can continue writing`(
         seed: UInt64, compresses: Bool, blockSize: Int
     ) throws {
         var random = SeededRandom(seed: seed)
@@ -55,7 +55,7 @@ import Testing
             try rewrite(blockSize: blockSize, compresses: compresses)
             #expect(try DatabaseSnapshot(path: path).lastSequence == sequence)
             try check(model, &random)
-            // What LevelDB writes must not be hidden by what is there, through its own compactions as well.
+            // LevelDB's new writes must override the rewritten data, also after its own compactions.
             let database = try OriginalDatabase(path, writeBuffer: 64 << 10)
             try random.change(database, &model, times: 1000)
             #expect(try database.entries() == model.sorted)
@@ -85,7 +85,7 @@ import Testing
         #expect(try OriginalDatabase(path).entries().count == 50)
     }
 
-    @Test func `Values larger than a table stay whole`() throws {
+    @Test func `Values larger than a table stay intact`() throws {
         var random = SeededRandom(seed: 20)
         var model: Model = [:]
         do {
@@ -103,7 +103,7 @@ import Testing
         }
     }
 
-    @Test func `A store without keys stays one`() throws {
+    @Test func `An empty store stays empty`() throws {
         var random = SeededRandom(seed: 21)
         do { _ = try OriginalDatabase(path, creating: true) }
         try rewrite()
@@ -120,7 +120,8 @@ import Testing
     }
 
     @Test(arguments: [(1 << 20, 1), (12 << 20, 2), (30 << 20, 2)])
-    func `Tables lie on a level that LevelDB finds large enough, and stays idle`(size: Int, level: Int) throws
+    func `Tables are placed on a level that is large enough to keep LevelDB idle`(size: Int, level: Int)
+        throws
     {
         do {
             let database = try OriginalDatabase(path, creating: true, snappy: false, writeBuffer: 16 << 20)
@@ -133,13 +134,13 @@ import Testing
         let tables = try DatabaseSnapshot(path: path).tableFiles
         #expect(tables.allSatisfy { $0.level == level })
         let database = try OriginalDatabase(path, snappy: false)
-        // A compaction that it thought due would have begun when it opened the store.
+        // A due compaction would have started when LevelDB opened the store.
         usleep(200_000)
         #expect(database.filesAtLevel(level) == tables.count)
         #expect(Set(try DatabaseSnapshot(path: path).tableFiles.map(\.number)) == Set(tables.map(\.number)))
     }
 
-    @Test func `Numbers of files are never used again`() throws {
+    @Test func `File numbers are never reused`() throws {
         var random = SeededRandom(seed: 22)
         let model = try random.makeStore(at: path, changes: 1000)
         try Data("junk".utf8).write(to: URL(fileURLWithPath: "\(path)/100000.ldb"))
@@ -159,14 +160,14 @@ import Testing
         #expect(try DatabaseSnapshot(path: path).entries() == model.sorted)
     }
 
-    @Test func `A file number at the end of all numbers is refused`() throws {
+    @Test func `A file number near the maximum is rejected`() throws {
         var random = SeededRandom(seed: 24)
         _ = try random.makeStore(at: path, changes: 100)
         try Data().write(to: URL(fileURLWithPath: "\(path)/18446744073709551615.dbtmp"))
         #expect(throws: LevelDBWriterError.self) { try rewrite() }
     }
 
-    @Test func `A damaged block stops a rewrite, and nothing is changed`() throws {
+    @Test func `A corrupt block stops a rewrite, and nothing is changed`() throws {
         var random = SeededRandom(seed: 25)
         _ = try random.makeStore(at: path, changes: 3000)
         let table = try #require(try DatabaseSnapshot(path: path).tableFiles.last)
@@ -178,7 +179,7 @@ import Testing
         #expect(try contents(of: path) == before)
     }
 
-    @Test func `A store of more tables than may be open is read by who holds its lock`() throws {
+    @Test func `The lock holder can read a store with more tables than it may open`() throws {
         var random = SeededRandom(seed: 27)
         let model = try random.makeStore(at: path, changes: 1000)
         let lock = try #require(try DatabaseLock.take(path))

@@ -7,7 +7,7 @@ import Testing
 
 @testable import MonitorStore
 
-/// New databases.
+/// Tests the creation of new databases.
 @Suite struct StoreBuilderTests {
     private let folder: TemporaryFolder
     private let path: String
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test(arguments: [(40, 0), (41, 1), (42, 3000), (43, 10_000)])
-    func `LevelDB finds what was put, and goes on from it`(seed: UInt64, count: Int) throws {
+    func `LevelDB reads a built store, and can continue writing`(seed: UInt64, count: Int) throws {
         var model = model(seed: seed, count: count)
         try build(model.sorted, DurableDirectory(path: path))
         #expect(try storeFiles(path) == filesInUse(path))
@@ -73,14 +73,14 @@ import Testing
             for entry in model(seed: 44, count: 5000).sorted { try put(entry.key, entry.value, to: builder) }
         }
         #expect(!FileManager.default.fileExists(atPath: path))
-        // A folder that was there before stays, empty.
+        // A directory that existed before is kept, but empty.
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
         do { _ = try StoreBuilder(path: path) }
         #expect(try FileManager.default.contentsOfDirectory(atPath: path).isEmpty)
     }
 
     @Test(arguments: ["CURRENT", "000003.log", "000005.ldb", "MANIFEST-000002", "000001.dbtmp", "7.sst"])
-    func `Not even a part of another store is written over`(name: String) throws {
+    func `Not even a partial store is overwritten`(name: String) throws {
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
         try Data("kept".utf8).write(to: URL(fileURLWithPath: "\(path)/\(name)"))
         let error = #expect(throws: StoreError.self) { try StoreBuilder(path: path) }
@@ -90,7 +90,7 @@ import Testing
     }
 
     @Test(arguments: Fault.Kind.allCases)
-    func `There is no store before all of it is there, wherever it ends`(kind: Fault.Kind) throws {
+    func `No store exists until it is complete, wherever the build stops`(kind: Fault.Kind) throws {
         let expected = model(seed: 45, count: 300).sorted
         var number = 1
         while true {
@@ -133,7 +133,7 @@ import Testing
         }
         let database = try LevelDBStore(path: path)
         #expect(throws: StoreError.self) { try LevelDBStore.compactClosed(path: path) }
-        // Its lock was not lost by asking.
+        // Checking the lock must not have released it.
         #expect(try Program.run(tool, [path, "compact"]).status == 75)
         extendLifetime(database)
     }

@@ -8,9 +8,9 @@ import Testing
 
 @testable import Messenger
 
-/// Peers that want more than their share.
+/// Tests the limits on the resources that peers can use.
 @Suite(.serialized) struct BudgetTests {
-    /// A message's beginning as msgr v1 has it, and so much of its data.
+    /// The header of a msgr v1 message, and `part` bytes of its data.
     private func beginning(ofMessageOf size: Int, with part: Int = 0) -> ByteBuffer {
         let message = WireMessage(header: MessageHeader(seq: 1, type: MessageType(999), version: 1))
         var header = V1MessageHeader(message)
@@ -32,7 +32,7 @@ import Testing
         let monitor = try await network.monitor(0, served) { $0.sockets.unauthenticatedBytes = 50_000 }
         let legacy = TestAddress.only(true, of: monitor.ownAddresses)
         let client = network.client(Recorder())
-        // Nothing of 100 MB has come, and nobody waits for it.
+        // The peer announces 100 MB, and is closed before it sends any of them.
         let boaster = client.connect(to: legacy, type: .mon)
         try await served.wait { $0.ready == 1 }
         let channel = try #require(boaster.state.withLockedValue { $0.transport }?.channel)
@@ -45,7 +45,8 @@ import Testing
         try await ended(talker)
         #expect(served.state.withLockedValue { $0.tids.count } < 5)
 
-        // On a busy host, a monitor with so little patience would close the other two before they have said anything.
+        // Use a separate monitor. On a busy host, its short timeout would close the other two peers before
+        // they send anything.
         let visited = Recorder(believes: false)
         let impatient = try await network.monitor(1, visited) { $0.readyTimeout = .milliseconds(500) }
         let idler = client.connect(to: TestAddress.only(true, of: impatient.ownAddresses), type: .mon)
@@ -74,7 +75,7 @@ import Testing
         try await unauthenticated[0].closeFuture.get()
         try await unauthenticated[1].closeFuture.get()
         #expect(unauthenticated[2].isActive && unauthenticated[3].isActive)
-        // An honest one gets in among them.
+        // A legitimate client can still connect.
         let other = client.connect(to: monitor.ownAddresses, type: .mon)
         try await served.wait { $0.ready == 2 }
         #expect(!proven.isClosed && !other.isClosed)
@@ -100,10 +101,10 @@ import Testing
         try await ended(peers[2])
         #expect(peers.map(\.isClosed) == [false, false, true, false])
 
-        // The first gives up its place, and takes that of the fourth.
+        // The first peer gives up its reserved slot, and evicts the fourth.
         peers[0].send(ping(1, size: SocketLimits.protectedBytes))
         try await ended(peers[3])
-        // The fifth gets the free place, and the sixth that of the first.
+        // The fifth peer gets the free slot, and the sixth evicts the first.
         for _ in 0..<2 { try await letOneCome() }
         try await ended(peers[0])
         #expect(peers.map(\.isClosed) == [true, false, true, true, false, false])
@@ -128,7 +129,7 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `half a message takes no room from whole ones`() async throws {
+    @Test func `a partial message does not block complete ones`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let throttle = MessageThrottle(name: "test", maximumBytes: 100_000)
@@ -159,7 +160,7 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `of messages that arrive together, the first goes on where there is no room for all`() {
+    @Test func `if concurrent messages exceed the throttle, the first one proceeds`() {
         let budget = ArrivalBudget(maximumBytes: 100)
         let woken = NIOLockedValueBox<[Int]>([])
         func hold(_ id: UInt64, _ bytes: Int) -> Bool {
@@ -178,7 +179,8 @@ import Testing
         #expect(budget.heldBytes == 0)
     }
 
-    @Test func `all of a message counts for a peer that does not read, and all peers together`() async throws
+    @Test func `queued bytes are limited for each peer that does not read, and for all together`()
+        async throws
     {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
@@ -196,7 +198,8 @@ import Testing
             try await served.wait { $0.ready == index + 1 }
         }
         let connections = served.state.withLockedValue { $0.connections }
-        // The kernel takes megabytes of what a peer does not read, and how many differs from run to run: what waits counts.
+        // The kernel buffers a varying number of megabytes for a peer that does not read, so measure the
+        // bytes that are still queued.
         func fill(_ open: [Connection], to waiting: Int, untilResets resets: Int) async throws {
             for _ in 0..<10_000 where served.state.withLockedValue({ $0.resets.count }) < resets {
                 for connection in open where connection.waitingBytes < waiting {
@@ -208,7 +211,7 @@ import Testing
         }
         try await fill([connections[0]], to: 20 << 20, untilResets: 1)
         #expect(connections[0].isClosed)
-        // Each takes less than it may, and both more than all may.
+        // Each peer stays below its own limit, but together they exceed the total.
         try await fill([connections[1], connections[2]], to: 12 << 20, untilResets: 2)
         #expect(connections[1].isClosed != connections[2].isClosed)
         #expect(monitor.outgoing.waitingBytes <= 18 << 20)
@@ -216,7 +219,7 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `The last message that a socket was given counts until its peer takes it`() async throws {
+    @Test func `The last message written to a socket counts until its peer reads it`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let monitor = try await network.monitor(0, served) {
@@ -231,11 +234,12 @@ import Testing
         for client in slow { _ = client.connect(to: monitor.ownAddresses, type: .mon) }
         try await served.wait { $0.ready == 4 }
         let connections = served.state.withLockedValue { $0.connections }
-        // The first fills the throttle, and the second waits for room: so the peer does not read the third.
+        // The first message fills the throttle and the second waits for it, so the peer does not read the
+        // third.
         for connection in connections {
             for size in [9_000, 9_000, 15 << 20] { connection.send(ping(1, size: size)) }
         }
-        // Nothing is queued any more, and whoever gets something small lets the monitor see how much waits.
+        // The queues are empty now. Sending a small message makes the monitor recheck the pending bytes.
         for _ in 0..<2000 where served.state.withLockedValue({ $0.resets.count }) < 3 {
             for connection in connections { connection.send(ping(3, size: 10)) }
             try await Task.sleep(nanoseconds: 10_000_000)
@@ -246,7 +250,7 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `peers that read are not closed when all get much at once`() async throws {
+    @Test func `peers that read are not closed when all receive a burst`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let monitor = try await network.monitor(0, served) { $0.maximumQueuedBytesOfAll = 20 << 20 }
@@ -255,7 +259,7 @@ import Testing
         for _ in 0..<30 { _ = client.connect(to: monitor.ownAddresses, type: .mon) }
         try await served.wait { $0.ready == 30 }
         let connections = served.state.withLockedValue { $0.connections }
-        // In one turn of their loop: no socket has had its own turn when the last message is queued.
+        // Queue everything in one event loop tick, before any socket can write.
         let loop = try #require(connections.first?.state.withLockedValue { $0.transport }?.channel.eventLoop)
         try await loop.submit {
             for connection in connections { connection.send(ping(1, size: 1 << 20)) }
@@ -266,7 +270,7 @@ import Testing
         await monitor.shutdown()
     }
 
-    @Test func `half a handshake ends after its time, garbage at once`() async throws {
+    @Test func `an incomplete handshake times out, and garbage closes the connection at once`() async throws {
         let network = TestNetwork()
         let served = Recorder()
         let monitor = try await network.monitor(0, served) { $0.readyTimeout = .milliseconds(200) }

@@ -13,7 +13,7 @@ struct CompressionTests {
     ]
 
     @Test(arguments: FrameCompression.allCases)
-    func `segments come back as they were, and no longer than allowed`(_ method: FrameCompression) throws {
+    func `segments round-trip, and their decompressed size is limited`(_ method: FrameCompression) throws {
         for bytes in Self.segments {
             let segment = ByteBuffer(bytes: bytes)
             let packed = try #require(method.compress(segment))
@@ -24,10 +24,10 @@ struct CompressionTests {
         }
     }
 
-    /// Blocks as Ceph's LZ4 makes them of a text in two buffers: the second refers to the first.
+    /// The blocks that Ceph's LZ4 produces for data in two buffers. The second block refers to the first.
     @Test func `lz4 data may come in several blocks`() throws {
         let first: [UInt8] = [0xc0] + Array("abcdefghijkl".utf8)
-        // Nothing new, then 12 bytes from 12 before, then the last five as they are.
+        // No literals, a match of 12 bytes at distance 12, then five literals.
         let second: [UInt8] = [0x08, 12, 0, 0x50] + Array("vwxyz".utf8)
         var packed = ByteBuffer()
         packed.writeMultipleIntegers(
@@ -38,7 +38,7 @@ struct CompressionTests {
     }
 
     @Test(arguments: FrameCompression.allCases)
-    func `damaged segments end in an error or in a text that is not too long`(_ method: FrameCompression)
+    func `corrupt segments give an error or output of bounded size`(_ method: FrameCompression)
         throws
     {
         var random = SeededRandom(seed: UInt64(method.rawValue))
@@ -68,8 +68,8 @@ struct CompressionTests {
         return policy
     }
 
-    /// OSDs alone have their connections compressed, and only by other OSDs' wish: the request is made by hand.
-    @Test func `who accepts a connection picks the first method that both have`() throws {
+    /// Only connections between OSDs request compression, so the test builds the request itself.
+    @Test func `the accepting side picks the first method that both support`() throws {
         var pair = HandshakeTests.pair(.crc, compression: Self.policy([.zstandard, .lz4]))
         pair.start()
         try pair.run()
@@ -105,7 +105,7 @@ struct CompressionTests {
         #expect(CompressionPolicy().methods(for: .osd, mode: .crc) == [])
     }
 
-    @Test func `frames are compressed from some size on, and only where that was agreed on`() throws {
+    @Test func `frames are compressed above a minimum size, and only if that was negotiated`() throws {
         var writer = FrameWriter()
         writer.compression = FrameWriter.Compression(method: .snappy, minimumSize: 1024)
         let large = Frame(
@@ -124,7 +124,7 @@ struct CompressionTests {
         #expect(try FrameTests.read(&reader, bytes) == [large, small])
         var other = FrameReader(limits: FrameTests.limits)
         #expect(throws: WireError.self) { try FrameTests.read(&other, bytes) }
-        // The limit is for what comes out.
+        // The limit applies to the decompressed size.
         var strict = FrameReader(limits: FrameReader.Limits(message: 10_000))
         strict.compression = .snappy
         #expect(throws: WireError.self) { try FrameTests.read(&strict, bytes) }

@@ -8,7 +8,7 @@ import Testing
         text.split(separator: ".").flatMap { [UInt8($0.utf8.count)] + Array($0.utf8) } + [0]
     }
 
-    /// An answer with two monitors; the second one's name ends where the question's does.
+    /// A DNS response with two monitors. The second name is compressed with a pointer into the question.
     private static let answer: [UInt8] = {
         let head: [UInt8] = [0, 1, 0x81, 0x80, 0, 1, 0, 2, 0, 0, 0, 0]
         let question = name("_ceph-mon._tcp.example.com") + [0, 33, 0, 1]
@@ -16,22 +16,22 @@ import Testing
             let data = [0, priority, 0, 0, UInt8(port >> 8), UInt8(port & 0xff)] + host
             return [0xc0, 12, 0, 33, 0, 1, 0, 0, 0, 60, 0, UInt8(data.count)] + data
         }
-        // `example.com` begins after the head and `_ceph-mon._tcp`.
+        // `example.com` begins after the header and `_ceph-mon._tcp`.
         return head + question + record(20, 6789, name("mon2.example.com"))
             + record(10, 3300, [4] + Array("mon1".utf8) + [0xc0, 27])
     }()
 
-    @Test func `monitors are taken from DNS, those to be tried first in front`() {
+    @Test func `monitors are read from DNS in order of priority`() {
         let records = ServiceRecords(Self.answer).sorted
         #expect(records.map(\.host) == ["mon1.example.com", "mon2.example.com"])
         #expect(records.map(\.port) == [3300, 6789])
     }
 
-    @Test func `damaged answers name nobody, or fewer`() {
+    @Test func `corrupt responses yield fewer monitors or none`() {
         for length in 0..<Self.answer.count {
             #expect(ServiceRecords(Self.answer.prefix(length)).sorted.count < 2)
         }
-        // A name that leads to itself.
+        // A name whose compression pointer refers to itself.
         let endless: [UInt8] = [0, 1, 0x81, 0x80, 0, 1, 0, 2, 0, 0, 0, 0, 0xc0, 12, 0, 33, 0, 1]
         #expect(ServiceRecords(endless).sorted.isEmpty)
         for index in Self.answer.indices {

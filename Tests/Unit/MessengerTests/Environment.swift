@@ -1,6 +1,6 @@
 import Foundation
 
 enum Environment {
-    /// A number that says how long a test should be.
+    /// Reads a number that scales a test from the environment.
     static func number(_ name: String) -> Int? { ProcessInfo.processInfo.environment[name].flatMap(Int.init) }
 }

@@ -37,7 +37,7 @@ struct FrameTests {
     }
 
     @Test(arguments: [false, true])
-    func `frames come back as they were, in both modes`(isSecure: Bool) throws {
+    func `frames round-trip in both modes`(isSecure: Bool) throws {
         var writer = FrameWriter()
         var reader = FrameReader(limits: Self.limits)
         if isSecure {
@@ -50,7 +50,7 @@ struct FrameTests {
     }
 
     /// The second test case of the GCM specification: a key, a nonce and a block of zeros.
-    @Test func `encryption gives what the specification of GCM says`() throws {
+    @Test func `encryption matches the test vector of the GCM specification`() throws {
         var cipher = try FrameCipher.pair(secret: [UInt8](repeating: 0, count: 40), isServer: false).send
         var bytes = ByteBuffer(repeating: 7, count: 5)
         bytes.writeRepeatingByte(0, count: 16)
@@ -60,8 +60,8 @@ struct FrameTests {
         #expect(Array(bytes.readableBytesView.prefix(5)) == [7, 7, 7, 7, 7])
     }
 
-    @Test func `nothing goes out plain when a frame can't be encrypted`() throws {
-        // A cipher that decrypts has no tag to give.
+    @Test func `no plaintext is sent if a frame cannot be encrypted`() throws {
+        // A cipher that is set up for decryption cannot produce a tag.
         var writer = FrameWriter()
         writer.cipher = try FrameCipher.pair(secret: Self.secret, isServer: false).receive
         var bytes = ByteBuffer(string: "before")
@@ -71,7 +71,7 @@ struct FrameTests {
         #expect(bytes == ByteBuffer(string: "before"))
     }
 
-    @Test func `an encrypted frame of which one bit was changed is refused`() throws {
+    @Test func `an encrypted frame with one flipped bit is rejected`() throws {
         var cipher = try FrameCipher.pair(secret: Self.secret, isServer: false).send
         var sealed = Self.buffer(100)
         try cipher.seal(from: 0, in: &sealed)
@@ -116,9 +116,9 @@ struct FrameTests {
         #expect(Array(bytes.readableBytesView[32..<40]) == [5, 0, 0, 0, 0, 0, 0, 0])
     }
 
-    /// What a `ceph` of 16.2 and its monitor sent each other in mode crc.
+    /// Traffic recorded in crc mode between a `ceph` of 16.2 and its monitor.
     @Test(arguments: ["v2-crc-client", "v2-crc-server"])
-    func `a recorded connection of Ceph is read, and written the same`(name: String) throws {
+    func `a recorded Ceph connection decodes, and re-encodes to the same bytes`(name: String) throws {
         var bytes = ByteBuffer(bytes: try Fixtures.data("messenger/\(name)"))
         #expect(bytes.readBytes(length: 8) == WireV2.banner)
         #expect(bytes.readInteger(endianness: .little, as: UInt16.self) == 16)
@@ -137,7 +137,7 @@ struct FrameTests {
         #expect(written == bytes)
     }
 
-    @Test func `the control frames of a recorded connection are read, and written the same`() throws {
+    @Test func `recorded control frames decode, and re-encode to the same bytes`() throws {
         func check<T: ControlPayload & Equatable>(_ type: T.Type, _ frames: [Frame]) throws {
             let frame = try #require(frames.first { $0.tag == T.tag })
             #expect(try T.read(frame.first).frame == frame)
@@ -162,7 +162,7 @@ struct FrameTests {
         try check(ServerIdentFrame.self, server)
     }
 
-    @Test func `a frame that its sender gave up is left out`() throws {
+    @Test func `a frame that its sender aborted is skipped`() throws {
         var bytes = ByteBuffer()
         var writer = FrameWriter()
         let frame = Frame(tag: .message, first: Self.buffer(41), second: Self.buffer(10))
@@ -177,7 +177,7 @@ struct FrameTests {
     }
 
     @Test(arguments: [false, true])
-    func `any changed bit is noticed`(isSecure: Bool) throws {
+    func `any flipped bit is detected`(isSecure: Bool) throws {
         var random = SeededRandom(seed: 5)
         for _ in 0..<300 {
             var writer = FrameWriter()
@@ -194,7 +194,7 @@ struct FrameTests {
             bytes.setInteger(old ^ (1 << UInt8.random(in: 0..<8, using: &random)), at: at)
             do {
                 let read = try Self.read(&reader, bytes)
-                // Late status has bits that mean nothing, and crcs of segments that are not there are not looked at.
+                // The late status has unused bits, and the CRCs of absent segments are not checked.
                 #expect(read == [frame] && !isSecure)
             } catch is WireError {}
         }

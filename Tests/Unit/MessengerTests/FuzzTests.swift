@@ -6,10 +6,10 @@ import Testing
 
 @testable import Messenger
 
-/// Damaged, cut, doubled and foreign bytes at any point of both protocols' handshakes, on both sides: an
-/// error or nothing, never a trap, and never much memory.
+/// Feeds corrupt, truncated, duplicated and foreign bytes into each step of both protocols' handshakes, on
+/// both sides. They must never cause a trap or high memory use.
 ///
-/// `MESSENGER_FUZZ` is the number of inputs a protocol and side; 100,000 in all take some minutes.
+/// `MESSENGER_FUZZ` is the number of inputs per protocol and side. A total of 100,000 takes a few minutes.
 struct HandshakeFuzzTests {
     static let count = Environment.number("MESSENGER_FUZZ") ?? 500
 
@@ -21,7 +21,7 @@ struct HandshakeFuzzTests {
         case serverV2Ready
     }
 
-    /// What one side says in a good handshake, in the pieces that it said it in, and some messages.
+    /// The chunks that one side sends in a valid handshake, followed by some messages.
     static func conversation(isV1: Bool, fromServer: Bool, keys: TestKeys) throws -> [[UInt8]] {
         var pair = WirePair(isV1: isV1, keys: keys, clientType: .mon, authClient: keys.monitor("b"))
         pair.start()
@@ -36,7 +36,7 @@ struct HandshakeFuzzTests {
     }
 
     @Test(arguments: Target.allCases)
-    func `both handshakes take any bytes`(target: Target) throws {
+    func `both handshakes survive any bytes`(target: Target) throws {
         let keys = TestKeys(modes: [.crc])
         let isV1 = target == .serverV1 || target == .clientV1
         let isServer = target != .clientV1 && target != .clientV2
@@ -47,7 +47,7 @@ struct HandshakeFuzzTests {
             var pair = WirePair(isV1: isV1, keys: keys, clientType: .mon, authClient: keys.monitor("b"))
             pair.start()
             if target == .serverV2Ready { try pair.run() }
-            // A recorded conversation's answers do not fit this one's challenges, so damage comes early too.
+            // Recorded responses do not match this run's challenges, so also corrupt the early chunks.
             var input = pieces
             for _ in 0..<Int.random(in: 1...3, using: &random) {
                 let at = Int.random(in: 0..<input.count, using: &random)
@@ -68,7 +68,7 @@ struct HandshakeFuzzTests {
         #expect(refused > 0)
     }
 
-    /// Frames that are right in themselves, with contents and an order that are not.
+    /// Frames with valid framing, but invalid contents and order.
     @Test(arguments: [false, true])
     func `well-formed frames in any order are answered or refused`(isReady: Bool) throws {
         let keys = TestKeys(modes: [.crc])
@@ -98,7 +98,7 @@ struct HandshakeFuzzTests {
         }
     }
 
-    @Test func `a handshake without end is cut off`() throws {
+    @Test func `an endless handshake is cut off`() throws {
         let keys = TestKeys(modes: [.crc])
         for isV1 in [false, true] {
             var pair = WirePair(isV1: isV1, keys: keys)

@@ -81,7 +81,7 @@ struct HandshakeTests {
         try pair.client.writeKeepalive(at: time)
         try pair.server.writeAcknowledgement(17)
         try pair.run()
-        // An answer names a moment a second earlier.
+        // The reply carries a timestamp from one second earlier.
         let named = UTime(seconds: 11, nanoseconds: 34)
         let isTold = pair.clientEvents.contains {
             if case .keepaliveAcknowledged(let told) = $0 { told == named } else { false }
@@ -91,7 +91,7 @@ struct HandshakeTests {
     }
 
     @Test(arguments: [Kind.crc, .secure])
-    func `a session is taken up again, after some numbers were too old`(kind: Kind) throws {
+    func `a session resumes after retries for outdated sequence numbers`(kind: Kind) throws {
         var pair = Self.pair(kind, .mon)
         pair.opening.kind = .resumed(serverCookie: 99)
         pair.opening.clientCookie = 98
@@ -105,7 +105,7 @@ struct HandshakeTests {
         #expect(pair.client.isReady && pair.server.isReady)
     }
 
-    @Test func `msgr v1 asks again where numbers were too old, and both say how far they are`() throws {
+    @Test func `msgr v1 retries outdated sequence numbers, and both sides exchange their positions`() throws {
         var pair = Self.pair(.v1, .mon)
         pair.opening.inSeq = 31
         pair.acceptance.inSeq = 22
@@ -133,7 +133,7 @@ struct HandshakeTests {
         #expect(!pair.server.isReady)
     }
 
-    @Test func `a client that only wants what is not allowed is told what is`() throws {
+    @Test func `a client that offers only disallowed choices receives the allowed ones`() throws {
         let keys = TestKeys(modes: [.secure])
         var own = AuthPolicy(ownType: .client)
         own.monClientModes = [.crc]
@@ -145,7 +145,7 @@ struct HandshakeTests {
         #expect(error?.authenticationErrno == 95)
     }
 
-    @Test func `a peer may require what this side has, and nothing else`() throws {
+    @Test func `a peer may require only features that this side has`() throws {
         var pair = Self.pair(.crc)
         pair.server.start()
         #expect(pair.server.output.getInteger(at: 10, endianness: .little, as: UInt64.self) == 3)
@@ -164,7 +164,7 @@ struct HandshakeTests {
     }
 
     @Test(arguments: [true, false])
-    func `the other protocol's banner is told by name`(isV1: Bool) throws {
+    func `the other protocol's banner is identified in the error`(isV1: Bool) throws {
         let keys = TestKeys()
         var pair = WirePair(isV1: isV1, keys: keys)
         pair.server.receive(ByteBuffer(bytes: isV1 ? WireV2.banner : WireV1.banner))
@@ -172,10 +172,10 @@ struct HandshakeTests {
         #expect(error?.description == "the peer speaks msgr \(isV1 ? "v2" : "v1")")
     }
 
-    @Test func `a handshake that was changed on its way is noticed by its signatures`() throws {
+    @Test func `the signatures detect a handshake that was altered in transit`() throws {
         var pair = Self.pair(.crc)
         pair.start()
-        // The server hears of a feature less than the client has offered.
+        // The server sees one feature fewer than the client offered.
         pair.client.output.setInteger(UInt8(1), at: 10)
         let error = #expect(throws: WireError.self) { try pair.run() }
         #expect(error?.description.contains("signature") == true)
@@ -194,14 +194,14 @@ struct HandshakeTests {
         #expect(throws: WireError.self) { try pair.giveServer(bytes) }
     }
 
-    @Test func `a changed message of msgr v1 between monitors is noticed by its signature`() throws {
+    @Test func `the signature detects an altered msgr v1 message between monitors`() throws {
         var pair = Self.pair(.v1, .mon)
         pair.start()
         try pair.run()
         let message = WireMessage.sample(seq: 1, front: 100)
         try pair.client.write(message, acknowledging: 0)
         var bytes = pair.client.output
-        // Other contents, with crcs that are right for them: the signature is that of the old ones.
+        // Change the contents and fix the CRCs, but keep the old signature.
         let signature = bytes.getInteger(at: bytes.writerIndex - 9, as: UInt64.self) ?? 0
         pair.client.output = ByteBuffer()
         try pair.client.write(WireMessage.sample(seq: 1, front: 99), acknowledging: 0)
@@ -210,7 +210,7 @@ struct HandshakeTests {
         #expect(throws: WireError.self) { try pair.giveServer(bytes) }
     }
 
-    /// What a `ceph` of 16.2 sent to its monitor over msgr v1.
+    /// Traffic that a `ceph` of 16.2 sent to its monitor over msgr v1.
     @Test func `a recorded client of Ceph is served over msgr v1`() throws {
         var pair = Self.pair(.v1)
         pair.server.start()

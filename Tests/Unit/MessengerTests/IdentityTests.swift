@@ -7,10 +7,10 @@ import Testing
 
 @testable import Messenger
 
-/// Peers that say they are somebody else.
+/// Tests peers that claim a false identity.
 struct IdentityTests {
     @Test(arguments: [false, true], [EntityType.mon, .osd, .mds, .mgr])
-    func `a client's key makes nobody a monitor or a daemon`(isV1: Bool, type: EntityType) throws {
+    func `a client's key cannot authenticate a monitor or a daemon`(isV1: Bool, type: EntityType) throws {
         // Clients of msgr v1 show nothing yet; what they say counts when they have.
         guard !isV1 || type == .mon else { return }
         let keys = TestKeys(modes: [.crc])
@@ -43,19 +43,19 @@ struct IdentityTests {
         }
     }
 
-    @Test func `the monitors' key makes a monitor, and a key that is only called so does not`() throws {
+    @Test func `only the shared monitor key authenticates a monitor, not a key with a similar name`() throws {
         let (own, other) = (AuthEntityName(.mon), AuthEntityName(.mon, "a"))
         let key = CryptoKey(aes: (1, 2), created: .zero)
         #expect(AuthResult(entityName: own, sessionKey: key).proves(.mon))
         #expect(!AuthResult(entityName: other, sessionKey: key).proves(.mon))
         #expect(AuthResult(entityName: own, sessionKey: key).proves(.client))
         #expect(!AuthResult(entityName: own, sessionKey: key).proves(.osd))
-        // A cluster without keys believes names.
+        // A cluster without cephx accepts claimed names.
         #expect(AuthResult(entityName: other).proves(.mon))
         #expect(!AuthResult(entityName: TestKeys.admin).proves(.mon))
     }
 
-    @Test func `a name's number is that of the key`() {
+    @Test func `a peer's entity number comes from its key`() {
         let osd = AuthResult(entityName: AuthEntityName(.osd, "3"), globalID: 4100)
         #expect(osd.name(ofPeerSaying: EntityName(.osd, 7)) == EntityName(.osd, 3))
         #expect(osd.name(ofPeerSaying: EntityName(.client, 4100)) == EntityName(.client, 4100))
@@ -65,7 +65,7 @@ struct IdentityTests {
     }
 
     @Test(arguments: [false, true])
-    func `a message's header does not say who sent it`(isV1: Bool) async throws {
+    func `a message's header cannot change its sender`(isV1: Bool) async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let monitor = try await network.monitor(0, served)
@@ -82,8 +82,8 @@ struct IdentityTests {
         await monitor.shutdown()
     }
 
-    /// Every cluster has its own monitors' key; here another one is no stranger, but has other rights.
-    @Test func `a session goes on only with whom it began`() async throws {
+    /// The second peer has a valid key too, but a different identity and capabilities.
+    @Test func `only the peer that opened a session can resume it`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let policy = ConnectionPolicy.statefulServer()
@@ -114,7 +114,7 @@ struct IdentityTests {
 }
 
 extension TestKeys {
-    /// The keys of the cluster and that of its monitors.
+    /// The cluster's keys and the shared monitor key.
     fileprivate var everybody: KeyRing {
         var all = KeyRing(keys.data)
         for (name, auth) in keys.keyring.keys { all.keys[name] = auth }

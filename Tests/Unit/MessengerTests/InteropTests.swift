@@ -10,7 +10,7 @@ import Testing
 
 @testable import Messenger
 
-/// Ceph's own monitor, and this side's client.
+/// Tests this messenger as a client of ceph-mon.
 @Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 final class CephMonitorInteropTests {
     static func freshMonitor() throws -> (
@@ -69,13 +69,13 @@ final class CephMonitorInteropTests {
             #expect(String(buffer: status.output).contains(#""fsid":"3b6f1f3a"#))
             let wrong = try await client.command(#"{"prefix":"no such thing"}"#)
             #expect(wrong.code == -22)
-            // A value that takes several reads of a socket, there and back.
+            // A value that needs several socket reads, in both directions.
             let value = ByteBuffer(repeating: UInt8(ascii: "x"), count: 60_000)
             let set = try await client.command(#"{"prefix":"config-key set","key":"a/b"}"#, input: value)
             #expect(set.code == 0)
             let got = try await client.command(#"{"prefix":"config-key get","key":"a/b"}"#)
             #expect(got.output == value)
-            // Many at a time, each with its own answer.
+            // Send many commands concurrently. Each must get its own reply.
             let replies = try await withThrowingTaskGroup(of: (Int, MonClientReply).self) { group in
                 for number in 0..<200 {
                     group.addTask {
@@ -101,7 +101,7 @@ final class CephMonitorInteropTests {
     }
 }
 
-/// Ceph's own clients, and this side's server.
+/// Tests this messenger as a server for Ceph's clients.
 @Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct CephClientInteropTests {
     @Test(arguments: [
@@ -152,7 +152,7 @@ struct CephClientInteropTests {
         print(cluster.mon_command('{"prefix":"status"}', b''))
         """
 
-    /// Programs are waited for on a thread of their own.
+    /// Runs a blocking call, such as waiting for a program, on a dedicated thread.
     static func inBackground<R: Sendable>(_ body: @escaping @Sendable () throws -> R) async throws -> R {
         try await withCheckedThrowingContinuation { continuation in
             Thread.detachNewThread { continuation.resume(with: Result { try body() }) }
@@ -160,7 +160,7 @@ struct CephClientInteropTests {
     }
 }
 
-/// A real ceph-mon takes this side for another monitor.
+/// Tests this messenger as a peer monitor of a real ceph-mon.
 @Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct CephPeerInteropTests {
     @Test(arguments: [false, true])
@@ -197,7 +197,7 @@ struct CephPeerInteropTests {
         #expect(prober.state.withLockedValue { $0.resets }.isEmpty)
         #expect(own.connections.count == 1)
 
-        // Killed and started again, it counts its connections anew and knows no session.
+        // After a kill and restart, ceph-mon has new connection counters and no session.
         for restart in 1...3 {
             process.stop()
             connection.send(MessageEnvelope(process.probe(as: "b")))
@@ -237,7 +237,7 @@ struct CephPeerInteropTests {
             }
         }
         func reset(_ connection: Connection, _ kind: ResetKind) {
-            // Before their monitor listens, nobody is there.
+            // Connections are refused until ceph-mon listens.
             guard kind != .refused else { return }
             state.withLockedValue { $0.resets.append(kind) }
         }

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Messenger
 
-/// Keeps what it is told, and answers `MPing` with the same tid where asked to.
+/// A dispatcher that records its events, and optionally replies to `MPing` with the same tid.
 final class Recorder: Dispatcher {
     struct State {
         var tids: [UInt64] = []
@@ -23,7 +23,7 @@ final class Recorder: Dispatcher {
     let state = NIOLockedValueBox(State())
     let echoes: Bool
     let keepsReservations: Bool
-    /// Whether clients of msgr v1, which prove who they are by messages, are taken as if they had.
+    /// Whether to treat msgr v1 clients as authenticated without the `MAuth` exchange.
     let believes: Bool
 
     init(echoes: Bool = false, keepsReservations: Bool = false, believes: Bool = true) {
@@ -55,7 +55,7 @@ final class Recorder: Dispatcher {
         state.withLockedValue { $0.resets.append(kind) }
     }
 
-    /// Waits until something is true of what was told.
+    /// Waits until the recorded events satisfy a condition.
     func wait(
         seconds: Int = 60, _ isTrue: @Sendable (State) -> Bool, _ comment: Comment? = nil,
         sourceLocation: SourceLocation = #_sourceLocation
@@ -126,7 +126,7 @@ final class Recorder: Dispatcher {
 
     /// A socket that is cut at random moments while both sides send.
     @Test(arguments: [false, true])
-    func `monitors lose and double nothing when their sockets break`(isV1: Bool) async throws {
+    func `monitors neither lose nor duplicate messages when their sockets break`(isV1: Bool) async throws {
         let network = TestNetwork()
         let (left, right) = (Recorder(), Recorder())
         let ports = isV1 ? EntityAddressVector([TestAddress.v1(0)]) : EntityAddressVector([TestAddress.v2(0)])
@@ -136,7 +136,7 @@ final class Recorder: Dispatcher {
         #expect(a.connect(to: b.ownAddresses, type: .mon) === there)
         there.send(ping(0))
         try await right.wait { $0.tids == [0] }
-        // A peer whose machine is gone is noticed by what it does not take in.
+        // A dead host is detected by a timeout on unacknowledged data.
         let channel = try #require(there.state.withLockedValue { $0.transport }?.channel)
         let timeout = ChannelOptions.Types.SocketOption(level: .tcp, name: .init(rawValue: 18))
         #expect(try await channel.getOption(timeout).get() == 5000)
@@ -145,7 +145,7 @@ final class Recorder: Dispatcher {
             there.send(ping(tid, size: Int(tid % 300)))
             if let back = right.state.withLockedValue({ $0.connections.first }) { back.send(ping(tid)) }
             if tid % 400 == 0 {
-                // Open once more, or in the middle of opening.
+                // The connection has reopened, or is reopening.
                 let opened = right.state.withLockedValue { $0.ready }
                 for _ in 0..<Int.random(in: 0..<80) where opened == right.state.withLockedValue({ $0.ready })
                 {
@@ -164,7 +164,7 @@ final class Recorder: Dispatcher {
         let opened = right.state.withLockedValue { $0.ready }
         print("the connection was opened \(opened) times")
         #expect(opened > 1)
-        // What was agreed on at first still holds.
+        // The settings from the first handshake still apply.
         let answering = try #require(right.state.withLockedValue { $0.connections.first })
         #expect(there.features.contains(.serverPacific) && answering.features.contains(.serverPacific))
         #expect(right.state.withLockedValue { $0.resets }.isEmpty)
@@ -215,14 +215,15 @@ final class Recorder: Dispatcher {
         await new.shutdown()
     }
 
-    /// Where it is this side's own attempt that counts, that is made when the peer comes, not after the next pause.
+    /// If this side's attempt wins the race, it must be made when the peer connects, not after the next
+    /// backoff.
     @Test(arguments: [false, true])
-    func `what waits for a monitor that is not there yet is not lost when that connects by itself`(
+    func `messages queued for an absent monitor are delivered when it connects`(
         isV1: Bool
     ) async throws {
         let network = TestNetwork()
         let ports = isV1 ? EntityAddressVector([TestAddress.v1(0)]) : EntityAddressVector([TestAddress.v2(0)])
-        // Which of the two has the lower port, and thereby the connection, is not known.
+        // Either side may have the lower port, and so win the connection race.
         for _ in 0..<6 {
             let (left, right) = (Recorder(), Recorder())
             let absent = try await network.monitor(1, right, at: ports)
@@ -242,7 +243,7 @@ final class Recorder: Dispatcher {
         }
     }
 
-    @Test func `a monitor that was started again is noticed, and heard`() async throws {
+    @Test func `a restarted monitor is detected, and its messages arrive`() async throws {
         let network = TestNetwork()
         let (left, right, again) = (Recorder(), Recorder(), Recorder())
         let a = try await network.monitor(0, left)
@@ -262,7 +263,7 @@ final class Recorder: Dispatcher {
         await b.shutdown()
     }
 
-    @Test func `who is not let in, or not there, is told so`() async throws {
+    @Test func `rejected and refused connections are reported`() async throws {
         let network = TestNetwork()
         let served = Recorder()
         let monitor = try await network.monitor(0, served)
@@ -280,7 +281,7 @@ final class Recorder: Dispatcher {
     }
 
     @Test(arguments: [false, true])
-    func `throttles stop the reading until messages are done with`(isV1: Bool) async throws {
+    func `throttles pause reading until messages are released`(isV1: Bool) async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder(keepsReservations: true)
         let throttle = MessageThrottle(name: "test", maximumBytes: 50_000)
@@ -299,7 +300,7 @@ final class Recorder: Dispatcher {
         }
         served.state.withLockedValue { $0.reservations = [] }
         #expect(throttle.current.bytes == 0 && throttle.current.messages == 0)
-        // One that is larger than the limit is let in alone.
+        // A message larger than the limit is admitted on its own.
         connection.send(ping(101, size: 200_000))
         try await served.wait { $0.tids.last == 101 }
         expectCounters(of: monitor)
@@ -307,7 +308,7 @@ final class Recorder: Dispatcher {
         await monitor.shutdown()
     }
 
-    /// One client has sent 101 messages, and the last one is not done with.
+    /// One client has sent 101 messages, and the last one has not been released.
     private func expectCounters(of monitor: Messenger) {
         func sum(_ name: String) -> UInt64 {
             monitor.counters.filter { $0.name == name }.reduce(0) { sum, counter in
@@ -338,7 +339,7 @@ final class Recorder: Dispatcher {
         #expect(refused > 0 && waits == refused && waited > .milliseconds(100))
     }
 
-    @Test func `a client that does not read is given up, and the others are not kept waiting`() async throws {
+    @Test func `a client that does not read is dropped, and does not delay the others`() async throws {
         let network = TestNetwork(modes: [.crc])
         let served = Recorder()
         let monitor = try await network.monitor(0, served) { $0.maximumQueuedMessages = 100 }
@@ -359,7 +360,7 @@ final class Recorder: Dispatcher {
         }
         try await served.wait { $0.resets == [.lossy] }
         #expect(connections[0].isClosed && !connections[1].isClosed)
-        // What the slow one has let in is bounded on its side, and on this side by the queue.
+        // The slow client's throttle bounds what it accepted, and the send queue bounds the rest.
         #expect(got.state.withLockedValue { $0.tids.count } <= 2)
         await slow.shutdown()
         await other.shutdown()

@@ -67,8 +67,8 @@ import Testing
         let start = NIODeadline.now()
         await cluster.messengers[index].shutdown()
         #expect(try await reply.code == 0)
-        // Milliseconds; without hunting it would be the ping's thirty seconds. It is the time on the event loops: this task
-        // may wait long for a thread when other tests have them all.
+        // Failover takes milliseconds; without hunting it would take the 30 s ping timeout. Measure on the
+        // event loops, because this task may wait long for a thread.
         let asked = cluster.scripts.compactMap { $0.state.withLockedValue(\.lastCommand) }.max()
         #expect(try #require(asked) - start < .seconds(5))
         #expect(client.connection?.peerAddresses != first)
@@ -77,7 +77,7 @@ import Testing
         await cluster.shutdown()
     }
 
-    @Test func `a monitor that comes late is found`() async throws {
+    @Test func `a monitor that starts late is found`() async throws {
         let keys = TestKeys()
         let port = try await Cluster(1).freePort()
         var configuration = MonClientConfiguration(
@@ -118,7 +118,7 @@ import Testing
             try MonHost.parse("10.0.0.1:77", forNewCluster: true).map(\.description) == ["v2:10.0.0.1:77/0"])
     }
 
-    @Test func `names are looked up, with the protocol and port that stand beside them`() throws {
+    @Test func `names are resolved, keeping their protocol and port`() throws {
         let found = try MonHost.resolve("v1:localhost:7000,10.0.0.2:6789").map(\.description)
         #expect(!Set(found).isDisjoint(with: ["v1:127.0.0.1:7000/0", "v1:[::1]:7000/0"]))
         #expect(found.last == "v1:10.0.0.2:6789/0")
@@ -126,7 +126,7 @@ import Testing
         #expect("\(try #require(error))".contains("the name no-such-host.invalid has no address"))
     }
 
-    /// `MESSENGER_CONNECTIONS=5000` for as many as a large cluster has.
+    /// `MESSENGER_CONNECTIONS=5000` tests the number of clients in a large cluster.
     @Test func `many clients are served at once`() async throws {
         let count = Environment.number("MESSENGER_CONNECTIONS") ?? 300
         let cluster = try await Cluster(1, readyTimeout: .seconds(100))
@@ -156,7 +156,7 @@ import Testing
         await cluster.shutdown()
     }
 
-    /// Round trips of one command; `MESSENGER_ROUNDTRIPS` is how many.
+    /// Measures the round-trip time of one command. `MESSENGER_ROUNDTRIPS` sets the number of samples.
     @Test(arguments: [nil, EntityAddress.Kind.legacy], [ConnectionMode.secure, .crc])
     func `a command's round trip is short`(kind: EntityAddress.Kind?, mode: ConnectionMode) async throws {
         guard kind == nil || mode == .crc else { return }
@@ -172,7 +172,7 @@ import Testing
         }
         times.sort()
         print("\(kind == nil ? "v2" : "v1") \(mode.name ?? ""): median \(times[count / 2] / 1000) us")
-        // Debug builds on busy machines: that it is not a matter of a timer.
+        // The bound is loose for debug builds on busy machines. It only shows that no timer is involved.
         #expect(times[count / 2] < 20_000_000)
         await client.shutdown()
         await cluster.shutdown()

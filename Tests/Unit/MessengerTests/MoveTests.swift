@@ -6,7 +6,7 @@ import Testing
 @testable import Messenger
 
 @Suite(.serialized) struct MoveTests {
-    /// The same ports on another address of this host, where nobody has them.
+    /// Moves a monitor to the same ports on another address of this host, where they are free.
     private func move(_ monitor: Messenger) async throws -> EntityAddressVector {
         for host in UInt8(2)...200 {
             let new = EntityAddressVector(
@@ -58,7 +58,7 @@ import Testing
         for kind in [false, true] {
             let recorder = Recorder()
             let client = network.client(recorder)
-            // A client refuses a monitor that says it is elsewhere.
+            // A client rejects a monitor that reports a different address.
             client.connect(to: TestAddress.only(kind, of: old), type: .mon).send(ping(1, size: 1))
             try await recorder.wait { $0.tids == [1] }
             client.connect(to: TestAddress.only(kind, of: new), type: .mon).send(ping(2, size: 1))

@@ -5,14 +5,14 @@ import Testing
 
 @testable import Messenger
 
-/// Two monitors connect to each other at once: the socket that loses may be in the middle of its handshake, on
-/// another thread, when its connection already goes on over the other one.
+/// If two monitors connect to each other at once, the losing socket may still be in its handshake on another
+/// thread while the connection already uses the winning socket.
 @Suite struct ReplacedSocketTests {
     private let messenger: Messenger
     private let connection: Connection
     private let transports: [Transport]
 
-    /// A connection that waits for the answer to its first connect message, with three messages to send.
+    /// Creates a connection that awaits the reply to its first connect message, with three messages queued.
     init() throws {
         let network = TestNetwork()
         let configuration = MessengerConfiguration.monitor(
@@ -40,13 +40,13 @@ import Testing
 
     private var waiting: Int { connection.state.withLockedValue { $0.session.queue.count } }
 
-    @Test func `a connection takes one socket an attempt`() {
+    @Test func `a connection accepts one socket per attempt`() {
         #expect(!connection.attach(transports[1], attempt: 0, at: TestAddress.v1(3300), isV2: false))
         #expect(connection.state.withLockedValue { $0.transport?.id } == 101)
     }
 
-    /// The peer's answer to a request half of whose numbers were the other socket's: the session would be emptied.
-    @Test func `the socket that is not used any more neither tells nor changes what the session is`() throws {
+    /// A request that mixed the sequence numbers of both sockets would make the peer reset the session.
+    @Test func `a replaced socket neither reports nor changes the session's state`() throws {
         let peer = TestAddress.v1(3300)
         #expect(connection.makeOpening(peer, messenger, over: 101)?.connectSeq == 0)
         connection.state.withLockedValue { state in

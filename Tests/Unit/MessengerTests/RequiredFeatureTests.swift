@@ -6,7 +6,7 @@ import Testing
 
 struct RequiredFeatureTests {
     @Test(arguments: [false, true])
-    func `clients that lack what the maps need are let in only when it is needed no more`(isV1: Bool)
+    func `clients that lack required features are admitted only when the requirement is lifted`(isV1: Bool)
         async throws
     {
         let network = TestNetwork()

@@ -7,16 +7,16 @@ import NIOCore
 
 @testable import Messenger
 
-/// As much of a monitor as a client needs to connect, and to have its commands answered with what they were.
+/// A minimal monitor that accepts clients and echoes their commands.
 final class ScriptedMonitor: Dispatcher {
     struct State: Sendable {
         var monMap = MonMap()
         var exchanges: [Connection: AuthServerSession] = [:]
         var commands: [String] = []
-        /// When the last of the commands came, as the event loop saw it.
+        /// The arrival time of the last command, measured on the event loop.
         var lastCommand: NIODeadline?
         var resets = 0
-        /// Whether commands are taken and not answered.
+        /// Whether commands are accepted but get no reply.
         var isMute = false
     }
 

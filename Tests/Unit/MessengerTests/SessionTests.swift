@@ -11,7 +11,7 @@ struct SessionTests {
         MessageEnvelope(MMonGetMap(), tid: tid, priority: priority)
     }
 
-    @Test func `messages go by priority, those of one priority in order`() {
+    @Test func `messages are sent by priority, and in order within a priority`() {
         var queue = OutgoingQueue()
         for (tid, priority) in [(1, 127), (2, 196), (3, 64), (4, 127), (5, 255), (6, 196)]
             as [(UInt64, UInt16)]
@@ -25,7 +25,7 @@ struct SessionTests {
         #expect(queue.isEmpty)
     }
 
-    @Test func `a queue that was empty goes by the priorities of its new messages`() {
+    @Test func `a drained queue orders its new messages by priority`() {
         var queue = OutgoingQueue()
         queue.append(Self.message(1, priority: 255))
         #expect(queue.popFirst()?.message.tid == 1)
@@ -35,13 +35,13 @@ struct SessionTests {
         #expect([queue.popFirst(), queue.popFirst()].map { $0?.message.tid } == [3, 2])
     }
 
-    @Test func `what was sent and not acknowledged is sent again from where the peer is`() {
+    @Test func `unacknowledged messages are resent from the peer's position`() {
         var session = Session()
         for tid in 1...5 { session.queue.append(Self.message(UInt64(tid))) }
         for seq in 1...4 { #expect(session.next(isLossy: false)?.seq == UInt64(seq)) }
         session.acknowledge(1)
         session.interrupt()
-        // The peer has the second as well, and said so only now.
+        // The peer also has the second message, but acknowledges it only now.
         session.resume(acknowledged: 2)
         var again: [UInt64] = []
         while let next = session.next(isLossy: false) {
@@ -53,14 +53,14 @@ struct SessionTests {
 
     /// Two sessions over sockets that break at any time, in the middle of any message.
     @Test(arguments: 0..<50)
-    func `broken sockets lose nothing and double nothing`(seed: UInt64) {
+    func `broken sockets neither lose nor duplicate messages`(seed: UInt64) {
         var random = SeededRandom(seed: seed)
         var sender = Session()
         var receiver = Session()
         var received: [UInt64] = []
         var nextTID: UInt64 = 1
         for _ in 0..<40 {
-            // One socket: some messages arrive, some of those that follow are on their way when it breaks.
+            // On each socket some messages arrive, and others are in flight when it breaks.
             for _ in 0..<Int.random(in: 0..<8, using: &random) {
                 sender.queue.append(Self.message(nextTID))
                 nextTID += 1
@@ -72,7 +72,7 @@ struct SessionTests {
                 if receiver.receive(sent.seq) { received.append(sent.item.message.tid) }
                 if Bool.random(using: &random) { sender.acknowledge(receiver.inSeq) }
             }
-            // The acknowledged number may be of any time since.
+            // The acknowledgement may be outdated.
             sender.interrupt()
             if Int.random(in: 0..<4, using: &random) == 0 { sender.interrupt() }
             sender.resume(acknowledged: receiver.inSeq)
@@ -108,7 +108,7 @@ struct SessionTests {
         SessionRules.decide(request, existing: existing, policy: policy, peerPrecedesOwn: precedes)
     }
 
-    @Test func `a peer that is not known gets a session, unless it wants an old one`() {
+    @Test func `an unknown peer gets a new session, unless it tries to resume one`() {
         #expect(Self.decide(Self.request(.new(clientCookie: 5)), nil) == .open)
         let old = SessionRequest.Kind.resumed(clientCookie: 1, serverCookie: 2, connectSeq: 1, messageSeq: 9)
         #expect(Self.decide(Self.request(old), nil) == .answer(.reset(isFull: true)))
@@ -116,13 +116,13 @@ struct SessionTests {
         #expect(Self.decide(Self.request(.v1(connectSeq: 2)), nil) == .answer(.reset(isFull: true)))
     }
 
-    @Test func `clients of a stateless server never meet their older selves`() {
+    @Test func `a stateless server never matches a client with its previous session`() {
         let policy = ConnectionPolicy.statelessServer()
         #expect(Self.decide(Self.request(.new(clientCookie: 0)), Self.existing(), policy: policy) == .open)
         #expect(Self.decide(Self.request(.v1(connectSeq: 0)), Self.existing(), policy: policy) == .open)
     }
 
-    @Test func `a peer that was started again empties its session`() {
+    @Test func `a restarted peer resets its session`() {
         let new = Self.request(.new(clientCookie: 9))
         #expect(Self.decide(new, Self.existing()) == .takeOver(isReset: true))
         #expect(Self.decide(new, Self.existing(), policy: .losslessPeer()) == .takeOver(isReset: false))
@@ -134,7 +134,7 @@ struct SessionTests {
         }
     }
 
-    @Test func `of two that connect to each other at once, the lower address's attempt is used`() {
+    @Test func `in a connection race, the attempt from the lower address wins`() {
         let connecting = Self.existing {
             $0.phase = .connecting
             $0.clientCookie = 7
@@ -154,7 +154,7 @@ struct SessionTests {
                 == .answer(.wait, isWoken: true))
     }
 
-    @Test func `a session is taken up with the right names and numbers only`() {
+    @Test func `a session resumes only with matching cookies and sequence numbers`() {
         func resume(_ cookie: UInt64 = 1, connectSeq: UInt64 = 4, globalSeq: UInt64 = 11) -> SessionRequest {
             Self.request(
                 .resumed(clientCookie: cookie, serverCookie: 2, connectSeq: connectSeq, messageSeq: 30),
@@ -175,7 +175,7 @@ struct SessionTests {
         #expect(Self.decide(resume(), unheard) == .answer(.reset(isFull: false)))
     }
 
-    @Test func `numbers of msgr v1 decide as Ceph's`() {
+    @Test func `msgr v1 sequence numbers are resolved as in Ceph`() {
         let existing = Self.existing { $0.isV2 = false }
         func decide(_ connectSeq: UInt32, _ globalSeq: UInt64 = 11) -> SessionRules.Decision {
             Self.decide(Self.request(.v1(connectSeq: connectSeq), globalSeq: globalSeq), existing)

@@ -7,7 +7,7 @@ import SeededRandom
 
 @testable import Messenger
 
-/// A cluster's keys, and who shows or checks them.
+/// A cluster's keys, with auth clients and servers that use them.
 final class TestKeys: Sendable {
     static let admin = AuthEntityName(.client, "admin")
     static var now: UTime { Messenger.now() }
@@ -67,6 +67,6 @@ enum TestAddress {
         EntityAddress(kind: .legacy, nonce: nonce, socket: .ipv4(127, 0, 0, 1, port: port))
     }
 
-    /// Both of a monitor's.
+    /// A monitor's msgr2 and msgr v1 addresses.
     static func both(_ port: UInt16) -> EntityAddressVector { EntityAddressVector([v2(port), v1(port + 1)]) }
 }

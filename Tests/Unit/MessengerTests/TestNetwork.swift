@@ -10,7 +10,7 @@ import NIOPosix
 /// Messengers on free ports of this machine.
 struct TestNetwork {
     static let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-    /// Where monitors hear peers that have not proven who they are.
+    /// The event loop on which monitors serve unauthenticated peers.
     static let unauthenticatedGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let keys: TestKeys
 

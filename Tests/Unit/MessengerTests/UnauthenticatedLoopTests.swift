@@ -36,7 +36,7 @@ import Testing
         for _ in 0..<2000 where !theirs.allSatisfy(isAmongPeers) {
             try await Task.sleep(for: .milliseconds(5))
         }
-        // Nothing of theirs needs that loop any more.
+        // These connections no longer depend on the unauthenticated loop.
         let mayGoOn = NIOLockedValueBox(false)
         let hasGoneOn = NIOLockedValueBox(false)
         unauthenticated.next().execute {

@@ -6,19 +6,19 @@ import NIOCore
 
 @testable import Messenger
 
-/// Both sides of one socket in memory: what one writes, the other reads.
+/// Both ends of an in-memory socket.
 struct WirePair {
     var client: any WireProtocol
     var server: any WireProtocol
     let authServer: any AuthServer
-    /// How the accepting side answers, one request after another; then it accepts.
+    /// The accepting side's replies to successive requests. After the last, it accepts the session.
     var answers: [SessionAnswer] = []
     var opening: SessionOpening
     var acceptance = SessionAcceptance()
 
     private(set) var clientEvents: [WireEvent] = []
     private(set) var serverEvents: [WireEvent] = []
-    /// All that went each way.
+    /// All bytes sent in each direction.
     private(set) var fromClient = ByteBuffer()
     private(set) var fromServer = ByteBuffer()
 
@@ -58,7 +58,7 @@ struct WirePair {
         server.start()
     }
 
-    /// Lets both talk until neither has anything to say.
+    /// Runs both sides until neither has output.
     mutating func run(chunk: Int = .max) throws {
         while true {
             let toServer = client.output

@@ -12,7 +12,7 @@ import Testing
 
 @testable import MonitorDaemon
 
-/// A monitor of one, and what its admin socket answers.
+/// Helpers for querying the admin socket of a single monitor.
 enum AdminTesting {
     private struct NoDispatcher: Dispatcher {
         func messengerReady(_ connection: Connection) {}
@@ -22,7 +22,7 @@ enum AdminTesting {
         func reset(_ connection: Connection, _ kind: ResetKind) {}
     }
 
-    /// Runs `body` on the loop of a new monitor of one.
+    /// Runs `body` on the event loop of a new single monitor.
     static func withCommands(
         _ body: @escaping @Sendable (AdminCommands, StandaloneMonitor) throws -> Void
     ) throws {
@@ -56,7 +56,7 @@ enum AdminTesting {
         return settings
     }
 
-    /// An answer that is one object of JSON.
+    /// Runs a command whose reply is a JSON object.
     static func answer(_ command: String, _ commands: AdminCommands) throws -> [String: Any] {
         var output = ByteBuffer()
         commands.run(command) { output = $0 }

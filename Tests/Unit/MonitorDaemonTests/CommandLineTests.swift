@@ -19,7 +19,7 @@ import Testing
         #expect(line.options.map(\.value) == ["/data", "10", "false"])
     }
 
-    @Test func `defaults count where nobody says anything else, and unknown ones mean nothing`() throws {
+    @Test func `default options apply unless overridden, and unknown ones are ignored`() throws {
         let line = try MonitorCommandLine([
             "-i", "a", "--default-log-to-file=false", "--default_log_stderr_prefix=debug ",
             "--default-mon-lease", "7",
@@ -33,7 +33,7 @@ import Testing
         #expect(line.notes.count == 1)
     }
 
-    @Test func `CEPH_ARGS has arguments for every call, and the call's own count before them`() throws {
+    @Test func `CEPH_ARGS adds arguments, and the command line takes precedence`() throws {
         let environment = ["CEPH_ARGS": "--id b --mon-lease=6 --setuser root", "CEPH_CONF": "/dev/null"]
         let line = try MonitorCommandLine(
             ["-i", "a", "--setuser", "daemon"], after: DaemonConfiguration.arguments(in: environment))
@@ -43,8 +43,8 @@ import Testing
         #expect(configuration.options.string("setuser") == "daemon")
     }
 
-    /// Rook's recovery passes on what nobody has set.
-    @Test func `options without a value are as if they weren't there`() throws {
+    /// Rook's recovery procedure passes options whose variables are unset.
+    @Test func `options with an empty value are ignored`() throws {
         let words = [
             "--public-bind-addr=", "--public-addr=", "--cluster-addr=$(ROOK_CLUSTER_ADDR)", "--fsid=",
             "--set-crush-location=", "--mon-lease=6",
@@ -61,7 +61,7 @@ import Testing
         }
     }
 
-    @Test func `options can be asked for`() throws {
+    @Test func `option values can be queried`() throws {
         func answer(_ words: String...) throws -> String? {
             try DaemonConfiguration(
                 MonitorCommandLine(["-i", "a", "--mon-data=/data/$id"] + words),
@@ -87,7 +87,7 @@ import Testing
         #expect(error?.description == "unknown option --public-adr; did you mean --public-addr?")
     }
 
-    @Test func `a log that was renamed goes on under its name`() throws {
+    @Test func `a renamed log file is reopened under its original name`() throws {
         let folder = try TemporaryFolder()
         let path = "\(folder.path)/log"
         let file = try LogFile(path)
@@ -99,7 +99,7 @@ import Testing
     }
 
     @Test(arguments: [["--fly"], ["-i"], ["stray"], ["--mon-data"], ["-n", "osd.1"]])
-    func `what is not understood is refused`(_ words: [String]) {
+    func `invalid arguments are rejected`(_ words: [String]) {
         #expect(throws: UsageError.self) { try MonitorCommandLine(words) }
     }
 

@@ -22,7 +22,7 @@ import Testing
         func writeCluster(_ entries: [LogEntry]) {}
     }
 
-    /// A new monitor's store, in which 50,000 keys were written over and over.
+    /// Creates a monitor's store in which 50,000 keys were overwritten repeatedly.
     private func overwrittenStore(in folder: TemporaryFolder, on loop: any EventLoop) throws -> String {
         let path = "\(folder.path)/mon"
         try StandaloneMonitor.create(in: path, on: loop, synced: false).stop()
@@ -31,7 +31,7 @@ import Testing
             for chunk in 0..<50 {
                 var batch = WriteBatch()
                 for number in 0..<1000 {
-                    // Nothing that could be compressed.
+                    // Use incompressible values.
                     var state = UInt64(round * 50_000 + chunk * 1000 + number) &* 0x9e37_79b9_7f4a_7c15
                     var value = ByteBuffer()
                     for _ in 0..<16 {
@@ -46,7 +46,7 @@ import Testing
         return path
     }
 
-    /// The thread that wrote a store may give it up only a moment after it was ended.
+    /// Retries `body`, because the writer thread may release the store shortly after shutdown.
     private func onceFree<T>(_ body: () throws -> T) throws -> T {
         for _ in 0..<500 {
             if let done = try? body() { return done }
@@ -62,7 +62,8 @@ import Testing
         }
     }
 
-    /// Starts the store's monitor, waits until it leads, ends it, and says what its log had of compactions.
+    /// Starts the store's monitor, waits until it leads, stops it, and returns its log lines about
+    /// compactions.
     private func run(_ folder: String, on loop: any EventLoop, _ settings: [String: String]) throws
         -> [String]
     {
@@ -85,7 +86,7 @@ import Testing
         defer { try? group.syncShutdownGracefully() }
         let folder = try TemporaryFolder()
         let path = try overwrittenStore(in: folder, on: group.next())
-        // What is in LevelDB's log becomes a table when the store is opened: that is no compaction.
+        // Opening the store turns LevelDB's log into a table, which is not a compaction.
         #expect(try run(path, on: group.next(), [:]) == [])
         let before = try size(path)
         #expect(try run(path, on: group.next(), ["mon_compact_on_bootstrap": "false"]) == [])

@@ -43,7 +43,7 @@ import Testing
         }
     }
 
-    @Test func `what the store does is counted`() throws {
+    @Test func `store operations are counted`() throws {
         try AdminTesting.withCommands { commands, standalone in
             let store = standalone.environment.database
             func dump() throws -> [String: Any] {
@@ -60,7 +60,7 @@ import Testing
             func difference(_ name: String) throws -> Int {
                 try Self.number(after, "leveldb", name) - Self.number(before, "leveldb", name)
             }
-            // The monitor goes on by itself meanwhile.
+            // The monitor also reads from its store in the background.
             #expect(try difference("leveldb_get") >= 7)
             #expect(try difference("leveldb_transaction") >= 3)
             let latencies = try #require(after["leveldb"] as? [String: Any])
@@ -77,7 +77,7 @@ import Testing
         }
     }
 
-    @Test func `a reset group counts from zero, and what is so now stays`() throws {
+    @Test func `a reset zeroes a section's counters, and keeps its gauges`() throws {
         try AdminTesting.withCommands { commands, standalone in
             _ = try standalone.environment.database.value(of: StoreKey("monitor", "magic"))
             let reset = try AdminTesting.answer(#"{"prefix":"perf reset","var":"leveldb"}"#, commands)
@@ -97,7 +97,7 @@ import Testing
         }
     }
 
-    @Test func `a group or a counter of it can be asked for alone`() throws {
+    @Test func `a single section or counter can be queried`() throws {
         try AdminTesting.withCommands { commands, _ in
             let one = try AdminTesting.answer(
                 #"{"prefix":"perf dump","logger":"cluster","counter":"num_mon"}"#, commands)
@@ -114,7 +114,7 @@ import Testing
 }
 
 @Suite struct CompactionQueueTests {
-    @Test func `ranges that touch wait as one, and the same one waits once`() {
+    @Test func `adjacent compaction ranges are merged, and duplicates are queued once`() {
         var queue = CompactionQueue()
         #expect(queue.add(from: [1], to: [3]) == .added)
         #expect(queue.add(from: [1], to: [3]) == .known)
@@ -126,7 +126,7 @@ import Testing
         #expect(waiting == [[[7], [8]], [[0], [5]]])
     }
 
-    @Test func `after compactions there is a rest that grows with them, up to a minute`() {
+    @Test func `the pause after a compaction grows with its duration, up to a minute`() {
         var queue = CompactionQueue()
         let start = ContinuousClock.now
         #expect(queue.rest(at: start) == .zero)

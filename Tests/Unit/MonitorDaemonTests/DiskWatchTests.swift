@@ -13,33 +13,33 @@ import Testing
         reserve = DiskReserve(directory: folder.path)
     }
 
-    /// What is done when so many MiB of a disk with 1000 are free.
+    /// The outcome of a check with this many MiB free on a 1000 MiB disk.
     private func check(_ mebibytes: UInt64, size: UInt64 = 10 << 20) -> DiskWatch.Outcome {
         let watch = DiskWatch(directory: folder.path) { .init(total: 1000 << 20, free: mebibytes << 20) }
         return watch.check(size: size, warning: 30)
     }
 
-    @Test func `room is kept aside on a disk that fills up, and given back`() {
+    @Test func `space is reserved on a disk that fills up, and released again`() {
         #expect(check(310) == .enough && !reserve.exists)
         #expect(check(290).notice?.contains(reserve.path) == true && reserve.exists)
         #expect(check(200) == .enough && reserve.exists)
         #expect(check(310).notice != nil && !reserve.exists)
     }
 
-    @Test func `nothing is kept aside where much is free, where little is, or where nobody wants it`() {
+    @Test func `no space is reserved if much or little is free, or if the reserve is disabled`() {
         // 29 % of a large disk.
         #expect(check(290, size: 1 << 20) == .enough && !reserve.exists)
         #expect(check(35) == .enough && !reserve.exists)
         #expect(check(100, size: 0) == .enough && !reserve.exists)
     }
 
-    @Test func `the room goes to whoever needs it`() {
+    @Test func `the reserve is released when the space is needed`() {
         #expect(reserve.make(4096))
         #expect(!reserve.release(ifLeft: 1) && reserve.exists)
         #expect(reserve.release(ifLeft: .max) && !reserve.exists)
     }
 
-    @Test func `a monitor ends before a write fails, and says what helps`() {
+    @Test func `a monitor exits before a write fails, and logs the remedy`() {
         #expect(check(31).farewell?.contains("store-copy") == true)
         #expect(reserve.make(4096))
         #expect(check(31).farewell?.contains("compact") == true)

@@ -9,7 +9,8 @@ import Testing
 
 @testable import MonitorDaemon
 
-/// What programs ask the admin socket for: `ceph-exporter`, `ceph tell mon.a messenger dump`, and files of answers.
+/// Tests the admin socket's features for programs: `ceph-exporter`, `ceph tell mon.a messenger dump`, and
+/// output files.
 @Suite struct ExporterTests {
     private static func text(_ command: String, _ commands: AdminCommands) -> String {
         var output = ByteBuffer()
@@ -17,7 +18,8 @@ import Testing
         return String(buffer: output)
     }
 
-    @Test func `the exporter finds every counter with its schema, and sees that somebody is there`() throws {
+    @Test func `the exporter finds every counter with its schema, and sees that the daemon is alive`() throws
+    {
         try AdminTesting.withCommands { commands, _ in
             #expect(Self.text(#"{"prefix":"0"}"#, commands) == "2")
             for kind in ["dump", "schema"] {
@@ -34,7 +36,7 @@ import Testing
         }
     }
 
-    @Test func `a messenger tells of its connections what is asked for`() throws {
+    @Test func `messenger dump shows the requested details of connections`() throws {
         try AdminTesting.withCommands { commands, _ in
             commands.messengers["mon"] = commands.counters.messenger
             let names = try AdminTesting.answer(#"{"prefix":"messenger dump"}"#, commands)
@@ -55,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func `an answer goes into a new file, and never over one that is there`() throws {
+    @Test func `output goes to a new file, and never overwrites one`() throws {
         let folder = try TemporaryFolder()
         let path = "\(folder.path)/answer"
         try AdminTesting.withCommands { commands, _ in

@@ -10,14 +10,14 @@ import Testing
         .uptimeNanoseconds(0) + .milliseconds(milliseconds)
     }
 
-    @Test func `clients that come seldom waste no ids`() {
+    @Test func `infrequent clients waste no ids`() {
         for second in 0..<3 as Range<Int64> {
             stock.refill(at: time(second * 1000)) { _ in [7] }
             #expect(stock.take(at: time(second * 1000)) == nil)
         }
     }
 
-    @Test func `a crowd gets each id once, and what is left is not replaced`() {
+    @Test func `a burst of clients gets unique ids, and the remainder is not replaced`() {
         stock.refill(at: time(0)) { _ in [1] }
         stock.refill(at: time(5)) { _ in [7, 8] }
         #expect(stock.take(at: time(6)) == 7)
@@ -27,7 +27,7 @@ import Testing
         #expect(stock.take(at: time(11)) == 10)
     }
 
-    @Test func `old ids are not given`() {
+    @Test func `outdated ids are not assigned`() {
         for _ in 0..<2 { stock.refill(at: time(0)) { _ in [7, 8] } }
         #expect(stock.take(at: time(99)) == 7)
         #expect(stock.take(at: time(100)) == nil)

@@ -19,7 +19,7 @@ import Testing
     }
 
     @Test func `a new cluster starts at the newest release whose ceph-mon opens the store`() throws {
-        // Left open, it is that of 16.2.
+        // If unspecified, the release is 16.2.
         #expect(try release(for: .leveldb) == .unknown)
         #expect(try release(for: .rocksdb) == .tentacle)
         #expect(try release(for: .rocksdb, "--release", "reef") == .reef)
@@ -35,7 +35,7 @@ import Testing
         return try InitialMonMap.make(configuration, for: .rocksdb).ranks
     }
 
-    @Test func `a second monitor never takes the place of the first one`() throws {
+    @Test func `a second monitor never replaces the first one`() throws {
         #expect(try monitors(at: "192.0.2.1", "--public-addr", "127.0.0.1") == ["noname-a"])
         #expect(try monitors(at: "192.0.2.1", "--public-addrv", "v2:127.0.0.1:3300") == ["noname-a"])
         #expect(try monitors(at: "192.0.2.1") == ["noname-a"])
@@ -59,16 +59,16 @@ import Testing
         return map.ranks.map { "\($0) \(map.monitors[$0]?.publicAddresses.description ?? "")" }
     }
 
-    @Test func `a monitor finds its place by its address, not by the order of names`() throws {
+    @Test func `a monitor finds its monmap entry by its address, not by the order of names`() throws {
         let hosts = ["--mon-host=v2:10.0.0.1,v2:10.0.0.2", "--mon-initial-members=a,b"]
         #expect(
             try members(hosts + ["--public-addrv=v2:10.0.0.2:3300"])
                 == ["noname-a v2:10.0.0.1:3300/0", "a v2:10.0.0.2:3300/0"])
-        // Without an address of its own that is all there is.
+        // Without its own address, a monitor can only go by the order.
         #expect(try members(hosts) == ["a v2:10.0.0.1:3300/0", "noname-b v2:10.0.0.2:3300/0"])
     }
 
-    @Test func `names tell monitors on one host apart`() throws {
+    @Test func `names distinguish monitors on one host`() throws {
         #expect(
             try members(["--mon-host=127.0.0.1:7001,127.0.0.1:7002", "--mon-initial-members=b,a"])
                 == ["noname-a v2:127.0.0.1:7001/0", "a v2:127.0.0.1:7002/0"])

@@ -8,7 +8,7 @@ import Testing
 
 @testable import MonitorDaemon
 
-/// Where the lines of a monitor's log, and of the cluster's, go.
+/// Tests the destinations of the daemon log and the cluster log.
 @Suite struct LogDestinationTests {
     private let folder: TemporaryFolder
     private var options: MonitorOptions
@@ -55,7 +55,7 @@ import Testing
         #expect(!text("own").contains("later"))
     }
 
-    @Test func `whoever collects logs can read them`() throws {
+    @Test func `log files are readable by log collectors`() throws {
         let old = umask(0o077)
         defer { umask(old) }
         _ = try LogFile("\(folder.path)/log")
@@ -66,7 +66,7 @@ import Testing
         }
     }
 
-    @Test mutating func `lines go to the system's log where the options say so`() throws {
+    @Test mutating func `lines go to syslog if the options say so`() throws {
         let path = "\(folder.path)/dev-log"
         let socket = Glibc.socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue), 0)
         defer { close(socket) }

@@ -21,7 +21,7 @@ struct LoopTimersTests {
         #expect(ran.last == "late" && timers.count == 0)
     }
 
-    @Test func `a timer that another of the same moment cancels does not run, and one that it sets does`() {
+    @Test func `a timer cancelled by a simultaneous timer does not run, and one that it sets does`() {
         let timers = LoopTimers(on: loop)
         var ran: [String] = []
         var other: UInt64 = 0
@@ -34,7 +34,7 @@ struct LoopTimersTests {
         #expect(ran == ["set"])
     }
 
-    @Test func `cancelled timers take no room, and the others still run`() {
+    @Test func `cancelled timers use no memory, and the others still run`() {
         let timers = LoopTimers(on: loop)
         var ran = 0
         _ = timers.schedule(after: .seconds(1)) { ran += 1 }

@@ -7,7 +7,7 @@ import Testing
 
 @testable import MonitorDaemon
 
-/// `injectargs` and `config set`, with the answers of Ceph's monitor 16.2.15 to the same.
+/// Compares `injectargs` and `config set` with the replies of ceph-mon 16.2.15.
 @Suite struct OptionCommandTests {
     private struct Case: Sendable {
         var arguments: String
@@ -63,7 +63,7 @@ import Testing
         Case("--debug_mon=1/5/6", 0, ""),
     ]
 
-    @Test func `injected arguments are taken and refused as Ceph does it`() throws {
+    @Test func `injected arguments are accepted and rejected as in Ceph`() throws {
         try AdminTesting.withCommands { commands, standalone in
             standalone.monitor.changeOptions { $0.isRunning = true }
             let session = Session(connection: ConnectionID(0), name: EntityName(.client, 0))
@@ -86,7 +86,7 @@ import Testing
         return FileLog(settings)
     }
 
-    @Test func `lines of the second level are kept, and written when they are asked for`() throws {
+    @Test func `lines at the memory level are kept, and written on request`() throws {
         let folder = try TemporaryFolder()
         let log = log(in: folder)
         #expect(log.isWanted(5, .mon) && !log.isWanted(6, .mon))

@@ -10,7 +10,7 @@ import Testing
 @Suite struct OwnAddressesTests {
     private let folder: TemporaryFolder
 
-    /// No configuration file of this host shall count.
+    /// Ignore this host's configuration files.
     init() throws {
         folder = try TemporaryFolder()
         try "".write(toFile: "\(folder.path)/ceph.conf", atomically: true, encoding: .utf8)
@@ -27,7 +27,7 @@ import Testing
         try OwnAddresses(configuration(words), monmap: MonMap()).announced.description
     }
 
-    @Test func `the monmap says where a monitor is, and else the options do`() throws {
+    @Test func `a monitor's address comes from the monmap, or else from the options`() throws {
         var map = MonMap()
         let known = try #require(EntityAddressVector("[v2:10.0.0.4:3300,v1:10.0.0.4:6789]"))
         _ = map.add(MonInfo(name: "d", publicAddresses: known))
@@ -45,7 +45,7 @@ import Testing
         #expect(throws: UsageError.self) { try announced() }
     }
 
-    @Test func `what is listened at may be another address than what is told`() throws {
+    @Test func `the bind address may differ from the advertised address`() throws {
         var map = MonMap()
         let known = try #require(EntityAddressVector("[v2:10.0.0.4:3301,v1:10.0.0.4:6790]"))
         _ = map.add(MonInfo(name: "d", publicAddresses: known))
@@ -88,7 +88,7 @@ import Testing
             limiter.admit("e", at: start + .seconds(1)) == ["2 similar lines were suppressed", "e"])
     }
 
-    @Test func `messages are taken in turn, those of monitors first`() {
+    @Test func `messages are dequeued in turn, those of monitors first`() {
         let queue = FairQueue<String>()
         #expect(queue.add("a1", lane: .connection(1)))
         for text in ["a2", "a3"] { #expect(!queue.add(text, lane: .connection(1))) }
@@ -101,7 +101,7 @@ import Testing
         #expect(queue.add("again", lane: .connection(1)))
     }
 
-    @Test func `who has cost the monitor little goes before those who cost much`() {
+    @Test func `cheap clients are served before expensive ones`() {
         let queue = FairQueue<String>()
         for text in ["a1", "a2", "a3"] { _ = queue.add(text, lane: .connection(1)) }
         for text in ["b1", "b2", "b3"] { _ = queue.add(text, lane: .connection(2)) }
@@ -109,14 +109,14 @@ import Testing
         queue.charge(.milliseconds(10))
         #expect(queue.next() == "b1")
         queue.charge(.milliseconds(1))
-        // Somebody who comes later has the next turn, and others not before that one's cost.
+        // A new client gets the next turn, and the others wait until it has caught up in cost.
         _ = queue.add("c1", lane: .connection(3))
         #expect((0..<4).map { _ in queue.next() } == ["c1", "b2", "b3", "a2"])
         queue.drop(lane: .connection(1))
         #expect(queue.next() == nil)
     }
 
-    @Test func `a client has its turn among all, wherever it is connected`() {
+    @Test func `a client gets its fair share, whichever monitor it is connected to`() {
         let queue = FairQueue<String>()
         let clients = ["v2:10.0.0.1:0/1", "v2:10.0.0.2:0/2"].compactMap { EntityAddressVector($0) }
         for client in clients {
@@ -129,7 +129,7 @@ import Testing
                 == ["paxos", "peon 1", "peon 1", "own 1", "peon 2", "peon 2", "own 2", nil])
     }
 
-    @Test func `a connection that is held back has no turn, and loses nothing`() throws {
+    @Test func `a paused connection gets no turns, and loses no messages`() throws {
         let queue = FairQueue<String>()
         for (text, lane) in [("a1", 1), ("a2", 1), ("b1", 2)] as [(String, UInt64)] {
             _ = queue.add(text, lane: .connection(lane))
@@ -139,7 +139,7 @@ import Testing
         #expect(queue.held == [.connection(1)])
         #expect(queue.next() == "b1")
         #expect(queue.next() == nil)
-        // The caller must take items again only where there are some.
+        // `release` reports whether any items became available.
         #expect(!queue.release([.connection(2)]))
         #expect(queue.release([.connection(1)]))
         #expect((0..<4).map { _ in queue.next() } == ["a1", "a2", "a3", nil])

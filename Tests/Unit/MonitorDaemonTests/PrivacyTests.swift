@@ -10,9 +10,9 @@ import WebPort
 
 @testable import MonitorDaemon
 
-/// What a monitor leaves on disk and in its log.
+/// Tests the data that a monitor exposes on disk and in its log.
 @Suite struct PrivacyTests {
-    @Test func `mkfs keeps the monitors' key beside the store, and all others in it`() throws {
+    @Test func `mkfs keeps the monitors' key outside the store, and all other keys in it`() throws {
         let folder = try TemporaryFolder()
         let path = "\(folder.path)/deep/mon"
         let admin =
@@ -32,7 +32,7 @@ import WebPort
         }
     }
 
-    @Test func `a line of the cluster log has its bytes as they came, but for control characters`() {
+    @Test func `a cluster log line keeps its bytes, except for control characters`() {
         func written(_ message: [UInt8]) -> [UInt8] {
             var text: [UInt8] = [1, 2, 3]
             let entry = LogEntry(
@@ -62,7 +62,7 @@ import WebPort
         #expect(text.split(separator: "\n").count == 1)
     }
 
-    @Test func `a page for this host alone is for who asked this host, not a name that leads here`() {
+    @Test func `a local-only page is refused to requests for another host name`() {
         for host in [nil, "localhost", "LocalHost:9283", "127.0.0.1:9283", "[::1]:9283", "10.0.0.1"] {
             #expect(WebQuestion("/", host: host).isToOwnName, "\(host ?? "")")
         }

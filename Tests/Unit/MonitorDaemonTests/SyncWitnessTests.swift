@@ -10,7 +10,7 @@ import Testing
     private let folder: TemporaryFolder
     private var database: String { "\(folder.path)/store.db" }
 
-    /// Makes a store with four synced writes, as a daemon leaves it.
+    /// Creates a store with four synced writes, as a daemon leaves it.
     init() throws {
         folder = try TemporaryFolder()
         var options = StoreOptions()
@@ -73,7 +73,7 @@ import Testing
         }
     }
 
-    @Test func `the note expires when another program opens the store`() throws {
+    @Test func `the sync record expires when another program opens the store`() throws {
         #expect(truncate(try file { $0.hasSuffix(".log") }, 200) == 0)
         _ = try StoreEngine.leveldb.open(database)
         #expect(try verify() == 1)

@@ -16,19 +16,19 @@ import Testing
         #expect(!pace(Array(repeating: .microseconds(600), count: 200)).isFast)
     }
 
-    @Test func `the loop waits longer for a small write than for a large one`() {
+    @Test func `on a moderately fast disk, only small writes run on the loop`() {
         let middling = pace(Array(repeating: .milliseconds(1), count: 200))
         #expect(middling.isFast(forBytes: 1000) && !middling.isFast(forBytes: 100_000))
         #expect(!pace(Array(repeating: .milliseconds(2), count: 200)).isFast(forBytes: 1))
         #expect(!WritePace().isFast(forBytes: 1))
     }
 
-    @Test func `one slow write is enough to leave the loop, and fast ones lead back`() {
+    @Test func `one slow write moves writes off the loop, and fast ones move them back`() {
         let fast = Array(repeating: Duration.microseconds(100), count: 40)
         #expect(!pace(fast + [.milliseconds(5)]).isFast)
         #expect(!pace(fast + [.seconds(30)]).isFast)
         #expect(pace(fast + [.milliseconds(5)] + fast).isFast)
-        // However bad it was.
+        // Fast writes recover even from an extremely slow one.
         #expect(pace(fast + [.seconds(30)] + fast).isFast)
     }
 }

@@ -5,7 +5,7 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// What the engines do with corrupt files when a store is open for writing.
+/// Tests how the storage engines handle corrupt files when a store is open for writing.
 @Suite struct CorruptFileTests {
     private let folder: TemporaryFolder
     private var path: String { "\(folder.path)/store.db" }
@@ -44,7 +44,7 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `a flipped bit in a table fails walks and compactions, and stays detectable`(engine: StoreEngine)
+    func `a flipped bit in a table fails scans and compactions, and stays detectable`(engine: StoreEngine)
         throws
     {
         try fill(engine, intoTable: true)

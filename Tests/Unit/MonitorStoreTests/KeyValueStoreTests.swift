@@ -27,7 +27,7 @@ import Testing
         return names
     }
 
-    @Test func `What was put is found, in order, until it is erased`() throws {
+    @Test func `Keys are found, in order, until they are erased`() throws {
         try withAllBackends { store in
             var transaction = StoreTransaction()
             for key in ["10", "9", "full_1", "1"] { transaction.put("osdmap", key, ByteBuffer(string: key)) }
@@ -79,11 +79,11 @@ import Testing
     }
 
     @Test(arguments: [[0x61], [0xC3, 0xA4], [0xFF, 0x80]] as [[UInt8]])
-    func `A key has its own bytes in the database, whether or not they are text`(_ bytes: [UInt8]) {
+    func `A key is stored as its exact bytes, whether or not they are text`(_ bytes: [UInt8]) {
         #expect(StoreKey("p", String(cephBytes: bytes)).combined == [0x70, 0] + bytes)
     }
 
-    @Test func `A cursor seeks to the first key that is not before`() throws {
+    @Test func `A cursor seeks to the first key at or after the target`() throws {
         try withAllBackends { store in
             var transaction = StoreTransaction()
             for key in ["b", "d"] { transaction.put("p", key, ByteBuffer(string: "x")) }
@@ -96,7 +96,7 @@ import Testing
         }
     }
 
-    @Test func `Keys with a zero byte or with none are split at the first`() {
+    @Test func `Raw keys are split at their first zero byte, if they have one`() {
         for (bytes, prefix, key) in [
             (Array("a\0b\0c".utf8), "a", "b\0c"), (Array("abc".utf8), "", "abc"), ([0], "", ""), ([], "", ""),
         ] {
@@ -130,14 +130,14 @@ import Testing
         }
     }
 
-    @Test func `What was written is there after the store is opened again`() throws {
+    @Test func `Writes survive reopening the store`() throws {
         do { try fill(try open(), rounds: 3) }
         let again = try open()
         let value = try #require(try again.value(of: StoreKey("p", "99")))
         #expect(String(buffer: value).hasPrefix("2 "))
     }
 
-    @Test func `A compaction gives space back and keeps every key`() throws {
+    @Test func `A compaction frees space and keeps every key`() throws {
         let store = try open { $0.compression = false }
         try fill(store, rounds: 60)
         let before = try SnapshotStore(path: path).snapshot.totalBytes
@@ -197,7 +197,7 @@ import Testing
 }
 
 @Suite struct MonitorDirectoryTests {
-    @Test func `A folder that is none, or no store's, is refused with what it is`() throws {
+    @Test func `A path that is not a store's directory is rejected with the reason`() throws {
         let folder = try TemporaryFolder()
         for path in ["\(folder.path)/absent", folder.path, "/etc/hostname"] {
             let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: path) }
@@ -206,7 +206,7 @@ import Testing
         }
     }
 
-    @Test func `A store of another kind is refused by its name`() throws {
+    @Test func `A store with an unsupported backend is rejected with the backend's name`() throws {
         let folder = try TemporaryFolder()
         _ = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
         try "memdb\n".write(toFile: "\(folder.path)/mon.a/kv_backend", atomically: false, encoding: .utf8)
@@ -215,7 +215,7 @@ import Testing
         #expect(error?.description.contains("unsupported backend memdb") == true)
     }
 
-    @Test func `A new folder says its backend, and is never made over an old one`() throws {
+    @Test func `A new directory records its backend, and never overwrites an old one`() throws {
         let folder = try TemporaryFolder()
         let made = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
         #expect(made.backend == "leveldb")

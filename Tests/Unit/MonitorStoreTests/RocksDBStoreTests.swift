@@ -30,7 +30,7 @@ import Testing
         }
     }
 
-    @Test func `What was written is there after the store is opened again`() throws {
+    @Test func `Writes survive reopening the store`() throws {
         do { try fill(try open(), rounds: 3) }
         let again = try open()
         let value = try #require(try again.value(of: StoreKey("p", "99")))
@@ -38,7 +38,7 @@ import Testing
         #expect(try again.value(of: StoreKey("p", "100")) == nil)
     }
 
-    @Test func `A compaction of a range, or of all, gives space back and keeps every key`() throws {
+    @Test func `A compaction of a range or the entire store frees space and keeps every key`() throws {
         let store = try open { $0.settings = "write_buffer_size=1M,compression=kNoCompression" }
         try fill(store, rounds: 60)
         let before = try SnapshotStore(path: path).snapshot.totalBytes
@@ -50,7 +50,7 @@ import Testing
         #expect(try store.approximateSize(from: Array("p".utf8), to: Array("q".utf8)) > 100_000)
     }
 
-    @Test func `What is done is counted under Ceph's names`() throws {
+    @Test func `Operations are counted under Ceph's counter names`() throws {
         let store = try open()
         try fill(store, rounds: 3)
         _ = try store.value(of: StoreKey("p", "1"))
@@ -58,7 +58,7 @@ import Testing
         let counters = Dictionary(uniqueKeysWithValues: store.counters.counters.map { ($0.name, $0.value) })
         #expect(counters["get"] == .counter(1))
         #expect(counters["submit_transaction"] == .counter(1))
-        // And the one that asks how the compaction went.
+        // This includes the write that checks the compaction's result.
         #expect(counters["submit_transaction_sync"] == .counter(3))
         #expect(counters["compact_range"] == .counter(1))
         #expect(store.counters.counters.allSatisfy { $0.group == "rocksdb" })
@@ -89,12 +89,12 @@ import Testing
         #expect(try RocksDBStore(path: path).keys(of: "p").count == 100)
     }
 
-    @Test func `A setting that RocksDB doesn't know is refused in its words`() throws {
+    @Test func `A setting that RocksDB does not know is rejected with its message`() throws {
         let error = #expect(throws: StoreError.self) { try open { $0.settings = "write_bufer_size=1" } }
         #expect(error?.description.contains("write_bufer_size") == true)
     }
 
-    @Test func `A store that is absent, open elsewhere or damaged is refused with its reason`() throws {
+    @Test func `A store that is absent, locked or corrupt is rejected with the reason`() throws {
         let absent = #expect(throws: StoreError.self) { try RocksDBStore(path: "\(folder.path)/absent") }
         #expect(absent?.kind == .notAStore)
         do {
@@ -118,7 +118,7 @@ import Testing
     }
 
     @Test(arguments: [0, 1, 1000])
-    func `A store that is built of ordered keys opens with all of them`(count: Int) throws {
+    func `A store built from sorted keys opens with all of them`(count: Int) throws {
         let keys = (0..<count).map { "key\(100_000 + $0)" }
         let builder = try RocksDBBuilder(path: path)
         for key in keys {
@@ -136,7 +136,7 @@ import Testing
         #expect(try store.keys(of: "p").count == count + 100)
     }
 
-    @Test func `A store that is not finished leaves nothing, and none is built over another`() throws {
+    @Test func `An unfinished store leaves nothing behind, and never overwrites another`() throws {
         do {
             let builder = try RocksDBBuilder(path: path)
             try Array("a\0b".utf8).withUnsafeBytes { try builder.put($0, $0) }

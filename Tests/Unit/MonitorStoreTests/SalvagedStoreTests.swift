@@ -14,7 +14,7 @@ import Testing
         path = "\(folder.path)/store.db"
     }
 
-    /// Keys in tables, and then some in a log.
+    /// Writes keys to tables, and then more keys to a log.
     private func fill(_ engine: StoreEngine) throws {
         try build(engine)
         let store = try engine.open(path)
@@ -59,7 +59,8 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `All is found without CURRENT, MANIFEST and a table's end`(_ engine: StoreEngine) throws {
+    func `All keys are salvaged without CURRENT, MANIFEST and a table's footer`(_ engine: StoreEngine) throws
+    {
         try fill(engine)
         let whole = try salvage()
         #expect(whole.values.count == 420 && whole.store.lostParts.isEmpty)
@@ -74,7 +75,7 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `Without a table's end, a damaged block costs only its own keys`(_ engine: StoreEngine) throws {
+    func `Without a table's footer, a corrupt block loses only its own keys`(_ engine: StoreEngine) throws {
         try build(engine)
         try change([".ldb", ".sst"]) { bytes in
             bytes[30] ^= 1
@@ -87,7 +88,9 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `An older table in place of another is noticed, though all of it is whole`(_ engine: StoreEngine)
+    func `A table replaced by an older one is detected, although its checksums are valid`(
+        _ engine: StoreEngine
+    )
         throws
     {
         var older = Data()
@@ -104,8 +107,7 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `A lost record of the log is named, and the values after it are there`(_ engine: StoreEngine) throws
-    {
+    func `A lost log record is reported, and the values after it are salvaged`(_ engine: StoreEngine) throws {
         try fill(engine)
         let whole = try salvage()
         try change([".log"]) { bytes in
@@ -120,7 +122,7 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `Of a table with a damaged block the others are there`(_ engine: StoreEngine) throws {
+    func `The other blocks of a table with a corrupt block are salvaged`(_ engine: StoreEngine) throws {
         try fill(engine)
         let whole = try salvage()
         try change([".ldb", ".sst"]) { $0[$0.count / 2] ^= 1 }
@@ -131,13 +133,15 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `CURRENT that names an old MANIFEST is damage, and nothing is lost`(_ engine: StoreEngine) throws {
+    func `A CURRENT that names an old MANIFEST is corruption, and nothing is lost`(_ engine: StoreEngine)
+        throws
+    {
         try build(engine)
         let manifests = try FileManager.default.contentsOfDirectory(atPath: path).filter {
             $0 == "CURRENT" || $0.hasPrefix("MANIFEST")
         }
         let old = try manifests.map { ($0, try Data(contentsOf: URL(fileURLWithPath: "\(path)/\($0)"))) }
-        // What the first writes, the second moves from the log to a new table.
+        // The second open moves the first one's write from the log to a new table.
         for key in ["1", "2"] {
             let store = try engine.open(path)
             var transaction = StoreTransaction()

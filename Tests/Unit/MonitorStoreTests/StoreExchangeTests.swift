@@ -32,7 +32,7 @@ import Testing
         try builder.finish()
     }
 
-    /// Opens it as a monitor would: by its `kv_backend`, with that engine's own library.
+    /// Opens the store as a monitor would, with the engine that its `kv_backend` names.
     private func contents(_ path: String) throws -> String {
         let directory = try MonitorDirectory(path: path)
         let engine = try #require(directory.backend.flatMap(StoreEngine.init))
@@ -44,7 +44,7 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `A kill at any step leaves a whole store, and the old one stays`(old: StoreEngine) throws {
+    func `A kill at any step leaves an intact store, and the old one is kept`(old: StoreEngine) throws {
         let new: StoreEngine = old == .leveldb ? .rocksdb : .leveldb
         try makeStore(old)
         var left: [String] = []

@@ -48,7 +48,7 @@ import Testing
         #expect(error?.reason == "expected an operation of type 1 to 4, found 9")
     }
 
-    @Test func `Damaged transactions give an error or a value`() {
+    @Test func `Corrupt transactions give an error or a value`() {
         let whole = sample.encoded().byteArray
         var random = SeededRandom(seed: 3)
         for _ in 0..<30_000 {

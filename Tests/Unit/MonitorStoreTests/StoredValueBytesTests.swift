@@ -6,7 +6,7 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// The data folders below the one that `MONITOR_STORES` names (those with a `store.db`), and the fixture's.
+/// The fixture store, and the data directories below `MONITOR_STORES` that have a `store.db`.
 private let storeFolders: [String] = {
     let fixture = "\(Fixtures.folder)/stores/small"
     guard let root = ProcessInfo.processInfo.environment["MONITOR_STORES"] else { return [fixture] }
@@ -22,7 +22,7 @@ private let storeFolders: [String] = {
     func stores(_ folder: String) throws {
         let directory = try MonitorDirectory(path: folder)
         let store = try SnapshotStore(path: directory.database)
-        // Its name, before 15 its number.
+        // The file has the release's name or, before release 15, its number.
         let release = directory.minMonRelease.flatMap { name in
             CephRelease(name: name) ?? UInt8(name).map(CephRelease.init(rawValue:))
         }
@@ -57,7 +57,7 @@ private struct ValueCheck {
 
     init(level: CephRelease) { self.level = level }
 
-    /// - Parameter outer: the Paxos transaction that would put the value there, for messages.
+    /// - Parameter outer: the Paxos transaction that contains the value, for failure messages.
     mutating func value(_ bytes: ByteBuffer, prefix: String, key: String, within outer: String = "") {
         let name = "\(outer)\(prefix)/\(key)"
         do {
@@ -83,7 +83,7 @@ private struct ValueCheck {
             return transaction.encoded(level: level)
         }
         let record = try StoredValues.decode(bytes, prefix: prefix, key: key)
-        // All that hold an OSD map write it with the same features.
+        // Every value that contains an OSD map is encoded with the same features.
         if let map = record as? OSDMap { return map.encodedWithCRC(features: map.encodingFeatures).bytes }
         if let change = record as? OSDMap.Incremental {
             return change.encodedWithCRC(features: change.encodeFeatures).bytes

@@ -14,7 +14,7 @@ import Testing
         #expect(environment.failure == nil)
     }
 
-    @Test func `A new cluster has the keys that set up daemons, and they stay after a restart`() throws {
+    @Test func `A new cluster has the bootstrap keys, and they survive a restart`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         let service = monitor.service(AuthService.self)
         let names = service.state.keys.secrets.map { "\($0.key)" }
@@ -31,7 +31,7 @@ import Testing
     }
 
     @Test(arguments: ["0", "2147483647"])
-    func `Clients can log in whatever the options say of their numbers`(_ count: String) throws {
+    func `Clients can authenticate whatever the global id options are`(_ count: String) throws {
         let options = MonitorOptions(["mon_globalid_prealloc": count])
         let (monitor, environment) = try TestEnvironment.newCluster(options: options)
         var ids: Set<UInt64> = []
@@ -44,7 +44,7 @@ import Testing
         #expect(ids.count == 1000)
     }
 
-    @Test func `Spare ids are nobody else's, and end with those that are committed`() throws {
+    @Test func `Spare global ids are exclusive, and stay within the committed range`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let service = monitor.service(AuthService.self)
         var ids: [UInt64] = []
@@ -58,7 +58,7 @@ import Testing
         #expect(Set(ids).count == ids.count)
     }
 
-    @Test func `Capabilities that nobody understands are told`() throws {
+    @Test func `Invalid capabilities are reported`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         let service = monitor.service(AuthService.self)
         #expect(service.healthChecks().isEmpty)
@@ -70,7 +70,7 @@ import Testing
         #expect(check.detail == ["client.z mon capability parse failed, stopped at 'bad caps' of 'bad caps'"])
     }
 
-    @Test func `a monitor's own keyring counts for the monitors' key where it is told so`() throws {
+    @Test func `a monitor's own keyring supplies the monitor key if it is configured to`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         let service = monitor.service(AuthService.self)
         func keyring(_ key: String) -> String { "[mon.]\n\tkey = \(key)\n\tcaps mon = \"allow *\"\n" }

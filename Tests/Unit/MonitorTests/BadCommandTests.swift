@@ -8,13 +8,13 @@ import Testing
 
 @testable import Monitor
 
-/// Commands that cannot be carried out: the error numbers and words are a real monitor's of 16.2.15, and nothing
-/// changes.
+/// Commands that must fail without changing anything. The error codes and messages are those of ceph-mon
+/// 16.2.15.
 @Suite struct BadCommandTests {
     private struct Recording: Decodable {
-        /// Asked by an administrator.
+        /// Commands sent by an administrator.
         let refused: [RecordedAnswers.Answer]
-        /// Asked by a client that may only read (`mon 'allow r'`).
+        /// Commands sent by a read-only client (`mon 'allow r'`).
         let denied: [RecordedAnswers.Answer]
     }
 
@@ -28,7 +28,7 @@ import Testing
         try environment.advance(by: .seconds(10))
     }
 
-    /// Everything in the store but the log, which tells who asked what.
+    /// Everything in the store except the cluster log, which records the commands.
     private func state() throws -> [String: ByteBuffer] {
         var values: [String: ByteBuffer] = [:]
         try environment.memory.forEach { prefix, key, value in
@@ -71,7 +71,7 @@ import Testing
         try check(recording.refused, with: .allowAll)
     }
 
-    @Test func `what a client has no capability for is denied and changes nothing`() throws {
+    @Test func `commands that a client's capabilities do not allow are denied and change nothing`() throws {
         #expect(recording.denied.count > 10)
         #expect(recording.denied.allSatisfy { $0.code == -13 })
         try check(recording.denied, with: MonCap("allow r"))

@@ -4,7 +4,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct BusyLogTests {
-    @Test func `a few lines wait for others, and many are committed at once`() throws {
+    @Test func `a few log lines wait to be batched, and many are committed at once`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let log = monitor.service(LogService.self)
         _ = try monitor.ask("log", ["logtext": .strings(["first"])])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// Keys of several kinds. The texts are those of 20.2.4's monitor.
+/// Tests keys with different ciphers. The expected messages are those of ceph-mon 20.2.4.
 @Suite struct CipherCommandTests {
     /// A cluster whose monitors all know AES-256 keys.
     private static func cluster(_ ciphers: CipherSettings) throws -> (Monitor, TestEnvironment) {
@@ -44,14 +44,14 @@ import Testing
         #expect(Self.kind(of: "client.z", monitor) == .aes)
     }
 
-    @Test func `clusters of older monitors make the keys that those know`() throws {
+    @Test func `clusters with older monitors generate keys that those monitors support`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         #expect(try monitor.ask("auth get-or-create", ["entity": .string("client.x")]).code == 0)
         #expect(Self.kind(of: "client.x", monitor) == .aes)
         #expect(monitor.service(AuthService.self).healthChecks().isEmpty)
     }
 
-    @Test func `weak keys and settings that allow them are told`() throws {
+    @Test func `weak keys, and settings that allow them, are reported`() throws {
         let (monitor, _) = try Self.cluster(CipherSettings())
         let service = monitor.service(AuthService.self)
         #expect(
@@ -69,7 +69,7 @@ import Testing
         #expect(strict.isEmpty)
     }
 
-    @Test func `a pending key takes the old one's place once a client has used it`() throws {
+    @Test func `a pending key replaces the old key once a client has used it`() throws {
         let (monitor, environment) = try Self.cluster(.strict)
         monitor.monmap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
@@ -89,7 +89,7 @@ import Testing
         let proof = AuthResult(entityName: name, globalID: 7, allowAll: true, provenKey: old.pendingKey)
         #expect(session.accept(proof))
         monitor.sessionOpened(session)
-        // It may be gone before anybody looks.
+        // The session may close before the monitor checks it.
         monitor.sessionClosed(session.connection)
         try environment.advance(by: .seconds(15))
         #expect(service.state.keys.secrets[name]?.key == old.pendingKey)
@@ -102,7 +102,7 @@ import Testing
         #expect(!session.isAuthenticated)
     }
 
-    @Test func `service keys are made anew when they are wiped, those of the monitors stay`() throws {
+    @Test func `wiping regenerates the service keys, and keeps the monitors' own`() throws {
         let (monitor, _) = try Self.cluster(.strict)
         monitor.monmap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)

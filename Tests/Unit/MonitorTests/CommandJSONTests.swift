@@ -20,7 +20,7 @@ import Testing
         #expect(try CommandJSON.values(in: Array(text.utf8)) == expected)
     }
 
-    @Test func `a number is whole if it is written so, and written as it was read`() throws {
+    @Test func `a number is an integer only if written as one, and keeps its spelling`() throws {
         let text = #"{"a":1,"b":1.0,"c":1500.0,"d":[1.0,2.5],"prefix":"x"}"#
         let arguments = try CommandArguments(json: [text.replacing("1500.0", with: "1.5e3")])
         #expect(arguments["a"] == .int(1))
@@ -32,7 +32,7 @@ import Testing
         #expect(throws: CommandError.self) { try arguments.float("a") }
     }
 
-    @Test func `a boolean that was a string once may still be one`() throws {
+    @Test func `a boolean that older releases passed as a string is still accepted as one`() throws {
         let arguments = try CommandArguments(
             json: [#"{"a_b":"","c":"--c","d_e":"--d-e","f":true,"g":1,"prefix":"x"}"#])
         #expect(
@@ -48,13 +48,13 @@ import Testing
         #"{"a":"\x"}"#, #"{"a":"\u12"}"#, #"{"a":"\ud800"}"#, #"{"a":"\ud800\u0041"}"#, #"{"a":"b}"#,
         #"{"a":"b\"#, "{\"a\":\"\u{1}\"}", #"{"a":1e999}"#, #"{"a":NaN}"#,
     ])
-    func `what is no command is refused`(_ text: String) {
+    func `JSON that is not a command is rejected`(_ text: String) {
         // Foundation accepts a comma after the last element; Ceph does not.
         #expect(foundation(text) == nil || text.contains(",}") || text.contains(",]"))
         #expect(throws: CommandJSON.Malformed.self) { try CommandJSON.values(in: Array(text.utf8)) }
     }
 
-    @Test(arguments: 0..<20) func `what is not plain text is noticed at every place of a string`(
+    @Test(arguments: 0..<20) func `special characters are detected at every position in a string`(
         place: Int
     ) throws {
         func read(_ bytes: [UInt8]) -> CommandValue? {
@@ -71,7 +71,7 @@ import Testing
         #expect(read(Array("é".utf8)) == .string("é"))
     }
 
-    @Test func `damaged commands are refused or read, and nothing else happens`() {
+    @Test func `corrupt commands are rejected or parsed, and never trap`() {
         var random = SeededRandom(seed: 5)
         let text = Array(#"{"prefix": "a\u00e9\ud83d\ude00", "b": [1, 2.5e3], "c": ["x"], "d": true}"#.utf8)
         for _ in 0..<20_000 {
@@ -91,7 +91,7 @@ import Testing
     }
 }
 
-/// As Foundation reads it, to compare with: 1.0 is whole there.
+/// Decodes with Foundation, for comparison. Foundation treats 1.0 as an integer.
 extension CommandValue: Decodable {
     public init(from decoder: any Decoder) throws {
         let container = try decoder.singleValueContainer()

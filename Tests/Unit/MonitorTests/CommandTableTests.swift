@@ -44,8 +44,8 @@ import Testing
         #expect(commands.filter { !(10...100).contains($0.help.count) }.map(\.signature) == [])
     }
 
-    /// `ceph` of 16.2 ends with an error over a field that it doesn't know, whatever its user asked for.
-    @Test func `Older clients are told of commands in words that they know`() {
+    /// `ceph` of 16.2 fails on any unknown field in the descriptions, whichever command its user typed.
+    @Test func `Older clients get command descriptions with only the fields that they know`() {
         func text(_ peer: CephFeatures) -> String {
             var formatter = CephFormatter(.json, level: .tentacle)
             CommandRegistry.ofMonitor[.tentacle].dump(to: &formatter, with: [], for: peer)
@@ -61,7 +61,7 @@ import Testing
         #expect(luminous.contains(#""strings":"--yes-i-really-mean-it","type":"CephChoices""#))
     }
 
-    @Test func `every handler has its command in the table, and no two have the same`() {
+    @Test func `every handler has a command in the table, and no command has two handlers`() {
         let table = Set(
             CommandTable.all[.pacific].map(\.signature) + CommandTable.all[.newest].map(\.signature))
         let known = Set(table.map(CommandSignature.prefix(of:)))
@@ -70,7 +70,7 @@ import Testing
         #expect(Set(prefixes).count == prefixes.count)
     }
 
-    @Test func `a monitor's commands follow the level of its cluster`() throws {
+    @Test func `a monitor's commands follow the release of its cluster`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         #expect(monitor.commands["nvme-gw show"] == nil)
         #expect(monitor.commands["mds dump"]?.flags == .obsolete)
@@ -81,7 +81,7 @@ import Testing
         #expect(monitor.commands["mds dump"] == nil)
     }
 
-    @Test func `deprecated commands are refused while somebody looks for those who use them`() throws {
+    @Test func `deprecated commands are rejected while the debug option for finding them is set`() throws {
         let options = MonitorOptions(["mon_debug_deprecated_as_obsolete": "true"])
         let (monitor, _) = try TestEnvironment.newCluster(options: options)
         let answer = try monitor.ask("config-key list")

@@ -43,7 +43,7 @@ import Testing
         #expect(news().last == MConfig(config: ["mds_cache_memory_limit": "2147483648"]))
     }
 
-    @Test func `Who sets an option that this monitor doesn't use is told so`() throws {
+    @Test func `Setting an option that this monitor does not use gives a warning`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         func set(_ who: String, _ name: String, _ value: String) throws -> CommandReply {
             try monitor.ask(
@@ -54,14 +54,14 @@ import Testing
         for who in ["mon", "mon.a", "global"] {
             #expect(try set(who, "mon_debug_dump_json", "true") == CommandReply(status: note))
         }
-        // Others use the same option, and this monitor uses the other one.
+        // No warning is given if the option is set for other daemons, or if this monitor uses it.
         #expect(try set("osd", "ms_crc_data", "false") == CommandReply())
         #expect(try set("mon", "mon_lease", "6") == CommandReply())
         let help = try monitor.ask("config help", ["key": "mon_debug_dump_json"])
         #expect(String(buffer: help.output).hasSuffix("swift-ceph-mon doesn't use this option.\n"))
     }
 
-    @Test func `Who asks before it has a key is told its options`() throws {
+    @Test func `A client gets its options before it has a key`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         let session = try subscriber(monitor, "client.x", to: "none")
         let arguments: [String: CommandValue] = [
@@ -73,7 +73,7 @@ import Testing
         #expect(environment.sent.last?.message.body as? MConfig == MConfig(config: ["rbd_cache": "false"]))
     }
 
-    @Test func `The monitor goes by its own options as soon as they are committed`() throws {
+    @Test func `The monitor applies its own options as soon as they are committed`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         #expect(monitor.tunables.lease == .seconds(5))
         let arguments: [String: CommandValue] = [
@@ -90,7 +90,7 @@ import Testing
         #expect(String(buffer: log).hasSuffix(" --- reset to 1 ---\n- mon/mon_lease = 7.000000\n"))
     }
 
-    @Test func `Old keys are put right on a tick`() throws {
+    @Test func `Outdated keys are migrated on a tick`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         monitor.shutDown()
         var transaction = StoreTransaction()
@@ -108,7 +108,7 @@ import Testing
     @Test func `log and log last answer as Ceph's monitor does`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         var recorded = try RecordedAnswers("log").answers
-        // That monitor's own lines came in between.
+        // The recording has ceph-mon's own log lines in between.
         recorded.removeAll { $0.command.contains("\"level\": \"warn\"") }
         try RecordedAnswers(recorded).replay(on: monitor)
         #expect(environment.clusterLog.map(\.message).suffix(3) == ["hello", "hello world 3", ""])

@@ -4,13 +4,13 @@ import Testing
 
 @testable import Monitor
 
-/// CRUSH maps and rules that would crash or hang those who use them.
+/// Tests CRUSH maps and rules that would crash or hang OSDs and clients.
 @Suite struct CrushSmokeTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
     init() throws { (monitor, environment) = try TestEnvironment.newCluster() }
 
-    /// A root (-1) with so many devices, and a rule that tries so often for each.
+    /// A root (-1) with `devices` devices, and a rule that makes `tries` attempts for each.
     private func map(devices: Int = 2, tries: Int = 50) throws -> CrushMap {
         try CrushMap(
             text: """
@@ -44,7 +44,7 @@ import Testing
         try #require(answer.code == 0, "\(answer.status)")
     }
 
-    @Test func `a rule that finds too few devices, and soon gives up, is taken`() throws {
+    @Test func `a rule that finds too few devices but gives up quickly is accepted`() throws {
         #expect(try set(map()).code == 0)
     }
 
@@ -63,13 +63,13 @@ import Testing
         #expect(answer.status.contains(words), "\(answer.status)")
     }
 
-    @Test func `a rule is tried with the number of devices that it is to find`() throws {
+    @Test func `a rule is tested with the number of devices that it must find`() throws {
         let crush = try map(devices: 4, tries: 2_000_000_000)
         #expect(crush.smokeTest([(0, 4)], effort: 100_000) == nil)
         #expect(crush.smokeTest([(0, 5)], effort: 100_000) == .endless(rule: 0, devices: 5))
     }
 
-    @Test func `a pool gets no size that its rule would search for without end`() throws {
+    @Test func `a pool size that would make its rule search endlessly is rejected`() throws {
         try #require(try set(map(devices: 3, tries: 2_000_000_000)).code == 0)
         let made = try monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1), "size": .int(3)])
         try #require(made.code == 0, "\(made.status)")
@@ -78,7 +78,7 @@ import Testing
         #expect(monitor.service(OSDMapService.self).map.pools.values.map(\.size) == [3])
     }
 
-    @Test func `no pool is made on a broken hierarchy that was let in before`() throws {
+    @Test func `no pool is created on a broken hierarchy that was accepted earlier`() throws {
         try turnTest("false")
         try #require(try set(map(withItem: -7)).code == 0)
         try turnTest("true")
@@ -86,7 +86,7 @@ import Testing
         #expect(made.status.contains("which does not exist"))
     }
 
-    @Test func `a wide MSR rule is taken before its hosts are there`() throws {
+    @Test func `a wide MSR rule is accepted before its hosts exist`() throws {
         let crush = try CrushMap(
             text: """
                 \((0..<3).map { "device \($0) osd.\($0)\n" }.joined())
@@ -104,7 +104,7 @@ import Testing
         #expect(crush.smokeTest([(0, 32)], effort: 1 << 20) != nil, "the rule is costly")
     }
 
-    @Test func `a bucket below two others is no cycle`() throws {
+    @Test func `a bucket with two parents is not a cycle`() throws {
         let crush = try CrushMap(
             text: """
                 device 0 osd.0

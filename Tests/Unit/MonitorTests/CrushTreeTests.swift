@@ -3,9 +3,9 @@ import Testing
 
 @testable import Monitor
 
-/// Hierarchies that only a CRUSH map from outside has.
+/// Tests hierarchies that only an imported CRUSH map can have.
 @Suite struct CrushTreeTests {
-    @Test func `Devices come by class and number, buckets by name, and each is there`() throws {
+    @Test func `Devices are sorted by class and id, buckets by name, and none is missing`() throws {
         let map = try CrushMap(
             text: """
                 device 2 osd.2 class ssd
@@ -28,8 +28,8 @@ import Testing
             ])
     }
 
-    /// Each of 70 levels holds both buckets below: the OSD at the bottom is in 2 to the power of 70 places.
-    @Test func `Buckets that hold each other in many ways end somewhere`() throws {
+    /// Each of 70 levels contains both buckets below it, so there are 2^70 paths to the OSD.
+    @Test func `Printing a hierarchy with exponentially many paths terminates`() throws {
         var text = "device 0 osd.0\ntype 0 osd\n"
         for level in 1...70 { text += "type \(level) level\(level)\n" }
         text += "level1 a1 { alg straw2 hash 0 item osd.0 weight 1 }\n"

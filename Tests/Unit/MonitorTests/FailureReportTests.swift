@@ -113,7 +113,7 @@ import Testing
         #expect(world.map.isUp(3))
     }
 
-    @Test func `a peon sends the maps that a leader of Ceph's leaves to it`() throws {
+    @Test func `a peon sends the maps that a ceph-mon leader delegates to it`() throws {
         let cluster = try Cluster(osdsAt: 1)
         let (peon, session) = (cluster.monitor, cluster.osds[0])
         session.osdEpoch = 0

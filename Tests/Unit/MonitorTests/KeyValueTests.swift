@@ -28,7 +28,7 @@ import Testing
         let long = try monitor.ask(
             "config-key set", ["key": .string("k"), "val": .string(String(repeating: "x", count: 70_000))])
         #expect(long.code == -27)
-        // What each version changed, as a real store has it.
+        // Each version's changes must match those in a real store.
         let second = environment.memory.value(of: StoreKey("kv", "2"))
         #expect(
             second
@@ -36,7 +36,7 @@ import Testing
                     bytes: [1, 0, 0, 0, 6, 0, 0, 0] + Array("core/a".utf8) + [1, 1, 0, 0, 0, 0x78]))
     }
 
-    @Test func `changes that are gathered share one round, and none is answered before it`() throws {
+    @Test func `batched changes share one round, and none is acknowledged before its commit`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let before = monitor.paxos.lastCommitted
         let session = Session(connection: ConnectionID(9), name: EntityName(.client, 9))
@@ -72,10 +72,10 @@ import Testing
             try again.ask("config-key get", ["key": .string(name)]).output == ByteBuffer(string: "12345678"))
     }
 
-    @Test func `A change that no peon could take is refused`() throws {
+    @Test func `A change that is too large for the peons is rejected`() throws {
         let options = MonitorOptions(["mon_config_key_max_entry_size": "200000000"])
         let (monitor, _) = try TestEnvironment.newCluster(options: options)
-        // It lies in the value twice: as the key's, and in the list of changes.
+        // The Paxos value contains the data twice: under the key, and in the list of changes.
         func set(_ bytes: Int) throws -> CommandReply {
             try monitor.ask("config-key set", ["key": "k"], input: ByteBuffer(repeating: 0x61, count: bytes))
         }

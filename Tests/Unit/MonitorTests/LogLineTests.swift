@@ -6,7 +6,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct LogLineTests {
-    @Test func `a monitor without a quorum says who is missing, every half minute`() throws {
+    @Test func `a monitor without a quorum logs the missing monitors every 30 seconds`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let name = monitor.name
         for other in ["y", "z"] {
@@ -27,8 +27,8 @@ import Testing
             monitor.logPrefix(for: .mon) == "mon.\(name)@\(monitor.rank)(probing) e\(monitor.monmap.epoch) ")
     }
 
-    /// People search for these words, as in the log of Ceph's monitor.
-    @Test func `a request is logged with its command, but without what may be secret`() {
+    /// Operators search for the same words as in ceph-mon's log.
+    @Test func `a request is logged with its command, but without secrets`() {
         var message = MMonCommand()
         message.command = [#"{"prefix": "osd pool create", "pool": "POOL1"}"#]
         #expect(
@@ -39,11 +39,11 @@ import Testing
         #expect(MessageEnvelope(MMonSubscribe()).logged == "MMonSubscribe")
     }
 
-    @Test func `at level 10 the log tells what the monitor does, and no secrets`() throws {
+    @Test func `at level 10 the log shows what the monitor does, and no secrets`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         environment.lines = []
         _ = try monitor.ask("config-key set", ["key": "color", "val": "secret"])
-        // Everyday detail isn't even composed.
+        // Debug lines are not even formatted at the default level.
         #expect(!environment.lines.contains { $0.contains("proposes") })
         environment.logLevel = 20
         _ = try monitor.ask("config-key set", ["key": "color", "val": "secret"])
@@ -55,8 +55,8 @@ import Testing
         #expect(!environment.lines.contains { $0.contains("secret") })
     }
 
-    /// Probes ask every few seconds, and shall not cost a version of the log each time.
-    @Test func `the audit log tells at once of commands that one monitor was told, but of questions later`()
+    /// Health probes run every few seconds, and must not cost a log commit each time.
+    @Test func `the audit log records tell commands at once, and batches read-only ones`()
         throws
     {
         let (monitor, environment) = try TestEnvironment.newCluster()

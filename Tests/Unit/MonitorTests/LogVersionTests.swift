@@ -7,7 +7,7 @@ import Testing
 /// The versions of the cluster log.
 @Suite struct LogVersionTests {
     @Test(arguments: [CephRelease.pacific, .tentacle])
-    func `lines are found by the version that brought them`(_ release: CephRelease) throws {
+    func `lines are found by the version that added them`(_ release: CephRelease) throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: release)
         let log = monitor.service(LogService.self)
         func write(_ text: String) throws {

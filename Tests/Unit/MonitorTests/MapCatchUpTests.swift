@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// A subscriber that lacks many OSD maps gets them in portions, and each map once.
+/// A subscriber that lacks many OSD maps gets them in batches, and each map once.
 @Suite struct MapCatchUpTests {
     typealias World = OSDMapMessageTests.World
 

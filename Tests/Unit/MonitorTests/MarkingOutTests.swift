@@ -3,7 +3,7 @@ import Testing
 
 @testable import Monitor
 
-/// What becomes of OSDs that stay down.
+/// Tests the automatic marking out of OSDs that stay down.
 @Suite struct MarkingOutTests {
     /// The OSDs that are out after these have been down for a while.
     static func out(
@@ -20,19 +20,19 @@ import Testing
         return world.map.osdNumbers.filter { world.map.isOut($0) }
     }
 
-    @Test func `an OSD that stays down goes out, its neighbours stay`() throws {
+    @Test func `an OSD that stays down is marked out, and its neighbours stay in`() throws {
         #expect(try Self.out(after: [3]) == [3])
     }
 
-    @Test func `no more OSDs go out when a quarter of them is`() throws {
+    @Test func `no more OSDs are marked out once a quarter of them are out`() throws {
         #expect(try Self.out(after: [1, 2, 4, 5, 7]) == [1, 2, 4])
     }
 
-    @Test func `an OSD that somebody keeps in stays in`() throws {
+    @Test func `an OSD with a noout flag stays in`() throws {
         #expect(try Self.out(after: [2, 3], flagged: [2]) == [3])
     }
 
-    @Test func `a place that is down as a whole stays in`() throws {
+    @Test func `a subtree that is entirely down stays in`() throws {
         #expect(try Self.out(after: [2, 3], settings: ["mon_osd_down_out_subtree_limit": "host"]) == [])
     }
 }

@@ -30,7 +30,7 @@ import Testing
         service.map.groups[PlayedGateway.key]?.gateways ?? [:]
     }
 
-    /// Lets time pass while these gateways live.
+    /// Advances the clock while these gateways send beacons.
     private func pass(_ seconds: Int, _ gateways: [PlayedGateway]) throws {
         for _ in 0..<seconds {
             for gateway in gateways { gateway.beat() }
@@ -69,7 +69,7 @@ import Testing
         #expect(service.healthChecks().isEmpty)
         #expect(environment.failure == nil)
 
-        // What is committed is there after a restart.
+        // The committed map survives a restart.
         let map = service.map
         monitor.shutDown()
         let restarted = try TestEnvironment.start(environment)
@@ -101,8 +101,7 @@ import Testing
         #expect(restarted.served == [0] && b.served == [1])
     }
 
-    @Test func `a lost difference or an election makes gateways send everything, and moves no group`() throws
-    {
+    @Test func `a lost beacon or an election makes gateways resend everything, and moves no group`() throws {
         try pass(30, [a, b])
         a.offers.append("second")
         a.beat(isLost: true)
@@ -127,7 +126,7 @@ import Testing
         }
     }
 
-    @Test func `a difference in flight is not taken for the complete list`() {
+    @Test func `a differential beacon in flight is not mistaken for the complete list`() {
         var sequence = BeaconSequence(emptyAt: 7)
         let verdicts = [8, 7, 8, 9].map { sequence.accept($0) }
         #expect(verdicts == [.difference, .outOfOrder, .outOfOrder, .outOfOrder])

@@ -4,9 +4,9 @@ import Testing
 
 @testable import Monitor
 
-/// Gateways of one group, without a monitor around them.
+/// Tests the state changes of one gateway group, without a monitor.
 @Suite struct NVMeofGroupChangeTests {
-    /// What is left of a group when a change ends, and the clients that were shut out.
+    /// A group's state after each change, and the clients that were blocklisted.
     private final class Group {
         var gateways: CephMap<String, NVMeofGateway> = [:]
         var timers: CephMap<String, NVMeofTimers.Gateway> = [:]
@@ -31,7 +31,7 @@ import Testing
             return try body(&change)
         }
 
-        /// Gateways that serve, each with a client of OSDs, and each its own ANA group.
+        /// Creates active gateways, each with a RADOS client and its own ANA group.
         init(_ names: [String], locations: [String] = []) throws {
             for name in names { #expect(try change { try $0.create(name) }) }
             for (name, location) in zip(names, locations) {
@@ -55,7 +55,7 @@ import Testing
             change { $0.gatewayIsAlive(name, osdEpoch: osdEpoch) }
         }
 
-        /// Lets the time pass that gateways have to give a group back.
+        /// Advances the clock past the failback delay.
         func settle() {
             now += 4000
             change {
@@ -73,8 +73,7 @@ import Testing
         }
     }
 
-    @Test func `the groups of a gateway that dies move once its clients are shut out, and come back`() throws
-    {
+    @Test func `a dead gateway's groups fail over once its clients are blocklisted, and fail back`() throws {
         let group = try Group(["a", "b", "c"])
         #expect(group.places == "a b c")
 
@@ -96,7 +95,7 @@ import Testing
         #expect(group.blocklisted.count == 1)
     }
 
-    @Test func `who does not know the newest map is waited for before a group goes back`() throws {
+    @Test func `a failback waits until the gateway has the newest map`() throws {
         let group = try Group(["a", "b"])
         group.change { $0.gatewayWentDown("a") }
         group.serve("b")
@@ -130,7 +129,7 @@ import Testing
         #expect(group.places == "d d d d")
     }
 
-    @Test func `a gateway that does not get the map in time loses what it was to take over`() throws {
+    @Test func `a gateway that does not get the map in time loses its pending takeover`() throws {
         let group = try Group(["a", "b", "c"])
         group.change { $0.gatewayWentDown("a") }
         #expect(group.gateways["b"]?.states[0] == .awaitsBlocklist)
@@ -188,7 +187,7 @@ import Testing
         #expect(group.change { $0.finishDeletion() })
         #expect(group.gateways.map(\.key) == ["b"])
         #expect(group.gateways["b"]?.states.map(\.key) == [1])
-        // The next one gets the free group.
+        // The next gateway gets the free ANA group.
         #expect(try group.change { try $0.create("c") })
         #expect(group.gateways["c"]?.groupID == 0)
     }

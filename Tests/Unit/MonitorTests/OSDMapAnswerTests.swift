@@ -4,14 +4,14 @@ import Testing
 
 @testable import Monitor
 
-/// Questions about a real cluster's OSD map, and what Ceph 16.2.15's monitor answered at that very epoch
-/// (Tests/Fixtures/osdmap/answers: as `ceph` printed it, JSON after a line break).
+/// Queries on a real cluster's OSD map, with the replies of ceph-mon 16.2.15 at that epoch.
+/// Tests/Fixtures/osdmap/answers has them as `ceph` printed them, with a newline before JSON.
 @Suite struct OSDMapAnswerTests {
     struct Question: CustomStringConvertible, Sendable {
         let file: String
         let prefix: String
         var arguments: [String: CommandValue] = [:]
-        /// `ceph` ends text that has no line break with one.
+        /// `ceph` appends a newline to text that lacks one.
         var description: String { file }
     }
 
@@ -52,7 +52,7 @@ import Testing
     ]
 
     @Test(arguments: questions)
-    func `answers are those of Ceph's monitor`(_ question: Question) throws {
+    func `replies equal those of ceph-mon`(_ question: Question) throws {
         let (monitor, _) = try OSDMapCluster.pacificRich()
         let plain = try monitor.ask(question.prefix, question.arguments)
         var arguments = question.arguments
@@ -76,7 +76,7 @@ import Testing
                 == "4 osds: 1 up (since 27m), 2 in (since 31m); epoch: e70; 24 remapped pgs\nflags noscrub\n")
     }
 
-    @Test func `any epoch's map is there`() throws {
+    @Test func `the map of any epoch can be read`() throws {
         let (monitor, _) = try OSDMapCluster.pacificRich()
         let old = try monitor.ask("osd getmap", ["epoch": .int(35)])
         #expect(old.status == "got osdmap epoch 35")

@@ -6,9 +6,9 @@ import Testing
 
 @testable import Monitor
 
-/// A sequence of commands on a new cluster, and what Ceph 16.2.15's monitor answered to each
-/// (Tests/Fixtures/osdmap/commands.jsonl: command, bulk input, result, status text, output), whole maps
-/// among them.
+/// A sequence of commands on a new cluster, including dumps of entire maps, with the replies of ceph-mon
+/// 16.2.15. Each line of Tests/Fixtures/osdmap/commands.jsonl has a command, its input, the result, the
+/// status text and the output.
 @Suite struct OSDMapCommandTests {
     struct Step: Decodable {
         let cmd: String
@@ -24,7 +24,7 @@ import Testing
         }
     }
 
-    /// What lies outside the monitor is left out: times and the cluster's id.
+    /// Removes the values that depend on the environment: timestamps and the fsid.
     private static func normal(_ text: String) -> String {
         text.replacing(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}\+0000/, with: "TIME")
             .replacing("01234567-89ab-cdef-fedc-ba9876543210", with: "FSID")

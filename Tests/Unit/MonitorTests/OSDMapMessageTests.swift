@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// What OSDs and clients tell a monitor about the OSD map, and what becomes of it.
+/// Tests the handling of OSD map messages from OSDs and clients.
 @Suite struct OSDMapMessageTests {
     /// A new cluster with OSDs that have booted, each on a host of its own.
     final class World {
@@ -68,7 +68,7 @@ import Testing
             return made
         }
 
-        /// What is answered to a message, once everything that it leads to is committed.
+        /// Sends a message, completes all resulting commits, and returns the replies.
         @discardableResult func tell(
             _ message: any CephMessage, from session: Session, wait: Duration = .seconds(2)
         ) throws -> [any CephMessage] {
@@ -104,9 +104,10 @@ import Testing
         let world = try World(osds: 2)
         #expect(world.map.osdCount == 2 && world.map.upOSDCount == 2 && world.map.inOSDCount == 2)
         let epoch = world.map.epoch
-        // Once more, the same life of it: nothing changes, it is sent what it lacks.
+        // A repeated boot of the same OSD process changes nothing, and the OSD is sent the maps that it
+        // lacks.
         #expect(try world.boot(0).isEmpty && world.map.epoch == epoch)
-        // With another's UUID it is not let in.
+        // An OSD with a different UUID is rejected.
         var stranger = MOSDBoot(features: CephFeatures.all.rawValue)
         stranger.superblock.clusterFSID = world.monitor.monmap.fsid
         stranger.superblock.osdFSID = CephUUID(high: 5, low: 5)
@@ -117,7 +118,7 @@ import Testing
         #expect(String(buffer: metadata.output).contains("host0"))
     }
 
-    @Test func `another life of an OSD goes down before it comes up`() throws {
+    @Test func `a restarted OSD is marked down before it is marked up`() throws {
         let world = try World(osds: 1)
         let epoch = world.map.epoch
         var again = MOSDBoot(
@@ -132,19 +133,19 @@ import Testing
         #expect(answers.contains { ($0 as? MOSDMap)?.newestMap == world.map.epoch })
     }
 
-    @Test func `failures need reporters and patience`() throws {
+    @Test func `failures need enough reporters and the grace period`() throws {
         let world = try World(osds: 4, settings: ["mon_osd_reporter_subtree_level": "osd"])
         let report = world.failure(of: 3, for: 30, .failed)
         try world.tell(report, from: world.osd(0))
         #expect(world.map.isUp(3))
-        // Taken back, and a second reporter is again the only one.
+        // After the report is cancelled, the second reporter is the only one.
         try world.tell(world.failure(of: 3, for: 30, []), from: world.osd(0))
         try world.tell(report, from: world.osd(1))
         #expect(world.map.isUp(3))
         let answers = try world.tell(report, from: world.osd(2), wait: .seconds(10))
         #expect(world.map.isDown(3))
         #expect(answers.contains { $0 is MOSDMap })
-        // Too young: it waits until the grace is over.
+        // The failure is too recent, so it waits until the grace period ends.
         try world.tell(world.failure(of: 2, for: 0, .failed), from: world.osd(0))
         try world.tell(world.failure(of: 2, for: 0, .failed), from: world.osd(1))
         #expect(world.map.isUp(2))
@@ -152,13 +153,13 @@ import Testing
         #expect(world.map.isDown(2))
     }
 
-    @Test func `a refused connection is failure enough`() throws {
+    @Test func `a refused connection marks an OSD down immediately`() throws {
         let world = try World(osds: 4)
         try world.tell(world.failure(of: 3, for: 0, [.failed, .immediate]), from: world.osd(0))
         #expect(world.map.isDown(3) && world.map.osdXInfos[3].deadEpoch == world.map.epoch)
     }
 
-    @Test func `an OSD may leave by itself`() throws {
+    @Test func `an OSD can mark itself down`() throws {
         let world = try World(osds: 3)
         var message = MOSDMarkMeDown(
             fsid: world.monitor.monmap.fsid, targetOSD: 1, targetAddresses: World.addresses(1, 6800),
@@ -169,7 +170,7 @@ import Testing
         #expect(answers.contains { ($0 as? MOSDMarkMeDown) == message })
     }
 
-    @Test func `OSDs that are silent go down, and out later`() throws {
+    @Test func `silent OSDs are marked down, and later out`() throws {
         let world = try World(osds: 3)
         func beacons() throws {
             for osd in [0, 1] as [Int32] {
@@ -180,7 +181,7 @@ import Testing
                     from: world.osd(osd))
             }
         }
-        // A new leader first waits for as long as it bears silence.
+        // A new leader first waits for one full report timeout.
         for _ in 0..<10 {
             try beacons()
             try world.environment.advance(by: .seconds(200))
@@ -194,7 +195,7 @@ import Testing
         #expect(world.map.osdXInfos[2].oldWeight == 0x10000)
     }
 
-    @Test func `alive, full and temporary placement`() throws {
+    @Test func `alive, full and pg_temp messages update the map`() throws {
         let world = try World(osds: 3)
         let session = world.osd(0)
         let epoch = world.map.epoch
@@ -219,14 +220,14 @@ import Testing
                 return mapper.placement.actingPrimary == 0
             })
         let message = MOSDPGTemp(mapEpoch: world.map.epoch, pgTemp: [pg: [2, 0]])
-        // From another than its primary it is nothing.
+        // A request from an OSD other than the primary is ignored.
         try world.tell(message, from: world.osd(1))
         #expect(world.map.pgTemp.isEmpty)
         try world.tell(message, from: session)
         #expect(world.map.pgTemp[pg] == [2, 0])
     }
 
-    @Test func `OSDs are told which groups to create`() throws {
+    @Test func `OSDs are told which PGs to create`() throws {
         let world = try World(osds: 2)
         for osd in [0, 1] as [Int32] {
             let subscription = MMonSubscribe(what: ["osd_pg_creates": .init(start: 0)])
@@ -263,7 +264,7 @@ import Testing
         #expect(Array(maps.maps.keys) == [2, 3] && Array(maps.incrementalMaps.keys) == [1, 2])
     }
 
-    @Test func `snapshots by librados`() throws {
+    @Test func `librados can create and remove snapshots`() throws {
         let world = try World(osds: 1)
         _ = try world.monitor.ask("osd pool create", ["pool": .string("p"), "pg_num": .int(8)])
         let pool = try #require(world.map.pools.keys.first)
@@ -280,14 +281,14 @@ import Testing
         #expect(first.replyCode == 0)
         let number = first.response?.getInteger(at: 0, endianness: .little, as: UInt64.self)
         #expect(number == world.map.pools[pool]?.snapSeq && first.epoch == world.map.epoch)
-        // One kind of snapshots excludes the other.
+        // Pool snapshots and self-managed snapshots are mutually exclusive.
         #expect(Int32(bitPattern: try operation(.createSnap, name: "s").replyCode) == -22)
         #expect(try operation(.deleteUnmanagedSnap, snap: number ?? 0).replyCode == 0)
         #expect(world.map.newRemovedSnaps[pool] != nil)
         #expect(try operation(.deleteUnmanagedSnap, snap: number ?? 0).replyCode == 0)
     }
 
-    @Test func `nonsense is survived`() throws {
+    @Test func `invalid messages do not crash the monitor`() throws {
         let world = try World(osds: 2)
         let fsid = world.monitor.monmap.fsid
         let (epoch, most) = (world.map.epoch, Int32.max)
@@ -321,7 +322,7 @@ import Testing
         #expect(world.environment.failure == nil)
     }
 
-    @Test func `older clients get a new map in their form, and it is the same for all of them`() throws {
+    @Test func `older clients all get a new map in the same older encoding`() throws {
         let (monitor, _) = try OSDMapCluster.pacificRich()
         var message = try monitor.service(OSDMapService.self).publisher.buildLatestFullMap()
         let alone = message.encodedPayload(features: .nautilus).front

@@ -4,7 +4,7 @@ import Testing
 @testable import Monitor
 
 struct OSDSecretsTests {
-    @Test func `a name in other letters is refused, since the OSD would have no key`() throws {
+    @Test func `a name with different capitalization is rejected, since the OSD would have no key`() throws {
         #expect(throws: CommandError(.invalid, "'CEPHX_SECRET' must be in lower case: cephx_secret")) {
             try OSDSecrets(["CEPHX_SECRET": "x"], osd: 1, uuid: .zero)
         }

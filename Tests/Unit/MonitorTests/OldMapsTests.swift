@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// Which OSD maps are still needed: the store keeps all from there on.
+/// Tests the oldest OSD map that is still needed, from which on the store keeps all maps.
 @Suite struct OldMapsTests {
     typealias World = OSDMapMessageTests.World
 
@@ -17,7 +17,7 @@ import Testing
             from: world.osd(osd))
     }
 
-    @Test func `an OSD that is gone needs no maps any more`() throws {
+    @Test func `a removed OSD no longer holds back trimming`() throws {
         let world = try World(osds: 3)
         _ = try world.monitor.ask("osd out", ["ids": .strings(["2"])])
         for osd in 0..<3 as Range<Int32> { try beacon(world, from: osd) }
@@ -40,7 +40,7 @@ import Testing
         #expect(world.monitor.service(OSDMapService.self).history.minLastEpochClean == seen)
     }
 
-    @Test func `groups that were merged hold no maps back`() {
+    @Test func `merged PGs do not hold back trimming`() {
         var map = OSDMap()
         map.epoch = 90
         var pool = PGPool()
@@ -55,12 +55,12 @@ import Testing
         map.pools[1]?.pgNum = 2
         for seed in 0..<2 as Range<UInt32> { clean.report(PGID(pool: 1, seed: seed), 50 + seed, limit: 2) }
         #expect(clean.lowerBound(map) == 50)
-        // New groups have to be clean first.
+        // New PGs must become clean first.
         map.pools[1]?.pgNum = 4
         #expect(clean.lowerBound(map) == 0)
         for seed in 2..<4 as Range<UInt32> { clean.report(PGID(pool: 1, seed: seed), 70, limit: 4) }
         #expect(clean.lowerBound(map) == 50)
-        // A pool that is gone counts no more.
+        // A deleted pool no longer counts.
         map.pools[1] = nil
         #expect(clean.lowerBound(map) == 90)
     }

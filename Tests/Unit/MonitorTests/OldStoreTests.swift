@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// OSDs that know later maps than the monitors: the store is an old one, and must not make them delete pools.
+/// If OSDs have newer maps than the monitors, the store is outdated and must not make the OSDs delete pools.
 @Suite struct OldStoreTests {
     private typealias World = OSDMapMessageTests.World
 
@@ -19,12 +19,14 @@ import Testing
         String(buffer: try world.monitor.ask("health", ["detail": "detail"]).output)
     }
 
-    @Test func `the map stands still when an OSD has seen a later one, until that is allowed`() throws {
+    @Test func `osdmap updates are frozen when an OSD has seen a later epoch, until an operator allows them`()
+        throws
+    {
         let world = try World(osds: 2)
         let epoch = world.map.epoch
         try world.tell(beacon(epoch + 5), from: world.osd(1), wait: .seconds(20))
         #expect(try world.monitor.ask("osd set", ["key": .string("noout")]).code == -1)
-        // What another OSD wants has to wait.
+        // Another OSD's request must wait.
         try world.boot(0)
         #expect(world.map.epoch == epoch)
         let text = try health(world)
@@ -42,11 +44,11 @@ import Testing
         #expect(!(try health(world).contains("MON_STORE_OLD")))
     }
 
-    @Test func `an OSD with another map of an epoch that no OSD has seen gets no whole map`() throws {
+    @Test func `an OSD with a different map for an epoch that no OSD has fetched gets no full map`() throws {
         let world = try World(osds: 2)
         let service = world.monitor.service(OSDMapService.self)
         let epoch = world.map.epoch
-        // As after a restart. The store is a copy, and the cluster went on without it.
+        // Simulate a restart from an old copy of the store, which the cluster has since diverged from.
         service.storeGuard = StaleStoreGuard(service: service)
         for flag in ["noout", "noin", "norecover"] {
             _ = try world.monitor.ask("osd set", ["key": .string(flag)])
@@ -77,7 +79,7 @@ import Testing
         #expect(!(try health(world).contains("MON_STORE_OLD")))
     }
 
-    @Test func `an OSD that has seen what is committed changes nothing`() throws {
+    @Test func `an OSD that has seen only committed epochs changes nothing`() throws {
         let world = try World(osds: 2)
         let epoch = world.map.epoch
         try world.tell(beacon(epoch), from: world.osd(1), wait: .seconds(20))

@@ -5,7 +5,8 @@ import Testing
 
 @testable import Monitor
 
-/// Pools with `allow_ec_optimizations`: their temporary sets are stored with the shards first that may lead.
+/// Tests pools with `allow_ec_optimizations`, whose pg_temp entries are stored with the primary-capable
+/// shards first.
 @Suite struct OptimizedPoolTests {
     typealias World = OSDMapMessageTests.World
 
@@ -36,7 +37,7 @@ import Testing
             ])
     }
 
-    /// Has the primary of a group ask for its OSDs in another order.
+    /// Makes a PG's primary request its OSDs in a different order.
     private func swap(_ pg: PGID, in world: World) throws -> [Int32] {
         let now = world.map.placement(of: pg)
         let wanted = [now.acting[1], now.acting[0], now.acting[3], now.acting[2]]
@@ -45,7 +46,7 @@ import Testing
         return wanted
     }
 
-    /// The shards 0, 2 and 3 may lead, 1 may not.
+    /// Shards 0, 2 and 3 can be primary, but shard 1 cannot.
     private func leadersFirst(_ osds: [Int32]) -> [Int32] { [osds[0], osds[2], osds[3], osds[1]] }
 
     @Test
@@ -59,7 +60,7 @@ import Testing
         let wanted = try swap(pg, in: world)
         #expect(world.map.pgTemp[pg] == leadersFirst(wanted))
         #expect(world.map.placement(of: pg).acting == wanted)
-        // Asked for once more, nothing changes.
+        // Repeating the request changes nothing.
         let epoch = world.map.epoch
         try world.tell(
             MOSDPGTemp(mapEpoch: epoch, pgTemp: [pg: wanted]),
@@ -78,7 +79,7 @@ import Testing
             world.map.placement(of: pg).acting == [wanted[0], CrushMapper.none, wanted[2], wanted[3]])
     }
 
-    @Test func `sets that are there when a pool is changed are stored anew`() throws {
+    @Test func `existing pg_temp entries are reordered when a pool is optimized`() throws {
         let (world, pool) = try world()
         let pg = PGID(pool: pool, seed: 3)
         let wanted = try swap(pg, in: world)
@@ -88,7 +89,7 @@ import Testing
         #expect(world.map.placement(of: pg).acting == wanted)
     }
 
-    @Test func `an option gives new pools the optimizations where they can have them`() throws {
+    @Test func `an option enables the optimizations for new pools that support them`() throws {
         let (world, pool) = try world(["osd_pool_default_flag_ec_optimizations": "true"])
         #expect(world.map.pools[pool]?.allowsECOptimizations == true)
         #expect(world.map.pools[pool]?.nonprimaryShards == ShardSet([1]))

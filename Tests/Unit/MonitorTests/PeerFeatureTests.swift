@@ -5,18 +5,18 @@ import Testing
 
 @testable import Monitor
 
-/// What the monitors know of their peers' features, and what the OSD map asks of them.
+/// Tests how monitors track their peers' features, and which features the OSD map requires.
 @Suite struct PeerFeatureTests {
     typealias World = OSDMapMessageTests.World
 
-    /// A kernel's client.
+    /// The features of a kernel client.
     private static let old = CephFeatures(rawValue: 0x3f01_cfb8_ffed_ffff)
 
     private func requireReef(_ world: World) throws -> CommandReply {
         try world.monitor.ask("osd set-require-min-compat-client", ["version": .string("reef")])
     }
 
-    @Test func `clients that are too old are counted before they are shut out`() throws {
+    @Test func `clients that are too old are counted before a requirement locks them out`() throws {
         let world = try World(osds: 1, release: .tentacle)
         let session = world.session(EntityName(.client, 4100), World.addresses(0, 9900))
         session.features = Self.old.subtracting(CephFeatures(rawValue: 1 << 31))
@@ -45,7 +45,7 @@ import Testing
         #expect(CephFeatures().namedRelease(at: .tentacle) == .unknown)
     }
 
-    @Test func `what the map uses is asked of new clients`() throws {
+    @Test func `new clients must have the features that the map uses`() throws {
         let world = try World(osds: 3, release: .tentacle)
         let service = world.monitor.service(OSDMapService.self)
         var asked: [EntityType: CephFeatures] = [:]

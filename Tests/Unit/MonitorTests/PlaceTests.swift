@@ -50,7 +50,7 @@ import Testing
             MessageEnvelope(probe, source: EntityName(.mon, -1)), on: ConnectionID(number))
     }
 
-    @Test func `a member that comes by msgr v1 is known by that one address`() throws {
+    @Test func `a member that connects over msgr v1 is recognized by that one address`() throws {
         let (monitor, _) = try Self.start(["a", "b"])
         let legacy = try #require(EntityAddressVector("v1:10.0.0.2:6789/0"))
         #expect(monitor.rank(of: legacy) == 1)
@@ -61,7 +61,7 @@ import Testing
         #expect(monitor.probeResult(of: "b") == .noQuorum)
     }
 
-    @Test func `who asks says its name, whatever the monitor is doing`() throws {
+    @Test func `a probing monitor's name replaces its placeholder, even during an election`() throws {
         let (monitor, environment) = try Self.start(["a", "noname-b", "noname-c"])
         try Self.hear(monitor, .reply, from: "b", at: 2, number: 7)
         try environment.completeWrites()
@@ -70,7 +70,7 @@ import Testing
         #expect(monitor.monmap.ranks == ["a", "b", "c"])
     }
 
-    @Test func `who comes from another cluster is named in the log, and both clusters are`() throws {
+    @Test func `a monitor of another cluster is logged with both fsids`() throws {
         let (monitor, environment) = try Self.start(["a", "b"])
         let other = CephUUID(high: 3, low: 4)
         try Self.hear(monitor, .probe, from: "z", at: 9, number: 7, fsid: other)
@@ -79,29 +79,29 @@ import Testing
         #expect(environment.lines.contains { $0.contains(line) })
     }
 
-    @Test func `the initial members found a cluster without the others that mon_host has`() throws {
+    @Test func `the initial members form a cluster without the other monitors in mon_host`() throws {
         let (monitor, environment) = try Self.start(
             ["a", "noname-b", "noname-c"], options: ["mon_initial_members": "a"])
         for _ in 0..<50 where !monitor.isLeader { try environment.advance(by: .milliseconds(100)) }
         #expect(monitor.isLeader && monitor.monmap.ranks == ["a"])
     }
 
-    @Test func `a member without an address is found when it says where it is`() throws {
+    @Test func `a member without an address is found when it reports its address`() throws {
         let (monitor, _) = try Self.start(["a"], options: ["mon_initial_members": "a,b"])
         #expect(monitor.state == .probing && monitor.monmap.count == 2)
         try Self.hear(monitor, .probe, from: "b", at: 2, number: 7)
         #expect(try monitor.monmap.monitors["b"]?.publicAddresses == Self.addresses(2))
     }
 
-    @Test func `who comes with the map of a cluster does not found another`() throws {
-        // `mon_initial_members` names this monitor alone, the map others.
+    @Test func `a monitor with an existing cluster's monmap does not form a new cluster`() throws {
+        // `mon_initial_members` names only this monitor, but the monmap names others.
         let (monitor, environment) = try Self.start(["x", "y"], options: ["mon_initial_members": "a"])
         monitor.listeningAddresses = try Self.addresses(9)
         try environment.advance(by: .seconds(10))
         #expect(monitor.state == .probing && monitor.monmap.ranks == ["x", "y"])
     }
 
-    @Test func `a monitor listens where the monmap has it`() throws {
+    @Test func `a monitor listens at its address in the monmap`() throws {
         let (monitor, environment) = try Self.start(["a"])
         for _ in 0..<50 where !monitor.isLeader { try environment.advance(by: .milliseconds(100)) }
         let answer = try monitor.ask(
@@ -123,7 +123,7 @@ import Testing
         monitor.sessionOpened(session)
     }
 
-    @Test func `who still comes by an old address is named, until the monitor gives it up`() throws {
+    @Test func `clients of an old address are reported until the monitor stops listening there`() throws {
         let (monitor, environment) = try Self.start(["a"], options: ["mon_old_address_grace": "600"])
         for _ in 0..<50 where !monitor.isLeader { try environment.advance(by: .milliseconds(100)) }
         _ = try monitor.ask(
@@ -137,11 +137,11 @@ import Testing
         #expect(detail.contains("MON_OLD_ADDRESS_IN_USE") && detail.contains("client.old at 10.0.0.77"))
         #expect(detail.contains("mon_host = [v2:10.0.0.9:3300/0,v1:10.0.0.9:6789/0]"))
         #expect(!detail.contains("client.new"))
-        // A new process goes on with it.
+        // The list survives a restart.
         let saved = FormerAddresses(text: environment.files[FormerAddresses.file] ?? "")
         #expect(saved.all == monitor.formerAddresses.all && saved.visitors.count == 1)
 
-        // It comes by the new address: somebody has corrected its ceph.conf.
+        // The client connects to the new address after its ceph.conf was corrected.
         try Self.come(monitor, "old", 72, by: nil)
         try environment.advance(by: .seconds(30))
         let later = String(buffer: try monitor.ask("health", ["detail": "detail"]).output)

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Monitor
 
-/// Where many OSD maps must be kept, only some are stored whole, and the others are made when somebody asks for them.
+/// If many OSD maps must be kept, only some are stored in full, and the others are rebuilt on demand.
 @Suite struct PrunedMapsTests {
     @Test func `every epoch can be read from pruned maps, also after some were trimmed`() throws {
         let options = MonitorOptions([
@@ -49,7 +49,7 @@ import Testing
         #expect(pinned.count > 10)
         try expectAllMaps()
 
-        // To a map that is stored whole, to one that isn't, and to the end.
+        // Trim to a pinned map, to a pruned map, and to the end.
         try trim(to: pinned[1])
         #expect(service.firstCommitted == pinned[1])
         #expect(service.history.manifest?.firstPinned == pinned[1])

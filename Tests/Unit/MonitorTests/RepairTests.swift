@@ -6,7 +6,7 @@ import Testing
 /// A short run of `monfuzz repairs`.
 @Suite struct RepairTests {
     @Test(arguments: 0..<3)
-    func `Repairing a damaged store leaves what was whole, and names what is lost`(part: Int) throws {
+    func `Repairing a corrupt store keeps intact values, and reports lost ones`(part: Int) throws {
         let folder = try TemporaryFolder()
         let store = try PreparedStore("\(Fixtures.folder)/stores/small", in: "\(folder.path)/new")
         let trial = try RepairTrial(store, in: "\(folder.path)/damaged")

@@ -15,7 +15,7 @@ import Testing
         return transaction
     }
 
-    @Test func `a value says what the clients of one monitor are to be told`() throws {
+    @Test func `a committed value carries the replies for one monitor's clients`() throws {
         let answer = CommandReply(status: "created", text: "17\n")
         let change = value(
             RequestMark(monitor: "a.b", number: 1, answer: answer),
@@ -29,7 +29,7 @@ import Testing
         #expect(RequestMark.all(of: "b", in: read).isEmpty)
     }
 
-    @Test func `nothing of it stays in the store`() throws {
+    @Test func `marks are not kept in the store`() throws {
         let change = value(RequestMark(monitor: "a", number: 1, answer: CommandReply(status: "done")))
         let store = MemoryStore()
         try store.apply(change)
@@ -48,8 +48,7 @@ import Testing
         #expect(RequestMark.removing(from: expected) == expected)
     }
 
-    @Test func `an answer that is too long or damaged is none, and the request is done all the same`() throws
-    {
+    @Test func `an oversized or corrupt reply is dropped, and the request still counts as executed`() throws {
         let long = CommandReply(text: String(repeating: "x", count: 70_000))
         #expect(
             RequestMark.all(of: "a", in: value(RequestMark(monitor: "a", number: 1, answer: long))).map(
@@ -64,7 +63,7 @@ import Testing
         #expect(RequestMark.all(of: "a", in: damaged).map(\.number) == [1, 2])
     }
 
-    @Test func `a leader leaves an answer to the value only if it stands there and the peon reads it`() {
+    @Test func `a leader omits its reply only if the value contains it and the peon can read it`() {
         func isLeft(_ number: UInt64, _ answer: CommandReply?) -> Bool {
             let session = Session(connection: ConnectionID(9), name: EntityName(.client, 9))
             let request = Request(MessageEnvelope(MMonCommand()), session: session, received: .zero)
@@ -73,7 +72,7 @@ import Testing
         }
         let (ours, done) = (RequestMark.readByPeonBit | 7, CommandReply(status: "done"))
         #expect(isLeft(ours, done))
-        // The numbers of Ceph's monitors, and the largest that earlier versions begin with.
+        // The request ids of ceph-mon, and the largest initial id of earlier swift-ceph-mon versions.
         #expect(!isLeft(7, done) && !isLeft(UInt64(UInt32.max) << 24, done))
         #expect(!isLeft(ours, nil) && !isLeft(ours, CommandReply()))
         #expect(!isLeft(ours, CommandReply(code: -22, status: "done in part")))
@@ -103,7 +102,7 @@ import Testing
         #expect(service.marks.isEmpty)
     }
 
-    @Test func `a forward that comes twice is seen, and old ones are forgotten`() {
+    @Test func `a duplicate forward is detected, and old ones are forgotten`() {
         var seen = ForwardsSeen()
         let first = [(1, "a"), (1, "b"), (1, "a")].map { seen.insert($0.0, from: $0.1) }
         #expect(first == [true, true, false])
@@ -113,7 +112,8 @@ import Testing
         #expect(last == [true, false])
     }
 
-    @Test func `who waits for what only a dead leader knew may ask again, and a command is answered`() throws
+    @Test func `a request whose reply was lost with the leader may be retried, and a command gets a reply`()
+        throws
     {
         let (monitor, _) = try TestEnvironment.newCluster()
         func isAnswered(_ message: any CephMessage) -> Bool {

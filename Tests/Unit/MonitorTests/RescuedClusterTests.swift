@@ -9,12 +9,13 @@ import Testing
 
 @testable import Monitor
 
-/// A monitor on a rescued store stands where the lost ones stood, also where none of their monmaps is left.
+/// A monitor on a rescued store has the release and settings of the lost monitors, even if no monmap
+/// survived.
 @Suite struct RescuedClusterTests {
     private static let secureKey = "AgDF2iNrSgd6EyAAf6P45nUF3wze0SVmnVJBG714U4vhZUsOFBUZfJXT+HY="
     private static let weakKey = "AQBTsyBqxWpRBRAA1qp6lDLyh2Yo0xkFX1Q3uw=="
 
-    /// From the OSD maps of a cluster of 20.2, and keyrings.
+    /// Rescues a store from keyrings and the OSD maps of a 20.2 cluster.
     private func rescue(osdKey: String, also rings: [KeyRing] = []) throws -> Rescue {
         var maps = StoreTransaction()
         try SnapshotStore(path: "\(Fixtures.folder)/stores/small-tentacle/store.db").forEach {
@@ -40,7 +41,7 @@ import Testing
     }
 
     @Test(arguments: [(secureKey, "AUTH_INSECURE_KEYS_ALLOWED"), (weakKey, "AUTH_INSECURE_SERVICE_TICKETS")])
-    func `the commands of the report end what ciphers are warned of`(_ osdKey: String, _ warning: String)
+    func `the commands in the report clear the cipher warnings`(_ osdKey: String, _ warning: String)
         throws
     {
         let rescue = try rescue(osdKey: osdKey)
@@ -62,7 +63,8 @@ import Testing
         #expect(!after.contains(warning), "\(after)")
     }
 
-    @Test func `old keys that are in use are named, and nobody is told to shut them out`() throws {
+    @Test func `old keys that are in use are listed, and the report does not advise disallowing them`() throws
+    {
         let rescue = try rescue(osdKey: Self.secureKey)
         #expect(rescue.losses.contains { $0.commands.contains("ceph mon set auth_allowed_ciphers aes256k") })
         let ring = try KeyRing(text: "[client.old]\nkey = \(Self.weakKey)\ncaps mon = \"allow r\"\n")

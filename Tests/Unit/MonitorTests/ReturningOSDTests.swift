@@ -6,8 +6,8 @@ import Testing
 
 @testable import Monitor
 
-/// What the monitor makes of the superblock of an OSD that comes back. A mark as lost tells the other OSDs to go on without its
-/// writes.
+/// Tests how the monitor interprets a returning OSD's superblock. Marking it lost makes the other OSDs
+/// continue without its writes.
 @Suite struct ReturningOSDTests {
     typealias World = OSDMapMessageTests.World
 
@@ -53,10 +53,10 @@ import Testing
         #expect(try bringBack(release: release) { _ in }.osdInfos[0].lostAt > 0)
     }
 
-    @Test func `an OSD that tells of its maps in a way yet unknown is not lost`() throws {
+    @Test func `an OSD that describes its maps in an unknown encoding is not lost`() throws {
         let map = try bringBack(release: .tentacle) { _ in
         } edit: { bytes in
-            // Version 12, with a field more.
+            // Version 12, with one extra field.
             var newer = bytes
             newer.setInteger(12 as UInt8, at: newer.readerIndex)
             let length = newer.getInteger(at: newer.readerIndex + 2, endianness: .little, as: UInt32.self)

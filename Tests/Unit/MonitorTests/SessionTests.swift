@@ -8,14 +8,14 @@ import Testing
 
 @testable import Monitor
 
-/// What a session may do and is told, and what becomes of it when its key changes.
+/// Tests what a session may do and receive, and what happens to it when its key changes.
 @Suite struct SessionTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
 
     init() throws { (monitor, environment) = try TestEnvironment.newCluster() }
 
-    /// A client that has proved a key which the cluster has.
+    /// Opens a session for a client that authenticated with one of the cluster's keys.
     private func client(_ id: String, caps: String, number: UInt64 = 7) throws -> Session {
         let list = CommandValue.strings(["mon", caps])
         let made = try monitor.ask("auth get-or-create", ["entity": .string("client.\(id)"), "caps": list])
@@ -71,7 +71,7 @@ import Testing
         #expect(!late.isAuthenticated && !late.isCapable("mon", .read))
     }
 
-    @Test func `Changed capabilities count for open sessions`() throws {
+    @Test func `Changed capabilities apply to open sessions`() throws {
         let session = try client("less", caps: "allow *")
         try subscribe(session, "osdmap", "monmap", "log-info")
         #expect(session.isCapable("osd", .write))
@@ -86,7 +86,7 @@ import Testing
         #expect(session.subscriptions.keys.sorted() == ["monmap"])
     }
 
-    @Test func `Who may not read the monitors' state is told of the monmap and its options only`() throws {
+    @Test func `A client without mon read access receives only the monmap and its options`() throws {
         let names = [
             "config", "fsmap", "log-info", "mdsmap", "mgrdigest", "mgrmap", "monmap", "osdmap", "servicemap",
         ]
@@ -99,7 +99,7 @@ import Testing
         #expect(reader.subscriptions.keys.sorted() == names)
     }
 
-    @Test func `An OSD that got a later map first is sent those between when it asks`() throws {
+    @Test func `An OSD that got a later map first is sent the missing ones on request`() throws {
         let session = try client("osd", caps: "allow *")
         func epochs(from start: UInt64) throws -> [UInt32] {
             let before = environment.sent.count
@@ -116,14 +116,14 @@ import Testing
         #expect(try epochs(from: UInt64(newest) + 1).isEmpty)
     }
 
-    @Test func `The last level of the log that is asked for counts`() throws {
+    @Test func `The most recently requested log level applies`() throws {
         let session = try client("watcher", caps: "allow r")
         try subscribe(session, "log-info")
         try subscribe(session, "log-error")
         #expect(session.subscriptions.keys.sorted() == ["log-error"])
     }
 
-    @Test func `A client is no monitor or daemon, whatever it calls itself`() throws {
+    @Test func `A client is never treated as a monitor or daemon, whatever it claims`() throws {
         _ = try client("admin2", caps: "allow *")
         for type in [EntityType.mon, .osd, .mds, .mgr] {
             let session = Session(connection: ConnectionID(20), name: EntityName(type, 0))
@@ -146,7 +146,7 @@ import Testing
         #expect(try environment.store.value(of: StoreKey("mon_config_key", "late")) == nil)
     }
 
-    @Test func `Who asks nothing stays connected with keepalives, and is closed without`() throws {
+    @Test func `An idle client stays connected with keepalives, and is closed without them`() throws {
         let (idle, silent) = (
             try client("idle", caps: "allow r"), try client("gone", caps: "allow r", number: 8)
         )
@@ -161,7 +161,7 @@ import Testing
         #expect(monitor.sessions[idle.connection] === idle)
     }
 
-    /// A client of msgr v1, which the option `auth_service_required = none` lets in.
+    /// A msgr v1 client, which `auth_service_required = none` admits.
     private func logIn(knowing epoch: UInt32, _ number: UInt64) throws -> Session {
         monitor.service(AuthService.self).policy.serviceMethods = [.none]
         let session = Session(connection: ConnectionID(number), name: EntityName(.client, -1))
@@ -173,13 +173,13 @@ import Testing
         return session
     }
 
-    @Test func `Who logs in by messages is sent the monmap if it lacks it`() throws {
+    @Test func `A client that authenticates by messages is sent the monmap if it lacks it`() throws {
         let epoch = monitor.monmap.epoch
         #expect(told(try logIn(knowing: 0, 20)).filter { $0 != .authReply } == [.monMap])
         #expect(told(try logIn(knowing: epoch, 21)).filter { $0 != .authReply } == [])
     }
 
-    @Test func `A ping is answered to anybody, in a quorum or not`() throws {
+    @Test func `A ping gets a reply from any monitor, with or without a quorum`() throws {
         let stranger = Session(connection: ConnectionID(30), name: EntityName(.client, -1))
         monitor.sessionOpened(stranger)
         func ping() throws -> String {
@@ -194,7 +194,7 @@ import Testing
         #expect(try ping().contains("\"state\": \"electing\""))
     }
 
-    @Test func `Without a quorum clients may wait for it, and nothing is said of the cluster`() throws {
+    @Test func `Without a quorum, clients may wait for one and receive no cluster state`() throws {
         let session = try client("asks", caps: "allow r")
         monitor.turn { monitor.joinElection() }
         var id: UInt64?
@@ -208,7 +208,7 @@ import Testing
         #expect(monitor.isInQuorum && told(session).contains(.monCommandAck))
     }
 
-    @Test func `An answer to a forwarded request counts from the present leader, in this epoch`() throws {
+    @Test func `A reply to a forwarded request is accepted only from the current leader and epoch`() throws {
         let client = try client("asks", caps: "allow *")
         for (name, port) in [("b", 3302), ("c", 3304)] {
             let addresses = try #require(EntityAddressVector("[v2:127.0.0.1:\(port)/0]"))

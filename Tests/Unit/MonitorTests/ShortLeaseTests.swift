@@ -5,8 +5,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct ShortLeaseTests {
-    @Test func `who is heard soon after it was taken for lost makes leases longer, and quiet shorter again`()
-    {
+    @Test func `a peer that returns soon after a timeout lengthens leases, and stability shortens them`() {
         var lease = ShortLease()
         lease.heard(from: 1, at: .seconds(9), majority: 2)
         #expect(lease.doublings(at: .seconds(9)) == 0)
@@ -14,7 +13,7 @@ import Testing
         lease.heard(from: 1, at: .seconds(11), majority: 2)
         lease.heard(from: 1, at: .seconds(11), majority: 2)
         #expect(lease.doublings(at: .seconds(11)) == 1)
-        // It was away.
+        // The peer was really absent.
         lease.heard(from: 2, at: .seconds(20), majority: 2)
         #expect(lease.doublings(at: .seconds(70)) == 1)
         #expect(lease.doublings(at: .seconds(72)) == 0)
@@ -23,7 +22,7 @@ import Testing
         #expect(lease.doublings(at: .seconds(221)) == 0)
     }
 
-    @Test func `Ceph's timers apply where one monitor after the other falls silent and comes back late`() {
+    @Test func `Ceph's timeouts apply if monitors repeatedly go silent and return late`() {
         var lease = ShortLease()
         lease.miss([1, 2], at: .seconds(10))
         lease.heard(from: 1, at: .seconds(15), majority: 2)
@@ -39,7 +38,7 @@ import Testing
         #expect(lease.doublings(at: .seconds(80)) == 4)
     }
 
-    @Test func `leases are short only where all voters say that they know such ones`() {
+    @Test func `leases are short only if all voters support short leases`() {
         func doublings(_ offers: UInt64..., program: String? = "swift-ceph-mon") -> Int? {
             let metadata = program.map { [Monitor.programKey: $0] as CephMap } ?? [:]
             let voters = offers.map {

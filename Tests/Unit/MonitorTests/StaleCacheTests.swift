@@ -8,7 +8,7 @@ import Testing
 
 @testable import Monitor
 
-/// A monitor's replies depend on its store alone, not on how the monitor came by that store.
+/// A monitor's replies depend only on its store's contents, not on how it obtained them.
 @Suite struct StaleCacheTests {
     /// Changes every service. Histories with different tags have equal version numbers and different contents.
     private func play(_ tag: String, on cluster: FileSystemCluster) throws {
@@ -63,7 +63,7 @@ import Testing
         try cluster.environment.memory.apply(transaction)
         cluster.environment.now = source.now
         cluster.monitor.turn { cluster.monitor.reload() }
-        // Without an election, which would add to the store.
+        // Avoid an election, which would write to the store.
         try cluster.monitor.answerOffline()
     }
 

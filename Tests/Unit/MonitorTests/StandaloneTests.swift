@@ -28,7 +28,7 @@ import Testing
         #expect(answer.status == "command not known")
     }
 
-    @Test func `a restarted monitor goes on where it was`() throws {
+    @Test func `a restarted monitor resumes from its stored state`() throws {
         let (first, environment) = try TestEnvironment.newCluster()
         let committed = first.paxos.lastCommitted
         first.shutDown()
@@ -96,9 +96,9 @@ import Testing
         #expect(text.contains("monstore-tool PATH check"))
     }
 
-    /// Ceph's monitors run on such stores.
+    /// ceph-mon runs on such stores.
     @Test(arguments: ["logm", "osdmap", "auth", "monmap"])
-    func `a first version above the last one keeps no monitor from starting`(_ prefix: String) throws {
+    func `a first version above the last one does not prevent startup`(_ prefix: String) throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         monitor.shutDown()
         var damage = StoreTransaction()
@@ -111,7 +111,7 @@ import Testing
         #expect(environment.lines.contains { $0.contains("\(prefix)/first_committed is 1000, above") })
     }
 
-    @Test func `an earlier time is not looked for from counter to counter`() throws {
+    @Test func `rebuilding an earlier state does not hang on a huge last_committed`() throws {
         let (_, environment) = try TestEnvironment.newCluster()
         var damage = StoreTransaction()
         damage.put("paxos", "last_committed", version: .max)

@@ -5,7 +5,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct StretchSitesTests {
-    /// `a` and `b` in `west`, `c` and `d` in `east`, and the tiebreaker `e` in a third place.
+    /// `a` and `b` in `west`, `c` and `d` in `east`, and the tiebreaker `e` in a third location.
     private let map: MonMap = {
         var map = MonMap()
         map.persistentFeatures = .persistent
@@ -30,7 +30,7 @@ import Testing
         #expect(sites([2, 3, 4]).present == ["east"])
     }
 
-    @Test func `the tiebreaker's place is no site`() {
+    @Test func `the tiebreaker's location is not a site`() {
         #expect(sites([0, 1, 2, 3]).silent.isEmpty)
         #expect(sites([0, 1, 4]).present == ["west"])
     }

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// Commands that are for one process (`ceph tell mon.a`), and the requests that it is at (`ops`).
+/// Tests commands for a single daemon (`ceph tell mon.a`), and its tracking of requests (`ops`).
 @Suite struct TellTests {
     private func client(_ caps: String, _ number: UInt64, on monitor: Monitor) throws -> Session {
         let session = Session(connection: ConnectionID(number), name: EntityName(.client, Int64(number)))
@@ -29,7 +29,7 @@ import Testing
         return try #require(answer.message.body as? MCommandReply)
     }
 
-    @Test func `Who may do everything is answered by the process, anybody else is not`() throws {
+    @Test func `Only a client with full capabilities may send tell commands`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         monitor.onTell = { arguments, _, done in done(CommandReply(status: "done", text: arguments.prefix)) }
         let admin = try client("allow *", 11, on: monitor)
@@ -49,7 +49,7 @@ import Testing
         }
     }
 
-    @Test func `What only a process answers is no command of the cluster`() throws {
+    @Test func `Tell commands are not accepted as cluster commands`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let admin = try client("allow *", 11, on: monitor)
         for prefix in ["mon_status", "quorum exit", "sync_force", "ops", "injectargs", "heap"] {
@@ -63,7 +63,7 @@ import Testing
         #expect(monitor.isLeader)
     }
 
-    @Test func `A request is under way until it is answered, and then among the last`() throws {
+    @Test func `A request is in flight until its reply, and then moves to the history`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let admin = try client("allow *", 11, on: monitor)
         #expect(monitor.operations.count == 0)
@@ -86,8 +86,8 @@ import Testing
         #expect(slow.text.contains("config-key set"))
     }
 
-    /// They are written down when they are done, for whoever may ask: that must cost next to nothing.
-    @Test func `Of a large command there is the name and the length among the last`() throws {
+    /// Every completed request is recorded, so the record must be small.
+    @Test func `The history keeps only the name and length of a large command`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         let admin = try client("allow *", 11, on: monitor)
         let text = #"{"prefix": "fsid", "more": "\#(String(repeating: "x", count: 100_000))"}"#
@@ -98,7 +98,7 @@ import Testing
         #expect(recent.text.contains("mon_command(fsid … of 100100 bytes)"))
     }
 
-    @Test func `As many requests are remembered as the options say`() throws {
+    @Test func `The options limit the size of the history`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         let admin = try client("allow *", 11, on: monitor)
         func remembered() -> Int {

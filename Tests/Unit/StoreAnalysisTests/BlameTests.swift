@@ -6,7 +6,7 @@ import Testing
 
 @testable import StoreAnalysis
 
-/// Who changed what in recorded clusters, where the commands are known.
+/// Tests the attribution of changes in recorded clusters whose commands are known.
 struct BlameTests {
     private func blame(_ words: String, in store: any KeyValueReader) throws -> [BlamedChange] {
         try Blame(BlameSubject(words.split(separator: " ").map(String.init)), in: store).changes()
@@ -36,7 +36,7 @@ struct BlameTests {
             try told("pool gone size", store) == [
                 "size 3 → none: admin: ceph osd pool delete gone gone --yes-i-really-really-mean-it"
             ])
-        // In the oldest one, the monitor ended before this line was committed.
+        // In the oldest store, the monitor exited before this line was committed.
         guard store != "small" else { return }
         #expect(
             try told("auth client.rbd mon", store) == [
@@ -44,7 +44,7 @@ struct BlameTests {
             ])
     }
 
-    @Test func `Of an option only the sender is known, since the log hides the command`() throws {
+    @Test func `For an option only the sender is known, since the log redacts the command`() throws {
         #expect(
             try told("config client/host:box rbd_cache") == [
                 "rbd_cache none → false: probably admin: (config set or config-key set: the log hides which)"
@@ -55,8 +55,8 @@ struct BlameTests {
             ])
     }
 
-    @Test func `Nobody is accused of what no command says`() throws {
-        // The keys that the cluster began with.
+    @Test func `A change that no command explains is not attributed`() throws {
+        // The cluster's initial keys.
         let changes = try blame("auth client.bootstrap-osd mon", in: RecordedMoments.newest())
         let isNobody = if case .nobody? = changes.first?.verdict { true } else { false }
         #expect(isNobody, "\(changes)")
@@ -72,7 +72,7 @@ struct BlameTests {
         #expect(!key.isEmpty && !shown.contains(key))
     }
 
-    @Test func `Words that name nothing are refused`() {
+    @Test func `Unknown subjects are rejected`() {
         for words in [[], ["pools"], ["pool"], ["flag", "noout", "x"], ["crush", "x"]] {
             #expect(throws: BlameSubject.Unknown.self) { try BlameSubject(words) }
         }
@@ -91,7 +91,7 @@ struct BlameTests {
         (#"cmd=[{"prefix": "osd pool set"}]: dispatch"#, nil), (#"cmd='[{"prefix": "osd': finished"#, nil),
         (#"cmd='[{"prefix": }]': finished"#, nil),
     ])
-    func `A line of the audit log is read`(_ line: String, _ text: String?) {
+    func `An audit log line is parsed`(_ line: String, _ text: String?) {
         let message = "from='client.? 10.0.0.5:0/413' entity='client.nova' \(line)"
         let entry = LogEntry(message: message, channel: "audit")
         let command = LoggedCommand(entry, version: 1)

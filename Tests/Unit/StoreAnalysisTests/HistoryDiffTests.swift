@@ -29,7 +29,7 @@ import Testing
         }
     }
 
-    @Test func `Elements are matched by what identifies them, wherever they stand`() {
+    @Test func `Elements are matched by their identity, not their position`() {
         let differences = ValueDifference.all(
             from: list([(1, "a", 2), (2, "b", 2), (3, "c", 2)]),
             to: list([(4, "d", 1), (2, "b", 3), (1, "a", 2)]))
@@ -40,7 +40,7 @@ import Testing
             ])
     }
 
-    @Test func `Members come, go and change`() {
+    @Test func `Added, removed and changed members are reported`() {
         let old = tree {
             $0.string("name", "x")
             $0.bool("gone", true)
@@ -58,14 +58,14 @@ import Testing
         #expect(ValueDifference.all(from: old, to: old).isEmpty)
     }
 
-    @Test func `A tree dumps as what it was made of`() throws {
+    @Test func `A tree dumps like the value that it was built from`() throws {
         let map = try OSDMapStory().map
         var formatter = CephFormatter(.json)
         ValueTree(of: map).dump("", to: &formatter)
         #expect(formatter.text == CephFormatter.format(map, as: .json))
     }
 
-    @Test func `An epoch is made from the nearest whole map before it`() throws {
+    @Test func `An epoch is rebuilt from the nearest earlier full map`() throws {
         var story = try OSDMapStory()
         try story.commit { $0.newWeight[2] = 0 }
         let second = story.map
@@ -88,7 +88,7 @@ import Testing
         #expect(differences.map(\.description).contains("osds[1].up: 1 → 0"))
     }
 
-    @Test func `Every kind of map`() throws {
+    @Test func `Every kind of map can be compared`() throws {
         let versions = MapVersions(reader: HistoryStore().store)
         for name in MapVersions.maps {
             #expect(throws: MapVersionError.self) { try versions.map(name, version: 1) }

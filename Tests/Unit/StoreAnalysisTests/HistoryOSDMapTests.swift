@@ -5,7 +5,7 @@ import NIOCore
 import StoreAnalysis
 import Testing
 
-/// A change of an OSD map and the lines that it is told in.
+/// A change of an OSD map, and its expected history lines.
 struct OSDMapChange: CustomTestStringConvertible, Sendable {
     let lines: [String]
     let change: @Sendable (inout OSDMap.Incremental, OSDMap) throws -> Void
@@ -143,7 +143,7 @@ struct OSDMapChange: CustomTestStringConvertible, Sendable {
         #expect(try story.lastChanges() == change.lines)
     }
 
-    @Test func `A first epoch tells what the cluster began with`() throws {
+    @Test func `The first epoch describes the initial cluster`() throws {
         let first = try #require(try OSDMapStory().store.events(["osdmap"]).first)
         #expect(first.changes.first == "cluster \(HistoryStore.fsid)")
         #expect(first.changes.contains { $0.hasPrefix("pool 'rbd' (1) created") })
@@ -152,7 +152,7 @@ struct OSDMapChange: CustomTestStringConvertible, Sendable {
         #expect(first.time == HistoryStore.time(1) && !first.isEstimated)
     }
 
-    @Test func `Where the beginning was trimmed, the oldest epoch is summed up`() throws {
+    @Test func `If the first epochs were trimmed, the oldest remaining one is summarized`() throws {
         var story = try OSDMapStory()
         try story.commit { $0.newWeight[2] = 0 }
         let full = story.map.encoded()
@@ -167,14 +167,14 @@ struct OSDMapChange: CustomTestStringConvertible, Sendable {
             ])
     }
 
-    @Test func `A damaged increment is a line, and the walk goes on from a whole map`() throws {
+    @Test func `A corrupt incremental is reported, and the history resumes at a full map`() throws {
         var story = try OSDMapStory()
         try story.commit { $0.newWeight[2] = 0 }
         let full = story.map.encoded()
         try story.commit { $0.newState[1] = .up }
         try story.commit { $0.newState[1] = .noDown }
         try story.store.commit(("osdmap", "2", ByteBuffer(bytes: [8, 7, 1, 0])), inPaxos: false)
-        // Epoch 3 can't be made either: nothing has the map before it.
+        // Epoch 3 cannot be rebuilt either, because its predecessor is missing.
         var lines = try story.store.lines("osdmap")
         #expect(lines.count == 4)
         for epoch in 2...4 { #expect(lines[epoch - 1].hasPrefix("osdmap \(epoch): cannot be read: ")) }

@@ -15,7 +15,7 @@ import Testing
 
     private func keys(_ name: String) -> KeyValueVersion { KeyValueVersion([name: ByteBuffer(string: "x")]) }
 
-    @Test func `What has no time gets that of what was committed beside it`() throws {
+    @Test func `A change without a timestamp gets that of another change in its commit`() throws {
         let store = HistoryStore()
         try store.commit("logm", 1, log(10))
         try store.commit("kv", 1, keys("a"))
@@ -29,7 +29,7 @@ import Testing
         #expect(events[4].description == "~\(HistoryStore.time(30))  kv v2: b set (1 byte)")
     }
 
-    @Test func `What was before the Paxos log stands before it`() throws {
+    @Test func `Changes older than the Paxos log are listed first`() throws {
         let store = HistoryStore()
         try store.commit(("kv", "1", CephEncoder.encode(keys("old"))), inPaxos: false)
         try store.commit("logm", 1, log(10))
@@ -39,7 +39,8 @@ import Testing
         #expect(events[0].time == HistoryStore.time(10) && events[0].isEstimated)
     }
 
-    @Test func `Damage in the Paxos log and in values is told, and ends nothing`() throws {
+    @Test func `Corruption in the Paxos log and in values is reported, and does not stop the history`() throws
+    {
         let store = HistoryStore()
         try store.commit("logm", 1, log(10))
         try store.commit(("paxos", "2", ByteBuffer(string: "garbage")), inPaxos: false)
@@ -57,7 +58,7 @@ import Testing
         var events: [HistoryEvent] = []
         try StoreHistory(reader: store).forEach { events.append($0) }
         #expect(events.allSatisfy { $0.time != nil })
-        // Monitors commit a log line a moment after it was written, sometimes after younger ones.
+        // Monitors commit a log line shortly after it was written, sometimes after newer lines.
         let times = events.filter { $0.service != "logm" }.compactMap(\.time)
         #expect(times == times.sorted())
         for service in ["osdmap", "monmap", "mdsmap", "auth", "logm"] {
@@ -74,7 +75,7 @@ import Testing
     }
 
     @Test(arguments: UInt64(1)...20)
-    func `A store with damaged values has a history all the same`(_ seed: UInt64) throws {
+    func `A store with corrupt values still has a history`(_ seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         let damaged = MemoryStore()
         try SnapshotStore(path: "\(Fixtures.folder)/stores/small/store.db").forEach { prefix, key, value in
@@ -108,11 +109,11 @@ import Testing
         ("foo", false), ("2026/11/21", false), ("2026-02-30", false), ("2026-11-21T25", false),
         ("2026-11-21T07:50:03+01:00x", false), ("2026-11-21+0100", false),
     ])
-    func `Times to begin at`(_ text: String, _ isTime: Bool) {
+    func `Start times are parsed`(_ text: String, _ isTime: Bool) {
         #expect((HistoryTime(text) != nil) == isTime)
     }
 
-    @Test func `A beginning includes its own moment`() throws {
+    @Test func `A start time is inclusive`() throws {
         let store = HistoryStore()
         try store.commit("logm", 1, log(10))
         let event = try #require(try store.events().first)

@@ -6,13 +6,13 @@ import StoreAnalysis
 import TestSupport
 import Testing
 
-/// What only clusters of 18.2 and later have.
+/// Tests changes that exist only in 18.2 and later.
 @Suite struct HistoryReleaseTests {
     private func tentacle<T: CephRecord>(_ path: String, as type: T.Type = T.self) throws -> T {
         try T.decode(from: ByteBuffer(bytes: try Fixtures.data("tentacle/\(path)")))
     }
 
-    @Test func `Gateways that come and go are told`() throws {
+    @Test func `Added and removed gateways are reported`() throws {
         let store = HistoryStore()
         for version: UInt64 in [1, 3, 5] {
             try store.commit(
@@ -34,7 +34,7 @@ import Testing
             ])
     }
 
-    @Test func `A cipher that was changed is told`() throws {
+    @Test func `A changed cipher is reported`() throws {
         let store = HistoryStore()
         var map: MonMap = try tentacle("monmap/1")
         try store.commit("monmap", 1, map, level: .tentacle)

@@ -12,7 +12,7 @@ import Testing
         EntityAddressVector("v1:127.0.0.1:\(port)/0") ?? EntityAddressVector()
     }
 
-    @Test func `Monitors come, go, move and get names`() throws {
+    @Test func `Added, removed, moved and renamed monitors are reported`() throws {
         let store = HistoryStore()
         var map = MonMap()
         map.fsid = HistoryStore.fsid
@@ -43,7 +43,7 @@ import Testing
             ])
     }
 
-    @Test func `Metadata servers and file systems`() throws {
+    @Test func `Changes to MDS daemons and file systems are reported`() throws {
         let store = HistoryStore()
         var map = FSMap()
         func commit(_ change: (inout FSMap) -> Void) throws {
@@ -85,7 +85,7 @@ import Testing
         #expect(third.time == HistoryStore.time(3) && !third.isEstimated)
     }
 
-    @Test func `Managers and their modules`() throws {
+    @Test func `Changes to managers and their modules are reported`() throws {
         let store = HistoryStore()
         var map = MgrMap()
         func commit(_ change: (inout MgrMap) -> Void) throws {
@@ -116,7 +116,7 @@ import Testing
             ])
     }
 
-    @Test func `Entities, their caps and keys, and never a key`() throws {
+    @Test func `Changes to entities, caps and keys are reported without the keys`() throws {
         let store = HistoryStore()
         var version: UInt64 = 0
         func commit(_ changes: AuthMonitorIncremental...) throws {
@@ -158,7 +158,7 @@ import Testing
         #expect(!lines.joined().contains(key.description) && !lines.joined().contains("AAAAAAAA"))
     }
 
-    @Test func `Options with old and new value, other keys by size, secrets masked`() throws {
+    @Test func `Options show old and new values, other keys their size, and secrets are masked`() throws {
         let store = HistoryStore()
         func commit(_ version: UInt64, _ set: ConfigChangeSet, _ more: CephMap<String, ByteBuffer?>) throws {
             var changes = more
@@ -187,7 +187,7 @@ import Testing
             ])
     }
 
-    @Test func `Log lines stay on their line, and commands in them lose secrets`() throws {
+    @Test func `Log entries stay on one line, and secrets in their commands are masked`() throws {
         let store = HistoryStore()
         func entry(_ seconds: UInt32, _ message: String) -> LogEntry {
             LogEntry(

@@ -51,7 +51,7 @@ final class HistoryStore {
     }
 }
 
-/// A small OSD map, and the increments that a test makes of it.
+/// A small OSD map to which a test applies incrementals.
 struct OSDMapStory {
     let store = HistoryStore()
     private(set) var map = OSDMap()
@@ -100,6 +100,6 @@ struct OSDMapStory {
         try store.commit("osdmap", UInt64(increment.epoch), increment)
     }
 
-    /// What the last increment is told as.
+    /// The history lines of the last incremental.
     func lastChanges() throws -> [String] { try store.events(["osdmap"]).last?.changes ?? [] }
 }

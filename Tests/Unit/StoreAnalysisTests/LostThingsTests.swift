@@ -8,7 +8,8 @@ import Testing
 
 @testable import StoreAnalysis
 
-/// What a real cluster lost in the half minute of its life, or would lack if it were as it was earlier.
+/// Tests the items that a real cluster deleted during its 30 seconds of recording, or that an earlier state
+/// of it lacks.
 struct LostThingsTests {
     private func commands(_ thing: LostThing) -> String {
         thing.script.text(freePath: { "/free/\($0)" }, write: { "/written/\($0.name)" })
@@ -20,7 +21,7 @@ struct LostThingsTests {
     }
 
     @Test(arguments: ["small", "small-reef", "small-tentacle"])
-    func `A removed key comes back with its secret, which no list shows`(_ store: String) throws {
+    func `A removed key is restored with its secret, which the list does not show`(_ store: String) throws {
         let before = try RecordedMoments.before("auth", "6", in: store)
         let lost = try LostThings(before: before, now: RecordedMoments.newest(store))
         let thing = try #require(lost.named(["auth", "client.gone"]).first)
@@ -66,14 +67,14 @@ struct LostThingsTests {
                 "ceph osd pool application enable cephfs.meta cephfs --yes-i-really-mean-it",
                 "ceph osd pool application set cephfs.meta cephfs metadata shared",
             ])
-        // Profile and rule are gone too, and come first.
+        // The profile and the rule are missing too, and must be restored first.
         let coded = try commands("pool", "coded", in: lost)
         #expect(coded.first?.hasPrefix("ceph osd erasure-code-profile set small ") == true)
         #expect(coded.contains("ceph osd setcrushmap 4 -i /written/crushmap-with-coded"))
         #expect(coded.contains("ceph osd pool create coded 8 8 erasure small coded"))
     }
 
-    @Test func `Nothing is lost where nothing has changed`() throws {
+    @Test func `Nothing is lost if nothing has changed`() throws {
         let lost = try LostThings(before: RecordedMoments.newest(), now: RecordedMoments.newest())
         #expect(lost.all.isEmpty && lost.problems.isEmpty)
     }
@@ -97,13 +98,15 @@ struct LostThingsTests {
                     try text.write(toFile: "\(folder.path)/f", atomically: true, encoding: .utf8)
                     return "\(folder.path)/f"
                 })
-            // What `ceph` does with `-i`.
+            // A stub that prints the input that `ceph -i` would read.
             let ceph = #"ceph() { if [ "$4" = - ]; then cat; else cat "$4"; fi; }"#
             #expect(try Program.run("/bin/sh", ["-ec", "\(ceph)\n\(commands)"]).text == text)
         }
     }
 
-    @Test func `A keyring that text can't hold, or that ends a monitor, goes as bytes`() throws {
+    @Test func `A keyring that text cannot represent, or that would crash ceph-mon, is passed as binary`()
+        throws
+    {
         for (name, cap) in [
             ("client.jörg", "allow r"), ("client.a", "allow\nr"), ("client.a b", "allow \"r\""),
         ] {

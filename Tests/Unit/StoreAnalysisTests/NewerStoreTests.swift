@@ -3,9 +3,9 @@ import DamagedStores
 import StoreAnalysis
 import Testing
 
-/// Damage in what monitors of 18.2 and 20.2 keep.
+/// Tests corruption in the records of 18.2 and 20.2 monitors.
 @Suite struct NewerStoreTests {
-    /// Keys with a value that Paxos has too, by what they hold.
+    /// Keys whose values are also in the Paxos log, by record type.
     private static let records = [
         "logm/audit/00000003", "logm/5", "osdmap/5", "osdmap/full_7", "mdsmap/3", "monmap/2", "mgrstat/1",
         "kv/4", "auth/4",
@@ -14,7 +14,7 @@ import Testing
     private static let gateways = ["nvmeofgw/2", "nvmeofgw/3"]
 
     @Test(arguments: [SmallStore.reef, .tentacle])
-    func `Nothing is found in a store of a newer release, and every lost or cut value comes back`(
+    func `A newer release's store is clean, and every missing or truncated value is restored`(
         _ small: SmallStore
     ) throws {
         let store = try DamagedStore(small)

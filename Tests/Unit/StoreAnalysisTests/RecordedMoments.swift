@@ -3,7 +3,7 @@ import MonitorStore
 import StoreAnalysis
 import TestSupport
 
-/// A recorded store as it was at earlier moments: its Paxos log has everything since the cluster was made.
+/// Reconstructs earlier states of a recorded store, whose Paxos log reaches back to the cluster's creation.
 enum RecordedMoments {
     static func newest(_ name: String = "small") throws -> any KeyValueReader {
         try SnapshotStore(path: "\(Fixtures.folder)/stores/\(name)/store.db")

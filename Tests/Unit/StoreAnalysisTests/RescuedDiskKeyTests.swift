@@ -4,7 +4,7 @@ import MonitorStore
 import StoreAnalysis
 import Testing
 
-/// Whoever reboots a host with encrypted disks must know whether their keys are there.
+/// Before rebooting a host with encrypted disks, an operator must know whether their keys were rescued.
 @Suite struct RescuedDiskKeyTests {
     private func rescue(_ store: DamagedStore, gaps: [StoreSource.Gap] = []) throws -> Rescue {
         var inputs = Rescue.Inputs()
@@ -32,7 +32,7 @@ import Testing
         #expect(try self.rescue(damaged).lockedOSDs.isEmpty)
     }
 
-    @Test func `Where parts can't be read, no number of disk keys is called all`() throws {
+    @Test func `If parts are unreadable, the disk keys are not reported as complete`() throws {
         let gap = StoreSource.Gap(reason: "a block is damaged", after: nil, before: nil)
         let rescue = try rescue(try DamagedStore(), gaps: [gap])
         let extent = rescue.findings.first { $0.part.hasPrefix("configuration") }?.extent

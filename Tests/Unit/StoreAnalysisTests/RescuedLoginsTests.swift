@@ -7,7 +7,7 @@ import Testing
 @Suite struct RescuedLoginsTests {
     private static let administrator = AuthEntityName(.client, "admin")
 
-    /// The newest list of a store, without its administrator.
+    /// A store whose newest auth data lacks `client.admin`.
     private func damaged() throws -> StoreSource {
         let damaged = try DamagedStore()
         let latest = try #require(try damaged.store.version("auth", "full_latest"))
@@ -20,8 +20,7 @@ import Testing
         return try StoreSource(name: "old", damaged.store)
     }
 
-    @Test func `the administrator's own keyring counts where the list lacks him, and others' do not`() throws
-    {
+    @Test func `the admin keyring is used if the store lacks its key, and other keyrings are not`() throws {
         let text = """
             [client.admin]
             key = AQBTsyBqxWpRBRAA1qp6lDLyh2Yo0xkFX1Q3uw==

@@ -8,7 +8,7 @@ import StoreAnalysis
 import Testing
 
 @Suite struct StoreCheckTests {
-    @Test func `Nothing is found in a real store`() throws {
+    @Test func `A real store has no findings`() throws {
         let report = try DamagedStore().report()
         #expect(report.findings == [])
         #expect(report.isClean)
@@ -19,7 +19,7 @@ import Testing
 
     @Test(
         arguments: SmallStore.allCases.flatMap { small in PlantedDamage.all(in: small).map { (small, $0) } })
-    func `Damage is found, named and mended`(small: SmallStore, damage: PlantedDamage) throws {
+    func `Corruption is found, reported and repaired`(small: SmallStore, damage: PlantedDamage) throws {
         let store = try DamagedStore(small)
         try damage.plant(store)
         let report = try store.report()
@@ -40,7 +40,7 @@ import Testing
         }
     }
 
-    @Test func `Repair gives back the very bytes`() throws {
+    @Test func `Repair restores the exact bytes`() throws {
         let whole = try DamagedStore()
         let store = try DamagedStore()
         for epoch in 1...20 { store.erase("osdmap", "full_\(epoch)") }
@@ -52,7 +52,7 @@ import Testing
         }
     }
 
-    @Test func `A value that is being agreed on is no damage`() throws {
+    @Test func `An uncommitted Paxos value is not corruption`() throws {
         let store = try DamagedStore()
         store["paxos", "60"] = store["paxos", "59"]
         store.set("paxos", "pending_v", 60)
@@ -61,7 +61,7 @@ import Testing
         #expect(report.findings.map(\.location) == ["paxos/60"])
     }
 
-    @Test func `What is not known is only told`() throws {
+    @Test func `Unknown keys are only reported`() throws {
         let store = try DamagedStore()
         store["tomorrow", "1"] = ByteBuffer(string: "?")
         store["mgr", "mood"] = ByteBuffer(string: "!")
@@ -70,7 +70,7 @@ import Testing
         #expect(report.findings.map(\.location) == ["tomorrow", "mgr/mood"])
     }
 
-    @Test func `The newest full map may be unseen where a monitor was stopped`() throws {
+    @Test func `A lagging full_latest, as a stopped monitor may leave it, is not corruption`() throws {
         let store = try DamagedStore()
         store.set("osdmap", "full_latest", 18)
         let report = try store.report()
@@ -90,7 +90,7 @@ import Testing
         #expect(report.findings.map(\.location) == ["monmap/last_committed"])
     }
 
-    @Test func `The report has a form for programs`() throws {
+    @Test func `The report has a machine-readable format`() throws {
         let store = try DamagedStore()
         store.erase("osdmap", "full_7")
         var formatter = CephFormatter(.json)
@@ -101,9 +101,9 @@ import Testing
         #expect(formatter.text.contains(#""errors":1,"warnings":0"#))
     }
 
-    /// Whatever lies in a store, checking and repairing it comes to an end.
+    /// Checking and repairing must terminate, whatever the store contains.
     @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `Any damage is survived`(seed: UInt64) throws {
+    func `Any corruption is survived`(seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         let store = try DamagedStore()
         let keys = try ["paxos", "osdmap", "logm", "auth", "monmap", "kv", "monitor"].flatMap { prefix in

@@ -2,9 +2,9 @@ import NIOCore
 import StoreAnalysis
 import Testing
 
-/// Why a store is large.
+/// Tests the explanation of why a store is large.
 @Suite struct StoreGrowthTests {
-    @Test func `changes that are large name whose keys they are`() throws {
+    @Test func `large changes are attributed to the owners of their keys`() throws {
         let world = HistoryStore()
         for number in 0..<40 {
             let value = ByteBuffer(repeating: UInt8(number), count: 1 << 20)

@@ -14,7 +14,7 @@ import Testing
         ("2024-02-29", "2024-02-29T00:00:00.000000+0000"), ("2026-03", "2026-03-01T00:00:00.000000+0000"),
         ("1795247245.25", "2026-11-21T07:47:25.250000+0000"),
     ])
-    func `A time counts with its offset`(_ text: String, _ moment: String) {
+    func `A time is parsed with its UTC offset`(_ text: String, _ moment: String) {
         #expect(TypedTime(text)?.start.description == moment)
     }
 
@@ -23,7 +23,7 @@ import Testing
         "2026-11-21T09:30:00+01000", "2026-11-21T09:30:00+", "2026-11-21T09:30:00 CET", "26-11-21", "1969",
         "",
     ])
-    func `A time that does not exist is none`(_ text: String) {
+    func `An invalid time is rejected`(_ text: String) {
         #expect(TypedTime(text) == nil)
     }
 
@@ -35,7 +35,7 @@ import Testing
         ("2026-11-21T09:30:59+0000", "2026-11-21T09:31:00.000000+0000"),
         ("2026-11-21T09:30:59.999", "2026-11-21T09:31:00.000000+0000"),
     ])
-    func `A time lasts as long as its last part`(_ text: String, _ end: String) {
+    func `A time covers the span of its least significant field`(_ text: String, _ end: String) {
         #expect(TypedTime(text)?.end.description == end)
     }
 
@@ -43,7 +43,7 @@ import Testing
         ("90s", 90), ("1h30m", 5400), ("5min", 300), ("1 hour", 3600), ("2 days 1 h", 176_400),
         ("1w", 604_800),
     ])
-    func `A span has its units`(_ text: String, _ seconds: UInt32) {
+    func `A duration is parsed with its units`(_ text: String, _ seconds: UInt32) {
         #expect(TypedSpan.seconds(text) == seconds)
     }
 }

@@ -8,7 +8,7 @@ import Testing
 
 @testable import StoreAnalysis
 
-/// Whatever is left on the worst day: an OSD whose maps were read never deletes a pool that somebody had.
+/// Whichever stores survive a disaster, an OSD whose maps were read must never delete an existing pool.
 @Suite struct WorstDayTests {
     private let old: MemoryStore
     private let first: OSDMap
@@ -41,7 +41,7 @@ import Testing
         #expect(rescue.osdMap.pools.contains(Int64(made)))
         #expect(rescue.osdMap.epoch > history.last.epoch)
         #expect(!rescue.unreadOSDs.contains(1) && rescue.unreadOSDs.contains(0))
-        // It must be a store like any other.
+        // The result must be a normal, valid store.
         let written = MemoryStore()
         try rescue.write { try written.apply($0) }
         let report = try StoreChecker.check(
@@ -49,7 +49,7 @@ import Testing
         #expect(!report.findings.contains { $0.severity == .error && $0.location.hasPrefix("osdmap") })
     }
 
-    @Test func `Groups whose newest copies only a missing OSD has are named`() throws {
+    @Test func `PGs whose newest copies are only on a missing OSD are listed`() throws {
         var history = MapHistory(first)
         try history.makePool(at: 2_000_000_010)
         let number = Int64(history.last.poolMax)
@@ -60,7 +60,7 @@ import Testing
         try history.commit(at: 2_000_000_020) { change in
             for osd in pair { change.newUpThru[osd] = made }
         }
-        // The first of them goes down, and the other one serves alone, until all is over.
+        // The first OSD goes down, and the other serves alone until the end.
         try history.commit(at: 2_000_000_030) { $0.newState[pair[0]] = .up }
         let alone = history.last.epoch
         try history.commit(at: 2_000_000_040) { $0.newUpThru[pair[1]] = alone }
@@ -78,7 +78,7 @@ import Testing
                 .missing.isEmpty)
     }
 
-    @Test func `Where a store's last maps are lost, the plan says so, unless all OSDs are here`() throws {
+    @Test func `The plan warns if a store's last maps are lost, unless all OSDs were read`() throws {
         var history = MapHistory(first)
         try history.makePool(at: 2_000_000_010)
         let store = try history.store(at: history.last.epoch, on: old)
@@ -94,7 +94,7 @@ import Testing
         #expect(try !rescue([whole], []).mayLackMaps)
     }
 
-    @Test func `No pool is deleted on random worst days`() throws {
+    @Test func `No pool is deleted in random disasters`() throws {
         let count = ProcessInfo.processInfo.environment["WORST_DAYS"].flatMap { UInt64($0) } ?? 40
         let start = ProcessInfo.processInfo.environment["SEED"].flatMap { UInt64($0) } ?? 1
         for seed in start..<start + count { try worstDay(seed) }
@@ -113,7 +113,7 @@ import Testing
         }
     }
 
-    /// One of three is damaged: OSD maps and logins are lost, or have a wrong bit.
+    /// One store in three is corrupt: OSD maps and auth data are missing or have a flipped bit.
     private func store(
         _ name: String, _ store: MemoryStore, _ random: inout SeededRandom
     ) throws -> StoreSource {
@@ -144,7 +144,7 @@ import Testing
         var history = MapHistory(first)
         for _ in 0..<Int.random(in: 2...12, using: &random) { try change(&history, &time, &random) }
         var histories = [history]
-        // Somebody let monitors go on from an old store before.
+        // Simulate an earlier restart of the monitors from an old store.
         if Bool.random(using: &random) {
             let epoch = UInt32.random(in: first.epoch...history.last.epoch, using: &random)
             var other = history.forked(at: epoch)

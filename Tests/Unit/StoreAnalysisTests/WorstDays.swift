@@ -7,10 +7,10 @@ import SeededRandom
 
 @testable import StoreAnalysis
 
-/// The OSD maps of a cluster from a real store on, as monitors make them.
+/// A history of OSD maps that starts from a real store.
 struct MapHistory {
     private(set) var maps: [OSDMap]
-    /// What monitors write for each epoch.
+    /// The store transaction for each epoch.
     private var values: [UInt32: StoreTransaction] = [:]
 
     init(_ first: OSDMap) { maps = [first] }
@@ -48,7 +48,7 @@ struct MapHistory {
         }
     }
 
-    /// A history that goes on from an earlier epoch.
+    /// A history that diverges from this one at an earlier epoch.
     func forked(at epoch: UInt32) -> MapHistory {
         var fork = self
         fork.maps.removeAll { $0.epoch > epoch }
@@ -75,14 +75,16 @@ extension StoreTransaction {
     }
 }
 
-/// What an OSD does with pools: it has groups of all that it has seen, and deletes those that a newer map lacks.
+/// A model of an OSD. It holds PGs of all pools that it has seen, and deletes the pools that a newer map
+/// lacks.
 struct ModelOSD {
     let number: Int32
     let seen: OSDMap
-    /// The ends of the histories that its map belongs to: who removed a pool in one of them knew it.
+    /// The final maps of the histories that contain the OSD's map. A pool that is missing from one of them
+    /// was deleted on purpose.
     let ends: [OSDMap]
 
-    /// Pools whose data it deletes, though nobody has removed them.
+    /// The pools whose data the OSD would delete although no operator removed them.
     func losses(with map: OSDMap) -> [String] {
         guard map.epoch > seen.epoch else { return [] }
         return seen.pools.keys.filter { pool in

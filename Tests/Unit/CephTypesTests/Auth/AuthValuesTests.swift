@@ -51,7 +51,7 @@ struct AuthValuesTests {
         return full
     }
 
-    @Test("The versions lead from nothing to the full value that Ceph stored")
+    @Test("Applying all versions produces the full value that Ceph stored")
     func versionsLeadToFull() throws {
         let store = StoredValues.fixture("auth")
         var full = AuthFull()
@@ -98,7 +98,7 @@ struct AuthValuesTests {
         }
     }
 
-    @Test("cephx records without a corpus survive the way out and back")
+    @Test("cephx records without corpus objects round-trip")
     func roundTrips() throws {
         func check(_ record: some CephRecord & Equatable) throws {
             let again = try type(of: record).decode(from: record.encoded())

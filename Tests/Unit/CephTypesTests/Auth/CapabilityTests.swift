@@ -3,7 +3,7 @@ import CephTypes
 import Testing
 
 struct CapabilityTests {
-    /// Lines of a fixture, each divided at its tabs; `#` begins a comment.
+    /// The tab-separated rows of a fixture. `#` starts a comment.
     static func rows(_ name: String) throws -> [[String]] {
         try StoredValues.text("auth/\(name)").split(separator: "\n").filter { !$0.hasPrefix("#") }.map {
             $0.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
@@ -26,7 +26,7 @@ struct CapabilityTests {
         return result
     }
 
-    @Test("Texts are taken and refused as Ceph 16.2 does, in its words")
+    @Test("Capabilities are accepted and rejected as in Ceph 16.2, with its messages")
     func syntax() throws {
         for row in try Self.rows("cap-syntax.txt") {
             let text = Self.unescaped(row[1])

@@ -21,21 +21,21 @@ struct ConfigTests {
         #expect(try json(map.dumpList) == answer("config-dump.json"))
     }
 
-    @Test("A daemon gets what config get says", arguments: ["mon.a", "osd.1"])
+    @Test("A daemon gets the values that config get shows", arguments: ["mon.a", "osd.1"])
     func get(_ who: String) throws {
         let values = ConfigMap(keys: Self.keys).values(for: try #require(AuthEntityName(who)))
         #expect(try ConfigMap.plain(values) == answer("config-get-\(who).txt"))
         #expect(try json { ConfigMap.dump(values, to: &$0) } == answer("config-get-\(who).json"))
     }
 
-    @Test("History is told as config log tells it")
+    @Test("History is printed as config log prints it")
     func log() throws {
         let sets = (1...6).reversed().map { ConfigChangeSet(version: UInt64($0), keys: Self.keys) }
         #expect(try sets.map(\.description).joined() == answer("config-log.txt"))
         #expect(try json { $0.dump("changesets", each: "changeset", sets) } == answer("config-log.json"))
     }
 
-    @Test("A version of history is stored as it was")
+    @Test("A history version re-encodes to the same keys")
     func historyKeys() {
         for version: UInt64 in 2...6 {
             let set = ConfigChangeSet(version: version, keys: Self.keys)
@@ -54,7 +54,7 @@ struct ConfigTests {
 
     private static func value(_ text: String) -> ByteBuffer { ByteBuffer(string: text) }
 
-    /// Set on a Ceph 16.2.15 monitor, which answered as below.
+    /// These values were set on a Ceph 16.2.15 monitor, which gave the replies below.
     static let richer: CephMap<String, ByteBuffer> = [
         "config/global/foo_bar": value("1"), "config/global/osd_objectstore": value("memstore"),
         "config/mon/mon_cluster_log_file_level": value("info"),
@@ -97,7 +97,7 @@ struct ConfigTests {
         #expect(client["rbd_cache"]?.section == "client.a.b")
     }
 
-    @Test("Old keys are put right")
+    @Test("Outdated keys are migrated")
     func cleanup() {
         let map = ConfigMap(keys: [
             (key: "config/osd/mon_mds_blacklist_interval", value: Self.value("3")),
@@ -111,7 +111,7 @@ struct ConfigTests {
         #expect(map.cleanup == expected)
     }
 
-    @Test("The table tells what may be changed, and where")
+    @Test("The table says which options may be changed, and where")
     func table() {
         #expect(ConfigOptionTable.option(named: "fsid")?.isNotForMonitor == true)
         #expect(ConfigOptionTable.option(named: "osd_max_backfills")?.level == .advanced)

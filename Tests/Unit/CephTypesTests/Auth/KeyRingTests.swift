@@ -7,7 +7,8 @@ import Testing
 struct KeyRingTests {
     static let key = "AQB8QgFrsJLpMBAAJq/m/4C3rO5K5CdGgxfFXA=="
 
-    /// Texts and what `ceph-authtool -l` of Ceph 16.2.15 makes of them; nil where it cannot read them.
+    /// Keyring texts, and the output of Ceph 16.2.15's `ceph-authtool -l` for each; nil if it rejects the
+    /// text.
     static let cases: [(text: String, printed: String?)] = [
         ("[client.a]\n\tkey = \(key)\n", "[client.a]\n\tkey = \(key)\n"),
         ("[client.a]\n\tkey = \(key)", nil),
@@ -48,7 +49,7 @@ struct KeyRingTests {
         #expect((try? KeyRing(text: text))?.plain == printed, "\(text)")
     }
 
-    @Test("The binary form is read and written")
+    @Test("The binary format is read and written")
     func binary() throws {
         let ring = try KeyRing(text: "[mon.]\n\tkey = \(Self.key)\n\tcaps mon = \"allow *\"\n")
         #expect(try KeyRing(bytes: ring.binary) == ring)
@@ -63,7 +64,7 @@ struct KeyRingTests {
         #expect(json.text == #"[{"entity":"client.z","key":"\#(Self.key)","caps":{"mon":"profile rbd"}}]"#)
     }
 
-    @Test("A key's text holds its kind, birth and secret")
+    @Test("A key's text holds its type, creation time and secret")
     func keyText() throws {
         let key = try #require(CryptoKey(base64: Self.key))
         #expect(key.kind == .aes)
@@ -74,7 +75,7 @@ struct KeyRingTests {
         #expect(CryptoKey(base64: "****") == nil)
     }
 
-    @Test("Base64 of every length comes back, and nothing else is taken")
+    @Test("Base64 of every length round-trips, and invalid text is rejected")
     func base64() {
         for length in 0..<70 {
             let bytes = (0..<length).map { UInt8(truncatingIfNeeded: $0 &* 37) }
@@ -108,7 +109,7 @@ struct KeyRingTests {
 }
 
 struct AuthEntityNameTests {
-    @Test("A name is a known type, a point and any text")
+    @Test("A name is a known type, a dot and any text")
     func reads() {
         #expect(AuthEntityName("client.a.b") == AuthEntityName(.client, "a.b"))
         #expect(AuthEntityName("mon.") == AuthEntityName(.mon, ""))

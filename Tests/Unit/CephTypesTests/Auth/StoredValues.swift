@@ -3,17 +3,17 @@ import Foundation
 import NIOCore
 import TestSupport
 
-/// Values of monitors' stores in files PREFIX/KEY; bytes that a file's name cannot have are
+/// Values of monitor stores, in files named PREFIX/KEY. Bytes that a file name cannot contain are
 /// percent-encoded.
 struct StoredValues {
     let folder: String
 
-    /// A folder of `Tests/Fixtures`, with values of a real 16.2 cluster.
+    /// A directory of `Tests/Fixtures` with values from a real 16.2 cluster.
     static func fixture(_ name: String) -> StoredValues {
         StoredValues(folder: fixturePath("\(name)/values"))
     }
 
-    /// The folder that `MONITOR_STORE_VALUES` names, and every folder in it with values of its own.
+    /// The directory that `MONITOR_STORE_VALUES` names, and each subdirectory that has values.
     static let outside: [StoredValues] = {
         guard let root = ProcessInfo.processInfo.environment["MONITOR_STORE_VALUES"] else { return [] }
         let inner = (try? FileManager.default.contentsOfDirectory(atPath: root))?.sorted() ?? []
@@ -30,13 +30,13 @@ struct StoredValues {
         String(decoding: try Data(contentsOf: URL(fileURLWithPath: fixturePath(name))), as: UTF8.self)
     }
 
-    /// What `ceph` wrote, without the newline it puts before JSON.
+    /// The recorded output of `ceph`, without the newline that it prints before JSON.
     static func answer(_ name: String) throws -> String {
         let text = try text(name)
         return name.hasSuffix(".json") ? String(text.drop { $0 == "\n" }) : text
     }
 
-    /// All of a prefix, by key in the store's order.
+    /// All values of a prefix, in key order.
     func values(_ prefix: String) -> CephMap<String, ByteBuffer> {
         var values: CephMap<String, ByteBuffer> = [:]
         for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(prefix)")) ?? [] {
@@ -51,8 +51,8 @@ struct StoredValues {
     func value(_ prefix: String, _ key: String) -> ByteBuffer? { values(prefix)[key] }
 }
 
-/// Decodes every prefix of some bytes and thousands of mutations of them: an error or a value, and never
-/// anything else.
+/// Decodes every prefix of `bytes`, and thousands of mutations. Each must give an error or a value, never a
+/// trap.
 func survives<T: CephDecodable>(_ type: T.Type, _ bytes: ByteBuffer, mutations: Int = 3000) {
     let original = bytes.byteArray
     for length in 0..<original.count {

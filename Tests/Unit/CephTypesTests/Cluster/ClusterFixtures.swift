@@ -5,7 +5,8 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Files of `Tests/Fixtures/cluster`: values of real stores, and what Ceph's programs said of them.
+/// The files of `Tests/Fixtures/cluster`: values from real stores, and the output of Ceph's programs for
+/// them.
 enum ClusterFixtures {
     static let root = Repository.tests
         .appendingPathComponent("Fixtures/cluster").path

@@ -15,7 +15,7 @@ import Testing
         return report
     }
 
-    @Test("The dump is the admin socket's «connection scores dump»")
+    @Test("The dump equals the admin socket's connection scores dump")
     func dumps() throws {
         var tracker = ConnectionTracker(rank: 0)
         tracker.epoch = 32
@@ -28,7 +28,7 @@ import Testing
         #expect(trimmed(text) == trimmed(try ClusterFixtures.text("live/scores.json-pretty")))
     }
 
-    @Test("Scores of a store say whom its monitor saw")
+    @Test("Stored scores show which peers the monitor could reach")
     func stored() throws {
         let tracker: ConnectionTracker = try ClusterFixtures.record("quorum/connectivity_scores")
         #expect(tracker.rank == 0 && tracker.epoch == 10 && tracker.halfLife == 43200)
@@ -36,7 +36,7 @@ import Testing
         #expect(tracker.isClean(rank: 0, monitorCount: 3) && !tracker.isClean(rank: 0, monitorCount: 2))
     }
 
-    @Test("Reports age into scores, and every tenth is to be stored")
+    @Test("Reports decay into scores, and every tenth change is stored")
     func scores() {
         var tracker = ConnectionTracker(rank: 0, halfLife: 10)
         let advanced = [tracker.advance(toEpoch: 3), tracker.advance(toEpoch: 3)]
@@ -53,7 +53,7 @@ import Testing
         #expect(tracker.version == 21)
     }
 
-    @Test("Only newer reports of others are taken over")
+    @Test("Only newer reports of other monitors are adopted")
     func receives() {
         var tracker = ConnectionTracker(rank: 0)
         var peer = ConnectionTracker(rank: 1)
@@ -65,7 +65,7 @@ import Testing
         #expect(tracker.reports[1]?.current.isEmpty == false)
     }
 
-    @Test("Ranks after one that was removed move up")
+    @Test("Ranks above a removed rank shift down")
     func removesRank() {
         var tracker = ConnectionTracker(rank: 2)
         tracker.advance(toEpoch: 1)

@@ -3,8 +3,8 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Versions of the FSMap of a real 16.2.15 cluster of three servers that were started, promoted, stopped, failed
-/// and killed, each with the health checks that its monitor stored beside it.
+/// The FSMap versions of a real 16.2.15 cluster whose three MDS daemons were started, promoted, stopped,
+/// failed and killed. Each has the health checks that its monitor stored.
 struct FSMapLife {
     struct Version {
         var map: FSMap
@@ -36,7 +36,7 @@ struct FSMapLife {
         self.versions = versions
     }
 
-    /// The map as a monitor has it that is about to make version `epoch`, and what became of it.
+    /// The pending map from which version `epoch` was made, and the resulting version.
     func pending(_ epoch: UInt32) throws -> (before: FSMap, after: Version) {
         var before = try #require(versions[epoch - 1]).map
         before.completeCompat()
@@ -45,7 +45,7 @@ struct FSMapLife {
     }
 }
 
-/// The bytes of a map about to be committed, with the times that the real monitor had.
+/// Encodes a pending map with the timestamps of the real monitor.
 func committed(_ map: FSMap, at after: FSMapLife.Version) -> ByteBuffer {
     var copy = map
     for (fscid, filesystem) in after.map.filesystems where copy.filesystems[fscid]?.mdsMap.epoch == map.epoch

@@ -25,12 +25,13 @@ import Testing
         let (a, b) = (try #require(all.filesystems[1]), try #require(all.filesystems[2]))
         #expect(all.availableStandby(for: a)?.globalID == 1)
         #expect(all.availableStandby(for: b)?.globalID == 3)
-        // The last one without a preference, and another file system's only as a last resort.
+        // Otherwise the last standby without a preference wins, and another file system's standby is the last
+        // resort.
         #expect(map([standby(1, join: 1), standby(2), standby(4)]).availableStandby(for: b)?.globalID == 4)
         #expect(map([standby(1, join: 1)]).availableStandby(for: b)?.globalID == 1)
     }
 
-    @Test func `Standbys that are laggy, frozen or know too little are passed over`() throws {
+    @Test func `Standbys that are laggy, frozen or lack features are skipped`() throws {
         var (laggy, frozen, old) = (standby(1), standby(2), standby(3))
         laggy.laggySince = UTime(seconds: 1)
         frozen.flags = MDSInfo.frozen
@@ -39,7 +40,7 @@ import Testing
         #expect(all.availableStandby(for: try #require(all.filesystems[1])) == nil)
     }
 
-    @Test func `A server that knows more is taken only where nobody else is left behind`() throws {
+    @Test func `A newer MDS is chosen only if no other daemon would have to support its features`() throws {
         var newer = standby(9)
         newer.compat = .mdsAll
         newer.compat.incompat.insert(CompatSet.Feature(11, "eleven"))
@@ -69,17 +70,17 @@ import Testing
         ("a:-1", "Invalid rank '-1'"), ("a:99999999999", "Invalid rank '99999999999'"),
         ("a:", "Invalid rank ''"),
     ])
-    func `What is no role is refused in Ceph's words`(_ text: String, _ message: String) {
+    func `An invalid role is rejected with Ceph's message`(_ text: String, _ message: String) {
         let error = #expect(throws: FSMap.RoleError.self) { try map([]).role(text) }
         #expect(error?.description == message)
     }
 
-    @Test func `Without a default file system a rank alone says nothing`() {
+    @Test func `Without a default file system, a bare rank is invalid`() {
         let error = #expect(throws: FSMap.RoleError.self) { try FSMap().role("0") }
         #expect(error?.description == "No filesystem selected")
     }
 
-    @Test func `A server is meant by its rank, its global id or its name`() throws {
+    @Test func `An MDS can be named by rank, global id or name`() throws {
         var all = map([standby(4), standby(6)])
         _ = all.promote(6, in: 1, rank: 0)
         #expect(try all.gid(meantBy: "a:0") == 6 && all.gid(meantBy: "0") == 6)
@@ -93,7 +94,7 @@ import Testing
     @Test(arguments: [
         ("12", 12), (" +7", 7), ("-9223372036854775808", Int64.min), ("9223372036854775807", Int64.max),
     ])
-    func `Whole numbers are read whole`(_ text: String, _ number: Int64) throws {
+    func `Valid integers are parsed`(_ text: String, _ number: Int64) throws {
         #expect(try StrictInteger.parse(text) == number)
     }
 
@@ -103,12 +104,12 @@ import Testing
         ("2x", "Expected option value to be integer, got '2x'"),
         ("99999999999999999999", "The option value '99999999999999999999' seems to be invalid"),
     ])
-    func `What is no number is refused in Ceph's words`(_ text: String, _ message: String) {
+    func `An invalid number is rejected with Ceph's message`(_ text: String, _ message: String) {
         let error = #expect(throws: StrictInteger.Malformed.self) { try StrictInteger.parse(text) }
         #expect(error?.description == message)
     }
 
-    @Test func `Complaints of servers become checks with numbers in their summaries`() {
+    @Test func `MDS health metrics become checks with counts in their summaries`() {
         var all = map([standby(1), standby(2)])
         _ = all.promote(1, in: 1, rank: 0)
         let trim = MDSHealth.Metric(
@@ -126,14 +127,14 @@ import Testing
         #expect(checks["MDS_ALL_DOWN"]?.detail == ["fs b is offline because no MDS is active for it."])
     }
 
-    @Test func `Somebody who may see one file system is shown no other`() {
+    @Test func `A client restricted to one file system sees no other`() {
         var all = map([standby(1), standby(2)])
         _ = all.promote(1, in: 2, rank: 0)
         all.filter(allowed: ["a"])
         #expect(all.filesystems.keys == [1] && all.roles.isEmpty && all.standbyDaemons.keys == [2])
     }
 
-    @Test func `An id that is asked for moves the next one on`() {
+    @Test func `Requesting an id advances the next id`() {
         var all = map([])
         #expect(all.createFilesystem(named: "c", metadataPool: 5, dataPool: 6, fscid: 27, at: .zero) == 27)
         #expect(
@@ -151,7 +152,7 @@ import Testing
         #expect(MDSState.active.mayFollow(.rejoin) && MDSState.active.mayFollow(.creating))
     }
 
-    @Test func `Servers with an active rank pause a file system together, and the lowest rank leads`() {
+    @Test func `Daemons with an active rank form the quiesce cluster, and the lowest rank leads`() {
         var map = FSMap()
         map.epoch = 7
         for fscid in 1...2 as ClosedRange<Int32> { map.filesystems[fscid] = Filesystem(fscid: fscid) }

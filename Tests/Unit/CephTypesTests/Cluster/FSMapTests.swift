@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct FSMapTests {
     @Test(
-        "The printed map is that of «ceph fs dump»",
+        "The printed map equals that of ceph fs dump",
         arguments: [
             ("pacific-rich/mdsmap/6", "answers/fs-dump.txt"), ("live/fsmap.19", "live/fs-dump.plain"),
         ])
@@ -18,7 +18,7 @@ import Testing
                 == (try ClusterFixtures.bytes(answer)).byteArray)
     }
 
-    @Test("A printed file system is that of «ceph fs get»")
+    @Test("A printed file system equals that of ceph fs get")
     func printsFilesystem() throws {
         let map: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/6")
         #expect(
@@ -27,7 +27,7 @@ import Testing
     }
 
     @Test(
-        "JSON is what the store's own monitor answered",
+        "JSON equals the reply of the monitor that wrote the store",
         arguments: [
             ("pacific-rich/mdsmap/6", "answers/fs-dump.json"), ("live/fsmap.19", "live/fs-dump.json"),
         ])
@@ -45,8 +45,8 @@ import Testing
                 == (try ClusterFixtures.bytes("live/fs-dump.xml-pretty")).byteArray)
     }
 
-    /// Its balancer's name has every character from 1 to 127, and some of several bytes. (A table would be
-    /// padded by four blanks more, for reasons of boost::format's.)
+    /// The balancer's name has every character from 1 to 127, and some multibyte ones. Tables are not
+    /// compared, because boost::format pads them with four more spaces.
     @Test(
         "Any character is escaped as Ceph does",
         arguments: [CephFormatter.Style.json, .jsonPretty, .xml, .xmlPretty, .tableKeyValue])
@@ -68,7 +68,7 @@ import Testing
                 == (try ClusterFixtures.bytes("live/fs-get.plain")).byteArray)
     }
 
-    @Test("The dump of a single file system is that of «ceph fs get -f json»")
+    @Test("The dump of a single file system equals that of ceph fs get -f json")
     func dumpsFilesystem() throws {
         let map: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/6")
         let filesystem = try #require(map.filesystem(named: "fs1"))
@@ -77,7 +77,7 @@ import Testing
                 == trimmed(try ClusterFixtures.text("answers/fs-get-fs1.json")))
     }
 
-    @Test("Summaries are those of «ceph mds stat» and «ceph status»")
+    @Test("Summaries equal those of ceph mds stat and ceph status")
     func summaries() throws {
         let one: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/6")
         #expect(one.summary == trimmed(try ClusterFixtures.text("answers/mds-stat.txt")))
@@ -95,7 +95,7 @@ import Testing
                 """)
     }
 
-    @Test("A map of nautilus is read whole, and written in 16.2's form")
+    @Test("A nautilus map decodes completely, and re-encodes as 16.2 does")
     func nautilus() throws {
         let map: FSMap = try ClusterFixtures.record("nautilus/fsmap")
         let filesystem = try #require(map.filesystem(named: "fs1"))
@@ -103,7 +103,7 @@ import Testing
         #expect(try FSMap.decode(from: map.encoded()) == map)
     }
 
-    @Test("Reading adds no feature, completing adds what 16.2 adds")
+    @Test("Decoding adds no feature, and completing adds those that 16.2 adds")
     func completes() throws {
         var map: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/3")
         let bytes = try ClusterFixtures.bytes("pacific-rich/mdsmap/3")
@@ -114,8 +114,8 @@ import Testing
         #expect(map.encoded() == bytes)
     }
 
-    /// What jewel made of the one map that hammer stored.
-    @Test("The single map of before jewel becomes a file system and standbys")
+    /// The expected map is jewel's conversion of the single map that hammer stored.
+    @Test("A single map from before jewel becomes a file system and standbys")
     func migrates() throws {
         var legacy = MDSMap()
         legacy.epoch = 12
@@ -144,7 +144,7 @@ import Testing
         #expect(FSMap(migrating: legacy).legacyClientFSCID == -1)
     }
 
-    @Test("A stored map of before jewel is read as such")
+    @Test("A stored map from before jewel is recognized")
     func readsLegacy() throws {
         var legacy = MDSMap()
         legacy.epoch = 3
@@ -157,7 +157,7 @@ import Testing
         #expect(old.filesystems[0]?.mdsMap.enabled == true)
     }
 
-    @Test("Clients of before MDSENC and nautilus get the form that they know")
+    @Test("Clients from before MDSENC and nautilus get an encoding that they support")
     func olderForms() throws {
         let map: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/6")
         let full = try #require(map.filesystems[1]).mdsMap
@@ -165,7 +165,7 @@ import Testing
         let old = try MDSMap.decode(from: full.encoded(features: withoutEncoding))
         #expect(old.metadataPool == full.metadataPool && old.up == full.up && old.created == full.created)
         #expect(old.info[4131]?.addresses.addresses.first?.description == "v1:127.0.0.1:6827/2303743874")
-        // So old that it stops before the compat set.
+        // This encoding ends before the compat set.
         let bytes = full.encoded(features: withoutEncoding.subtracting(.pgID64))
         #expect(bytes.getInteger(at: 0, endianness: .little, as: UInt16.self) == 2)
         let beforeNautilus = CephFeatures.all.subtracting(CephFeatures(rawValue: 1 << 2))
@@ -174,7 +174,7 @@ import Testing
         #expect(mimic.balancer == full.balancer && mimic.fsName == "fs1")
     }
 
-    @Test("Client features keep their words")
+    @Test("Client features are encoded in as few words as they need")
     func features() throws {
         var features = FSFeatures([8, 9, 70])
         #expect(features.description == "{8=mimic,9=reply_encoding}" && features.contains(70))

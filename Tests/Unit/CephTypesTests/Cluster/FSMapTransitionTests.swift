@@ -2,7 +2,8 @@ import CephEncoding
 import CephTypes
 import Testing
 
-/// What a real monitor did to its FSMap, done again: the bytes must be those that it committed.
+/// Repeats the changes that a real monitor made to its FSMap. The result must equal the bytes that it
+/// committed.
 @Suite struct FSMapTransitionTests {
     let life: FSMapLife
 
@@ -18,7 +19,7 @@ import Testing
         #expect(map.problems(pending: true) == [], sourceLocation: location)
     }
 
-    @Test func `A server that boots becomes a standby`() throws {
+    @Test func `An MDS that boots becomes a standby`() throws {
         try check(2) { map, after in
             var info = try #require(after.standbyDaemons[4133])
             info.compat.incompat.remove(7)
@@ -26,7 +27,7 @@ import Testing
         }
     }
 
-    @Test func `A server of before 16.2.5 is taken to know what those knew`() {
+    @Test func `An MDS from before 16.2.5 gets the default compat set`() {
         var map = FSMap()
         map.epoch = 9
         var info = MDSInfo()
@@ -56,7 +57,7 @@ import Testing
         }
     }
 
-    @Test func `A standby follows a rank where that is allowed`() throws {
+    @Test func `A standby-replay daemon is assigned if that is allowed`() throws {
         try check(7) { map, _ in map.modifyFilesystem(1) { $0.mdsMap.allow(.allowStandbyReplay) } }
         try check(8) { map, _ in
             let filesystem = try #require(map.filesystems[1])
@@ -76,7 +77,7 @@ import Testing
         try check(14) { map, _ in _ = map.stop(4133) }
     }
 
-    @Test func `Who follows a rank goes with it`() throws {
+    @Test func `A standby-replay daemon is removed with its rank`() throws {
         var map = try life.pending(20).before
         let followers = map.stop(4141)
         #expect(followers == [4137])
@@ -84,7 +85,7 @@ import Testing
         #expect(map.problems(pending: true) == [])
     }
 
-    @Test func `A failed rank goes to the server that follows it`() throws {
+    @Test func `A failed rank goes to its standby-replay daemon`() throws {
         try check(20) { map, _ in map.erase(4141, blocklistEpoch: 20) }
         try check(21) { map, _ in
             let role = MDSRole(fscid: 1, rank: 0)
@@ -94,24 +95,24 @@ import Testing
         }
     }
 
-    @Test func `A follower that is frozen keeps its rank for itself`() throws {
+    @Test func `A frozen standby-replay daemon blocks the takeover of its rank`() throws {
         var map = try life.pending(21).before
         map.modifyDaemon(4137) { $0.flags |= MDSInfo.frozen }
         #expect(map.replacement(for: MDSRole(fscid: 1, rank: 0)) == nil)
     }
 
-    @Test func `Freezing is a flag of the server`() throws {
+    @Test func `Freezing sets a flag on the MDS`() throws {
         try check(18) { map, _ in map.modifyDaemon(4187) { $0.flags |= MDSInfo.frozen } }
     }
 
-    @Test func `Followers are let go where they are no longer allowed`() throws {
+    @Test func `Standby-replay daemons are removed when they are no longer allowed`() throws {
         try check(26) { map, _ in
             map.erase(4215, blocklistEpoch: 0)
             map.modifyFilesystem(1) { $0.mdsMap.allow(.allowStandbyReplay, false) }
         }
     }
 
-    @Test func `A mirror comes with a peer and goes with all`() throws {
+    @Test func `Mirroring gains a peer, and disabling it removes all peers`() throws {
         try check(29) { map, _ in map.modifyFilesystem(1) { $0.mirrorInfo.isMirrored = true } }
         try check(30) { map, _ in
             let peer = MirrorInfo.Cluster(clientName: "client.x", clusterName: "site-b", fsName: "fsb")
@@ -122,7 +123,7 @@ import Testing
         try check(31) { map, _ in map.modifyFilesystem(1) { $0.mirrorInfo = MirrorInfo() } }
     }
 
-    @Test func `A server says which file system it would rather serve`() throws {
+    @Test func `An MDS declares its preferred file system`() throws {
         try check(32) { map, _ in
             map.modifyDaemon(4137) {
                 $0.joinFSCID = 2
@@ -131,7 +132,7 @@ import Testing
         }
     }
 
-    @Test func `A standby takes over from a server that would rather be elsewhere`() throws {
+    @Test func `A standby replaces an MDS that prefers another file system`() throws {
         try check(33) { map, _ in
             let standby = try #require(map.replacement(for: MDSRole(fscid: 1, rank: 0)))
             map.erase(4137, blocklistEpoch: 22)
@@ -140,14 +141,14 @@ import Testing
         }
     }
 
-    @Test func `A server whose beacons are late is laggy`() throws {
+    @Test func `An MDS whose beacons are late is laggy`() throws {
         try check(47) { map, after in
             let since = try #require(after.filesystems[2]?.mdsMap.info[4281]).laggySince
             map.modifyDaemon(4281) { $0.laggySince = since }
         }
     }
 
-    @Test func `A file system that failed is reset and goes on`() throws {
+    @Test func `A failed file system is reset and resumes`() throws {
         try check(52) { map, _ in
             map.modifyFilesystem(1) { _ = $0.mdsMap.flags.insert(.notJoinable) }
             map.erase(4301, blocklistEpoch: 27)
@@ -156,12 +157,12 @@ import Testing
         try check(55) { map, after in
             let expected = try #require(after.filesystems[1]).mdsMap
             map.resetFilesystem(1, at: expected.created)
-            // Ceph looks at its clock once more.
+            // Ceph reads its clock a second time here.
             map.filesystems[1]?.mdsMap.modified = expected.modified
         }
     }
 
-    @Test func `A file system is removed while a server boots`() throws {
+    @Test func `A file system is removed while an MDS boots`() throws {
         try check(60) { map, _ in
             map.modifyFilesystem(2) { _ = $0.mdsMap.flags.insert(.notJoinable) }
             map.erase(4329, blocklistEpoch: 28)
@@ -195,7 +196,7 @@ import Testing
         }
     }
 
-    @Test func `A map that breaks a rule is told of`() throws {
+    @Test func `An inconsistent map is reported`() throws {
         var map = try life.pending(21).before
         map.standbyDaemons[5] = MDSInfo()
         map.filesystems[1]?.mdsMap.up[0] = 99

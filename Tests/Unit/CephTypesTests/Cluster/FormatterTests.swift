@@ -15,7 +15,7 @@ import Testing
     }
 
     /// As 16.2's `config-key dump` writes names.
-    @Test("Names are written as they are; XML makes blanks underscores, but not a stream's")
+    @Test("Names are written unchanged, except that XML replaces spaces outside streamed values")
     func names() {
         #expect(
             sample(.json) == #"""
@@ -29,7 +29,7 @@ import Testing
         #expect(sample(.xmlPretty).hasSuffix(" <none>\n </none>\n</a_store>\n\n"))
     }
 
-    @Test("Bytes that are no UTF-8 go through names and values")
+    @Test("Bytes that are not UTF-8 pass through names and values")
     func anyBytes() {
         let odd = String(cephBytes: [0x61, 0xff, 0xc3])
         for style in [CephFormatter.Style.json, .xml] {
@@ -42,7 +42,7 @@ import Testing
     @Test("A long array is the same, however many threads write it", arguments: CephFormatter.Style.allCases)
     func parts(style: CephFormatter.Style) {
         @Sendable func write(_ list: inout CephFormatter, _ number: Int) {
-            // The first thousand have nothing to show, and so have whole parts.
+            // The first thousand elements write nothing, so some parts are entirely empty.
             guard number >= 1000, number % 3 > 0 else { return }
             list.object("item") {
                 $0.int("number", number)
@@ -69,7 +69,7 @@ import Testing
         #expect(one.text == many.text)
     }
 
-    @Test("A streamed reply has no empty lines and ends")
+    @Test("A streamed reply has no empty lines, and ends with a newline")
     func streamed() {
         #expect(CephFormatter.streamed(Array("a\n\n b\n \n".utf8)) == Array("a\n b\n \n".utf8))
         #expect(CephFormatter.streamed(Array("{}".utf8)) == Array("{}\n".utf8))

@@ -4,7 +4,7 @@ import Testing
 @testable import CephTypes
 
 @Suite struct HealthTests {
-    @Test("What a service stored is what «ceph health detail» shows of it")
+    @Test("A service's stored checks match ceph health detail")
     func dumps() throws {
         let map: HealthCheckMap = try ClusterFixtures.record("pacific-rich/health/mgr")
         #expect(
@@ -16,7 +16,7 @@ import Testing
         #expect(osd.checks["OSD_DOWN"]?.detail == ["osd.0 (root=default,host=vm) is down"])
     }
 
-    @Test("Mutes are as «ceph health» shows them")
+    @Test("Mutes match ceph health")
     func mutes() throws {
         let stored: HealthMutes = try ClusterFixtures.record("live/mutes")
         #expect(

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CephTypes
 
-/// Damaged values give an error or a value, and never a trap.
+/// Corrupt values give an error or a value, and never a trap.
 @Suite struct HostileClusterTests {
     static let values: [(path: String, type: any CephRecord.Type)] = [
         ("live/monmap.6", MonMap.self), ("live/fsmap.19", FSMap.self), ("nautilus/fsmap", FSMap.self),
@@ -16,7 +16,7 @@ import Testing
         ("pacific-rich/mgr_command_descs/_empty_", CommandDescriptions.self),
     ]
 
-    @Test("A value that ends early is refused, at every byte", arguments: values.indices)
+    @Test("A value that is truncated at any byte is rejected", arguments: values.indices)
     func truncated(_ index: Int) throws {
         let (path, type) = Self.values[index]
         let bytes = try ClusterFixtures.bytes(path)
@@ -29,7 +29,7 @@ import Testing
     }
 
     @Test(
-        "A value with changed bytes is read or refused, and what was read can be written",
+        "A corrupt value is rejected, or decodes to something that can be encoded",
         arguments: values.indices)
     func mutated(_ index: Int) throws {
         let (path, type) = Self.values[index]

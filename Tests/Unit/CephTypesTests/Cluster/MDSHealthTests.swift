@@ -2,13 +2,13 @@ import CephEncoding
 import CephTypes
 import Testing
 
-/// `mds_metric_t` of each release, and which number `mds_inject_health_dummy` sends.
+/// Tests each release's `mds_metric_t` numbers, including the one that `mds_inject_health_dummy` sends.
 @Suite struct MDSHealthTests {
     private func code(_ type: UInt16, _ level: CephRelease) -> String {
         MDSHealth.Metric(type: type, severity: .warning, message: "").code(at: level)
     }
 
-    @Test func `releases number the complaints of metadata servers differently`() {
+    @Test func `releases number the MDS health metrics differently`() {
         #expect((13...15).map { code($0, .pacific) } == ["MDS_CLIENTS_LAGGY", "MDS_DUMMY", "???"])
         #expect(
             (13...17).map { code($0, .reef) }

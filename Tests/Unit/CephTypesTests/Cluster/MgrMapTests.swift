@@ -5,7 +5,7 @@ import Testing
 @testable import CephTypes
 
 @Suite struct MgrMapTests {
-    @Test("JSON is what «ceph mgr dump» answered")
+    @Test("JSON equals the output of ceph mgr dump")
     func dumps() throws {
         let map: MgrMap = try ClusterFixtures.record("pacific-rich/mgr/6")
         #expect(
@@ -27,7 +27,7 @@ import Testing
         #expect(try MgrMap.decode(from: map.encoded()) == map)
     }
 
-    @Test("Names and addresses of clients must be as many")
+    @Test("The numbers of client names and addresses must match")
     func unequalClients() throws {
         var encoder = CephEncoder()
         encoder.versioned(12, compatible: 6) { body in
@@ -47,7 +47,7 @@ import Testing
         #expect(throws: CephDecodingError.self) { try MgrMap.decode(from: encoder.buffer) }
     }
 
-    @Test("A map of 14.2 is read whole")
+    @Test("A map of 14.2 decodes completely")
     func nautilus() throws {
         let map: MgrMap = try ClusterFixtures.record("nautilus/mgrmap")
         #expect(map.activeName == "x" && map.module(named: "balancer") != nil)
@@ -57,7 +57,7 @@ import Testing
         #expect(try MgrMap.decode(from: map.encoded()) == map)
     }
 
-    @Test("Readers of before nautilus get names and one address")
+    @Test("Readers from before nautilus get names and one address")
     func olderForm() throws {
         let map: MgrMap = try ClusterFixtures.record("nautilus/mgrmap")
         let features = CephFeatures.all.subtracting(CephFeatures(rawValue: 1 << 2))

@@ -19,14 +19,14 @@ import Testing
         #expect(map.description == (try ClusterFixtures.text(answer)))
     }
 
-    /// monmaptool 16.2 printed it, so that the strategy's line is there.
+    /// The expected text is from monmaptool 16.2, so it includes the election strategy.
     @Test("A map of 14.2 prints as 16.2 prints it")
     func printsNautilus() throws {
         let map: MonMap = try ClusterFixtures.record("nautilus/monmap")
         #expect(map.description == (try ClusterFixtures.text("answers/nautilus-monmap.txt")))
     }
 
-    @Test("The dump is the body of «ceph mon dump», in every format", arguments: CephFormatter.Style.allCases)
+    @Test("The dump is the body of ceph mon dump, in every format", arguments: CephFormatter.Style.allCases)
     func dumps(_ style: CephFormatter.Style) throws {
         let map: MonMap = try ClusterFixtures.record("live/monmap.6")
         var formatter = CephFormatter(style)
@@ -40,7 +40,7 @@ import Testing
     }
 
     @Test(
-        "JSON is what the store's own monitor answered",
+        "JSON equals the reply of the monitor that wrote the store",
         arguments: [
             ("pacific-rich/monmap/1", "answers/mon-dump.json", [0]),
             ("live/monmap.7", "live/mon-dump-7.json", [0, 1]),
@@ -55,13 +55,13 @@ import Testing
         #expect(formatter.text == trimmed(try ClusterFixtures.text(answer)))
     }
 
-    @Test("The summary is the beginning of «ceph mon stat»")
+    @Test("The summary is the beginning of ceph mon stat")
     func summary() throws {
         let map: MonMap = try ClusterFixtures.record("pacific-rich/monmap/1")
         #expect(try ClusterFixtures.text("answers/mon-stat.txt").hasPrefix(map.summary + ", election epoch"))
     }
 
-    @Test("Readers of before nautilus, MONENC and MONNAMES get the form that they know")
+    @Test("Readers from before nautilus, MONENC and MONNAMES get an encoding that they support")
     func olderForms() throws {
         let map: MonMap = try ClusterFixtures.record("quorum/monmap")
         for (missing, version) in [(CephFeatures.serverNautilus, 5), (.monEnc, 2), (.monNames, 1)] {
@@ -80,7 +80,7 @@ import Testing
         }
     }
 
-    @Test("A monitor that leaves takes its rank and its ban with it")
+    @Test("Removing a monitor removes its rank and its disallowed-leader entry")
     func removes() throws {
         var map: MonMap = try ClusterFixtures.record("live/monmap.6")
         let after: MonMap = try ClusterFixtures.record("live/monmap.7")
@@ -95,7 +95,7 @@ import Testing
         #expect(map.name(ofRank: 1) == nil && map.name(ofRank: -1) == nil)
     }
 
-    @Test("New monitors come last, and by address before nautilus")
+    @Test("New monitors get the last rank, or are ranked by address before nautilus")
     func adds() throws {
         func info(_ name: String, port: UInt16) -> MonInfo {
             let address = EntityAddress(kind: .legacy, socket: .ipv4(127, 0, 0, 1, port: port))
@@ -114,7 +114,7 @@ import Testing
         #expect(new.name(of: EntityAddress(kind: .legacy, socket: .ipv4(127, 0, 0, 1, port: 3))) == "c")
     }
 
-    @Test("Features go by name, and imply a release")
+    @Test("Features have names, and imply a release")
     func features() {
         #expect(MonFeatures(name: "osdmap-prune") == .osdMapPrune)
         #expect(MonFeatures(name: "none") == nil)
@@ -138,8 +138,8 @@ import Testing
         #expect(changed == [true, false] && merged == stored)
     }
 
-    /// The bug or-ed in numbers: 1 | 2 | 3.
-    @Test("The mask of an old feature set is made anew from its names")
+    /// The old Ceph bug ORed in the ids instead of their bits: 1 | 2 | 3.
+    @Test("The mask of an old feature set is rebuilt from its names")
     func oldMask() throws {
         var encoder = CephEncoder()
         for _ in 0..<2 { encoder.encode(CompatSet.FeatureSet()) }

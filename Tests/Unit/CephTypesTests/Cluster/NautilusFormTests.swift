@@ -4,13 +4,13 @@ import Testing
 
 @testable import CephTypes
 
-/// The forms of 14.2 that no stored value at hand shows: servers, standbys, clients' releases.
+/// Tests the 14.2 encodings that no stored fixture covers: MDS daemons, standbys and client releases.
 @Suite struct NautilusFormTests {
     private func version(_ record: some CephEncodable, _ features: CephFeatures) -> UInt8? {
         CephEncoder.encode(record, features: features).readableBytesView.first
     }
 
-    @Test("Records are of the version that the features ask for")
+    @Test("Records are encoded in the version that the features select")
     func versions() {
         let older = CephFeatures.nautilus.subtracting(CephFeatures(rawValue: 1 << 2))
         let expected: [(any CephEncodable, all: UInt8, nautilus: UInt8, older: UInt8)] = [
@@ -25,7 +25,7 @@ import Testing
         }
     }
 
-    @Test("A server and a standby manager keep what 14.2 has of them")
+    @Test("An MDS and a standby manager keep the fields that 14.2 has")
     func servers() throws {
         var server = MDSInfo()
         server.globalID = 4121
@@ -44,7 +44,7 @@ import Testing
         #expect(try CephDecoder.decode(MgrStandby.self, from: bytes, named: "standby") == standby)
     }
 
-    @Test("The oldest client of a map is kept", arguments: [0xff, 0, 4, 10, 12, 14] as [UInt8])
+    @Test("A map's minimum client release is preserved", arguments: [0xff, 0, 4, 10, 12, 14] as [UInt8])
     func oldestClient(_ number: UInt8) throws {
         var bytes = MDSMap().encoded(features: .nautilus)
         bytes.setInteger(number, at: bytes.writerIndex - 1)
@@ -53,7 +53,7 @@ import Testing
         #expect(map.encoded(features: .nautilus) == bytes)
     }
 
-    @Test("Other client features become the newest release that asks for no more")
+    @Test("Other client features map to the newest release that requires no more")
     func changedFeatures() throws {
         var map = MDSMap()
         map.minCompatClient = .luminous
@@ -64,7 +64,7 @@ import Testing
     }
 
     @Test(
-        "What was written just after 14.2 was split off has its form",
+        "Objects written just after the 14.2 branch have the 14.2 encoding",
         .enabled(if: Corpus.isPresent, "CEPH_OBJECT_CORPUS is not set"),
         arguments: ["MDSMap::mds_info_t", "Filesystem", "FSMap", "MgrMap", "health_check_map_t"])
     func corpus(_ name: String) throws {

@@ -1,7 +1,7 @@
 import CephTypes
 import Testing
 
-/// What Ceph 16.2.15's monitor made of these quotas.
+/// The expected results are those of Ceph 16.2.15's monitor for these quotas.
 @Suite struct NumberTextTests {
     @Test(arguments: [
         ("3K", 3072), ("4Ki", 4096), ("4KB", 4096), ("3B", 3), ("3BB", 3), ("9223372036854775807", .max),
@@ -10,7 +10,7 @@ import Testing
         #expect(try CephNumberText.bytes(text, as: UInt64.self) == min(value, UInt64(Int64.max)))
     }
 
-    @Test func `A size in GiB is read since 20, and the same everywhere`() throws {
+    @Test func `A size in GiB is accepted since 20, and normalized for all releases`() throws {
         #expect(CephNumberText.withShortUnit("10GiB", at: .tentacle) == "10Gi")
         #expect(CephNumberText.withShortUnit("10GiB", at: .reef) == "10GiB")
         let name = "osd_memory_target"
@@ -28,7 +28,7 @@ import Testing
         ("99999999999E", "strict_iecstrtoll: value seems to be too large"),
         ("9223372036854775808", "The option value '9223372036854775808' seems to be invalid"),
     ])
-    func `Sizes that are none`(_ text: String, _ words: String) {
+    func `Invalid sizes are rejected`(_ text: String, _ words: String) {
         let error = #expect(throws: CephNumberText.Failure.self) {
             try CephNumberText.bytes(text, as: UInt64.self)
         }
@@ -42,7 +42,7 @@ import Testing
         ("-4K", "strict_sistrtoll: value should not be negative"),
         ("99999999999E", "strict_sistrtoll: value out of range"),
     ])
-    func `Counts that are none`(_ text: String, _ words: String) throws {
+    func `Invalid counts are rejected`(_ text: String, _ words: String) throws {
         #expect(try CephNumberText.count("3K", as: UInt64.self) == 3000)
         let error = #expect(throws: CephNumberText.Failure.self) {
             try CephNumberText.count(text, as: UInt64.self)

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CephTypes
 
-/// Maps of 18.2 and 20.2 clusters in their own releases' words.
+/// Compares maps of 18.2 and 20.2 clusters with the output of their own releases.
 @Suite struct ReleaseFormTests {
     private func answer(_ path: String) throws -> String { trimmed(try ClusterFixtures.text("../\(path)")) }
 
@@ -14,7 +14,7 @@ import Testing
     }
 
     @Test(
-        "Monitors' maps are told as ceph mon dump tells them",
+        "Monmaps are printed as ceph mon dump prints them",
         arguments: [
             ("reef", "1", "mon-dump", CephRelease.reef), ("tentacle", "1", "mon-dump", .tentacle),
             ("tentacle", "5", "mon-dump-5", .tentacle),
@@ -28,7 +28,7 @@ import Testing
     }
 
     @Test(
-        "File systems are told as ceph fs dump tells them",
+        "File systems are printed as ceph fs dump prints them",
         arguments: [("reef", CephRelease.reef), ("tentacle", .tentacle)])
     func fileSystems(_ folder: String, _ level: CephRelease) throws {
         #expect(
@@ -38,7 +38,7 @@ import Testing
         #expect(try trimmed(text) == answer("\(folder)/answers/fs-dump.txt"))
     }
 
-    @Test("Managers are told as ceph mgr dump tells them")
+    @Test("Managers are printed as ceph mgr dump prints them")
     func managers() throws {
         #expect(try dump(MgrMap.self, "reef/mgr/4", .reef) == answer("reef/answers/mgr-dump.json"))
         #expect(
@@ -46,7 +46,7 @@ import Testing
     }
 
     @Test(
-        "A group of gateways is told as ceph nvme-gw show tells it",
+        "A gateway group is printed as ceph nvme-gw show prints it",
         arguments: [
             ("5", "group1", UInt32(2), "nvme-gw-show-gw-group1"), ("11", "g1", 1, "nvme-gw-show-11"),
         ])
@@ -103,7 +103,7 @@ import Testing
     }
 }
 
-/// A record for these tests alone: since 18.2 it has `second`.
+/// A test-only record that gained `second` in 18.2.
 private struct Listed: SimpleRecord, Equatable {
     static let cephTypeName = "Listed"
     static let versions: RecordVersions = [.octopus: 4, .reef: 5]
@@ -126,7 +126,7 @@ private struct Listed: SimpleRecord, Equatable {
         return record
     }
 
-    @Test("One list reads, writes and shows what a release has")
+    @Test("One field list decodes, encodes and dumps the fields of each release")
     func releases() throws {
         for (level, version, second) in [(CephRelease.pacific, UInt8(4), "none"), (.reef, 5, "two")] {
             let bytes = CephEncoder.encode(record, level: level)
@@ -140,7 +140,7 @@ private struct Listed: SimpleRecord, Equatable {
             CephFormatter.format(Listed(), as: .json, level: .squid) == #"{"third":[],"second":"none"}"#)
     }
 
-    @Test("A simple record keeps what a newer writer has")
+    @Test("A simple record preserves the fields of a newer writer")
     func tails() throws {
         var bytes = CephEncoder.encode(record, level: .reef)
         let length: UInt32 = try #require(bytes.getInteger(at: 2, endianness: .little))
@@ -151,7 +151,7 @@ private struct Listed: SimpleRecord, Equatable {
         #expect(CephEncoder.encode(again, level: .squid) == bytes)
     }
 
-    @Test("An error says which field it was")
+    @Test("An error names the field")
     func errors() {
         let short = ByteBuffer(bytes: [5, 1, 4, 0, 0, 0, 7, 0, 1, 0])
         #expect {

@@ -5,7 +5,7 @@ import Testing
 @Suite struct StatusTextTests {
     private let now = UTime(seconds: 1_000_000)
 
-    @Test("A manager's line in «ceph status»")
+    @Test("The manager line matches ceph status")
     func managers() {
         var map = MgrMap()
         #expect(map.statusText(now: now) == "no daemons active")
@@ -25,7 +25,7 @@ import Testing
         #expect(map.statusText(now: now) == "x(active, since 109s), standbys: y, z")
     }
 
-    @Test("A service says who it is, or its daemons are counted")
+    @Test("A service shows its own summary, or else a count of its daemons")
     func services() {
         var service = ServiceMap.Service()
         #expect(service.statusText == "no daemons active")
@@ -46,7 +46,7 @@ import Testing
         #expect(service.statusText == "of its own")
     }
 
-    /// As a real monitor answered with these mutes.
+    /// The expected text is from a real monitor with these mutes.
     @Test("Muted checks are named after the others")
     func mutes() {
         var checks = HealthCheckMap()
@@ -77,7 +77,7 @@ import Testing
         #expect(report.summary(now: now) == "HEALTH_OK (muted: OSDMAP_FLAGS OSD_FLAGS(59m))")
     }
 
-    @Test("What monitors say of themselves names them")
+    @Test("The monitors' own checks name the affected monitors")
     func quorumHealth() {
         var low = HealthCheckMap()
         low.add(
@@ -93,7 +93,7 @@ import Testing
         #expect(both?.count == 2 && both?.detail == ["one", "one"])
     }
 
-    @Test("The cluster log is told of checks that come, change and go")
+    @Test("Raised, updated and cleared checks are written to the cluster log")
     func log() {
         var log = HealthLog()
         func lines(
@@ -110,7 +110,7 @@ import Testing
         var worse = HealthCheckMap()
         worse.add("OSD_DOWN", .error, "3 osds down", count: 3)
         #expect(lines(HealthCheckMap(), one, at: 100) == ["WRN Health check failed: 1 osds down (OSD_DOWN)"])
-        // Too early to say again, unless it is worse.
+        // It is too early for another log line, unless the check gets worse.
         #expect(lines(one, two, at: 104).isEmpty)
         #expect(lines(one, worse, at: 104) == ["ERR Health check update: 3 osds down (OSD_DOWN)"])
         #expect(lines(one, two, at: 109) == ["WRN Health check update: 2 osds down (OSD_DOWN)"])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import CephTypes
 
-/// The folder that `MONITOR_STORE_VALUES` names, and every folder in it with values of its own.
+/// The directory that `MONITOR_STORE_VALUES` names, and each subdirectory that has values.
 private let outsideFolders: [String] = {
     guard let root = ProcessInfo.processInfo.environment["MONITOR_STORE_VALUES"] else { return [] }
     let files = FileManager.default
@@ -14,7 +14,7 @@ private let outsideFolders: [String] = {
 }()
 
 /// Values of real monitors' stores: files PREFIX/KEY (percent-encoded; `_empty_` for an empty key) in
-/// `Tests/Fixtures/cluster/pacific-rich`, and where `MONITOR_STORE_VALUES` says.
+/// `Tests/Fixtures/cluster/pacific-rich`, and in the directory that `MONITOR_STORE_VALUES` names.
 @Suite struct StoreValueTests {
     private struct Value {
         let prefix: String
@@ -34,11 +34,11 @@ private let outsideFolders: [String] = {
         }
     }
 
-    /// - Returns: the keys whose values are of no known record.
+    /// - Returns: the keys that have no known record type.
     private func check(_ folder: String) throws -> [String] {
         let all = try values(in: folder)
         var unknown: [String] = []
-        // Ceph reads what its older releases wrote, and writes it anew in its own form.
+        // Ceph decodes the encodings of older releases, and re-encodes them in its own.
         let features = all.first { $0.prefix == "monitor" && $0.key == "feature_set" }
         let byPacific =
             try features.map {
@@ -81,11 +81,11 @@ private let outsideFolders: [String] = {
     }
 
     @Test(
-        "Every value of a store outside re-encodes to the same bytes, or to 16.2's form of them",
+        "Every value of an external store re-encodes to the same bytes, or to its 16.2 encoding",
         .enabled(if: !outsideFolders.isEmpty, "MONITOR_STORE_VALUES is not set"),
         arguments: outsideFolders)
     func outside(_ folder: String) throws {
-        // Prefixes of other families may be there too; of these there is no unknown key.
+        // The store may have other prefixes too. These prefixes must have no unknown keys.
         let ours: Set = [
             "monmap", "mdsmap", "mgr", "health", "monitor", "monitor_store", "mgr_command_descs",
         ]
@@ -93,7 +93,7 @@ private let outsideFolders: [String] = {
         #expect(unknown.filter { ours.contains(String($0.prefix { $0 != "/" })) } == [])
     }
 
-    @Test("Bare numbers and lines are what they are")
+    @Test("Bare numbers and text lines decode to their values")
     func plainValues() throws {
         let magic: StoredText = try ClusterFixtures.record("pacific-rich/monitor/magic")
         #expect(magic == .monitorMagic && magic.line == "ceph mon volume v012")
@@ -104,7 +104,7 @@ private let outsideFolders: [String] = {
         #expect(epoch.number == 3)
     }
 
-    @Test("Metadata has what a daemon says of itself")
+    @Test("Metadata has a daemon's description of itself")
     func metadata() throws {
         let monitors: MonitorMetadata = try ClusterFixtures.record("pacific-rich/monitor_store/last_metadata")
         #expect(monitors.monitors[0]?["ceph_release"] == "pacific")
@@ -114,7 +114,7 @@ private let outsideFolders: [String] = {
         #expect(servers.servers.keys == [4131])
     }
 
-    @Test("Keys of other families are left to them")
+    @Test("Keys of other record families are not claimed")
     func otherKeys() {
         #expect(ClusterStoreValues.type(prefix: "osdmap", key: "full_1") == nil)
         #expect(ClusterStoreValues.type(prefix: "monmap", key: "x") == nil)

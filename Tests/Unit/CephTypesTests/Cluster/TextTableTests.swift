@@ -3,7 +3,7 @@ import CephTypes
 import Testing
 
 @Suite struct TextTableTests {
-    /// The cells of a printed table whose columns are wide enough to be told apart by two blanks.
+    /// Splits a line of a printed table whose columns are separated by at least two spaces.
     private func cells(_ line: Substring, _ starts: [Int]) -> [String] {
         let bytes = Array(line)
         return zip(starts, starts.dropFirst() + [bytes.count]).map { start, end in
@@ -15,8 +15,8 @@ import Testing
         widths.reduce(into: [0]) { $0.append(($0.last ?? 0) + $1 + 2) }.dropLast()
     }
 
-    /// Cells right, headings left.
-    @Test("The table of «ceph osd df» comes out as it was")
+    /// Cells are right-aligned, and headings left-aligned.
+    @Test("The table of ceph osd df is reproduced exactly")
     func osdDF() throws {
         let names = [
             "ID", "CLASS", "WEIGHT", "REWEIGHT", "SIZE", "RAW USE", "DATA", "OMAP", "META", "AVAIL", "%USE",
@@ -31,7 +31,7 @@ import Testing
         #expect(table.description == lines.joined(separator: "\n") + "\n")
     }
 
-    @Test("The tables of «ceph df» come out as they were")
+    @Test("The tables of ceph df are reproduced exactly")
     func df() throws {
         let text = try ClusterFixtures.text("answers/df.txt")
         let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
@@ -47,7 +47,7 @@ import Testing
         #expect(table.description == lines[from...].joined(separator: "\n"))
     }
 
-    @Test("The tree of «ceph osd tree» comes out as it was")
+    @Test("The tree of ceph osd tree is reproduced exactly")
     func tree() throws {
         let text = try ClusterFixtures.text("answers/osd-tree.txt")
         let lines = text.split(separator: "\n")
@@ -68,7 +68,7 @@ import Testing
         #expect(table.description == text)
     }
 
-    @Test("Cells are centred, cut and filled up")
+    @Test("Cells are centred, dropped and padded")
     func shapes() {
         var table = TextTable(indent: 1, separator: "|")
         table.column("middle", .center, .center)

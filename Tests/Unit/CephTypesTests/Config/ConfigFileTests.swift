@@ -2,7 +2,7 @@ import CephTypes
 import Testing
 
 struct ConfigFileTests {
-    /// Each with what `config assimilate-conf` said of it.
+    /// Each file is paired with the error from `config assimilate-conf`.
     @Test(arguments: [
         ("[global]\na = 5", "expected '<empty_line>' in line 2 at position 6\n"),
         ("[global\na = 5\n", "expected '\"]\"' in line 1 at position 8\n"),
@@ -29,18 +29,18 @@ struct ConfigFileTests {
         ("[g]\nc = d\n[", "expected '<difference><unnamed-rule>\"]\"' in line 3 at position 2\n"),
         ("[g]\nc = d\\\ne\n=f\n", "expected '<eoi>' in line 4 at position 1\n"),
     ])
-    func `A broken file is refused in Ceph's words`(_ text: String, _ words: String) {
+    func `A malformed file is rejected with Ceph's message`(_ text: String, _ words: String) {
         #expect(throws: ConfigFileError("parse error: \(words)")) { try ConfigFile(text) }
     }
 
-    @Test func `Bytes that are no text are refused`() {
+    @Test func `Bytes that are not text are rejected`() {
         for bytes: [UInt8] in [[0xff, 0x0a], [0xe2, 0x82, 0x0a]] {
             let error = ConfigFileError("parse error: invalid UTF-8 found at line 2")
             #expect(throws: error) { try ConfigFile(bytes: Array("[g]\na = ".utf8) + bytes) }
         }
     }
 
-    /// Each with what it says: sections, keys and values.
+    /// Each file is paired with its sections, keys and values.
     @Test(arguments: [
         ("", ""), ("\n", ""), ("#x", ""), ("\\\n[g]\n", "[g]"), ("x = 6\n", "[global]x:6"),
         ("[global] # x\na=b\n", "[global]a:b"), ("[g]\na=b\n[g]\na=c\n", "[g]a:c"),
@@ -52,7 +52,7 @@ struct ConfigFileTests {
         ("[g]\nc = a\"b\"c\n", "[g]c:a\"b\"c"), ("[g]\nc = \"a\\\"b\"\n", "[g]c:a\"b"),
         ("[g]\n\\\nc = d\n", "[g]c:d"), ("[g]\nc = d # \\\ne = f\n", "[g]c:de:f"), ("[g]\na = \n", "[g]a:"),
     ])
-    func `A file says what it says to Ceph`(_ text: String, _ meaning: String) throws {
+    func `A file parses as it does in Ceph`(_ text: String, _ meaning: String) throws {
         let found = try ConfigFile(text).sections.map { name, values in
             "[\(name)]" + values.map { "\($0):\($1)" }.joined()
         }

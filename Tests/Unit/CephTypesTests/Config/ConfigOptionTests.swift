@@ -4,11 +4,11 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What Ceph's monitors answered, in `Tests/Fixtures/config`: `help-hashes.txt` has of every option of 16.2.15, in
-/// the order of `config ls`, its name and the hashes of `config help -f json` and `config help`. The files of 18.2.7 and
-/// 20.2.4 have what is different there (`-` for an option that is gone), and first the hash of `config ls`.
-/// Ceph's descriptions are not kept: the hashes and the `help-NAME` files are of replies with `desc` and `long_desc` blank.
-/// `values.json` has what `config set` made of values.
+/// Recorded ceph-mon replies in `Tests/Fixtures/config`. `help-hashes.txt` lists every option of 16.2.15 in
+/// the order of `config ls`, with the hashes of `config help -f json` and `config help`. The files for 18.2.7
+/// and 20.2.4 start with the hash of `config ls`, followed by the options that differ (`-` for a removed
+/// option). Ceph's descriptions are not kept: the hashes and the `help-NAME` files are of replies with `desc`
+/// and `long_desc` blank. `values.json` has the results of `config set` for sample values.
 enum ConfigFixtures {
     static func text(_ name: String) throws -> String {
         let tests = Repository.tests
@@ -65,7 +65,7 @@ struct ConfigOptionTests {
         #expect(table.listedNames == Array(names.prefix(1744)))
     }
 
-    /// By name the hashes at a level, and that of `config ls`.
+    /// A release's hashes by option name, and the hash of its `config ls`.
     private func hashes(_ files: [String]) throws -> (options: [String: [UInt64]], order: UInt64?) {
         var (options, order) = ([String: [UInt64]](), UInt64?.none)
         for file in files {
@@ -111,7 +111,7 @@ struct ConfigOptionTests {
         #expect(ConfigFixtures.json(option).contains(#""desc":"paint","long_desc":"Any name will do.""#))
     }
 
-    @Test func `Values are taken, changed and refused as Ceph does`() throws {
+    @Test func `Values are accepted, normalized and rejected as in Ceph`() throws {
         let values = try JSONDecoder().decode(
             [ConfigFixtures.Value].self, from: Data(ConfigFixtures.text("values.json").utf8))
         #expect(values.count > 4000)
@@ -128,10 +128,10 @@ struct ConfigOptionTests {
         }
     }
 
-    @Test func `Every default but those in milliseconds is a value that the option takes`() {
+    @Test func `Every default, except those in milliseconds, is a valid value of its option`() {
         for option in ConfigOptionTable.at(.pacific).sorted
         where option.type != .millisecs && option.type != .addrvec {
-            // No text stands for an unset choice.
+            // An empty default means that no choice is set.
             if option.defaultValue == .string(""), !option.allowedValues.isEmpty { continue }
             // 16.2 declares this one with a bound that no value meets.
             if option.name == "rgw_rados_pool_recovery_priority" { continue }

@@ -20,7 +20,7 @@ struct MonitorOptionsTests {
         change(&options)
     }
 
-    /// Of a monitor that was started with the `ceph.conf` below.
+    /// The fixtures are from a monitor that was started with this `ceph.conf`.
     private static let file = """
         [global]
         fsid = ed1489a6-c637-4dad-b493-fb90f95958e6
@@ -44,13 +44,13 @@ struct MonitorOptionsTests {
         let complaints = try options.read(ConfigFile(Self.file))
         #expect(complaints == [])
         try options.set("no_config_file", to: "false", at: .override)
-        // The one default that is not Ceph's: new stores are kept by LevelDB.
+        // The only default that differs from Ceph's is LevelDB for new stores.
         try options.set("mon_keyvaluedb", to: "rocksdb", at: .default)
         #expect(try json(options.show) == ConfigFixtures.text("show.json"))
         #expect(try json(options.diff) == ConfigFixtures.text("diff.json"))
     }
 
-    @Test func `Later levels and nearer sections count`() throws {
+    @Test func `Higher levels and more specific sections take precedence`() throws {
         var options = try options()
         let file = try ConfigFile(
             """
@@ -95,7 +95,7 @@ struct MonitorOptionsTests {
         #expect(options.value(of: "mon_lease", at: .file) == .float(10))
     }
 
-    @Test func `What the monitors' configuration cannot change is left and told`() throws {
+    @Test func `Options that the central configuration cannot change are ignored and reported`() throws {
         var options = try options()
         options.isRunning = true
         let changed = options.setMonValues([
@@ -110,7 +110,7 @@ struct MonitorOptionsTests {
         }
     }
 
-    @Test func `Names in a value are replaced`() throws {
+    @Test func `Metavariables in a value are expanded`() throws {
         var options = try options()
         options.identity.cluster = "c"
         try options.set("mon_dns_srv_name", to: "srv", at: .file)
@@ -125,7 +125,7 @@ struct MonitorOptionsTests {
         #expect(options.expand("$data_dir/config") == "/var/lib/ceph/mon/c-a/config")
     }
 
-    @Test func `Options that name each other again and again do not take forever`() throws {
+    @Test func `Expansion of options that refer to each other is bounded`() throws {
         var options = try options()
         let names = ConfigOptionTable.at(.pacific).sorted.filter {
             $0.type == .str && $0.allowedValues.isEmpty

@@ -3,7 +3,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Reading an option that does not exist ends the program, so the names in the sources are looked up here.
+/// Reading an unknown option aborts the program, so this suite checks every option name in the sources.
 @Suite("Readers of options") struct OptionReadersTests {
     /// The reads of options in a source text that would fail.
     private func mistakes(in text: String) -> (reads: Int, mistakes: [String]) {
@@ -57,7 +57,7 @@ import Testing
         #expect(reads > 150)
     }
 
-    /// All texts in quotes below `Sources`, but for the tables that name every option.
+    /// All string literals below `Sources`, except in the tables that declare the options.
     private func quotedWords() throws -> Set<String> {
         let sources = Repository.root.appending(path: "Sources")
         var words: Set<String> = []
@@ -73,8 +73,9 @@ import Testing
         return words
     }
 
-    /// `read-by-ceph-mon.txt` has what the monitor of 20.2 reads, without what is for clients or other daemons alone.
-    @Test func `Every option that Ceph's monitor reads is read here too, or is called unused`() throws {
+    /// `read-by-ceph-mon.txt` lists the options that ceph-mon 20.2 reads, except those that only affect
+    /// clients or other daemons.
+    @Test func `Every option that ceph-mon reads is also read here, or is listed as unused`() throws {
         let words = try quotedWords()
         let names = try ConfigFixtures.text("read-by-ceph-mon.txt").split(separator: "\n").map(String.init)
         #expect(names.count > 350)

@@ -3,7 +3,7 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Files as editors, Windows and people leave them: they mean what they look like.
+/// Files saved by various editors and on Windows must parse as they appear on screen.
 @Suite struct SavedTextTests {
     private static let text = "[global]\nfsid = x\nmon_host = a\n[osd.3]\ndebug_osd = 1\n"
 
@@ -30,7 +30,7 @@ import Testing
         ("blanks at the end", Array((text + "  \t").utf8)),
     ]
 
-    @Test(arguments: forms.indices) func `A ceph.conf means the same in every form`(index: Int) throws {
+    @Test(arguments: forms.indices) func `A ceph.conf parses the same in every variant`(index: Int) throws {
         let form = Self.forms[index]
         #expect(try ConfigFile(saved: form.bytes) == ConfigFile(Self.text), "\(form.name)")
     }
@@ -40,12 +40,12 @@ import Testing
         #expect(file.sections["global"]?["mon_host"] == "[v2:a],  [v2:b]")
     }
 
-    @Test func `An option that is spelled right counts before one in capital letters`() throws {
+    @Test func `A lowercase option name takes precedence over an uppercase one`() throws {
         let file = try ConfigFile(saved: "[global]\nfsid = right\nFSID = wrong\n".utf8)
         #expect(file.sections["global"]?["fsid"] == "right")
     }
 
-    @Test func `A keyring needs no end of its last line`() throws {
+    @Test func `A keyring needs no final newline`() throws {
         let text = "[client.a]\n\tkey = \(KeyRingTests.key)"
         let ring = try KeyRing(text: text + "\n")
         #expect(try KeyRing(bytes: ByteBuffer(string: text)) == ring)

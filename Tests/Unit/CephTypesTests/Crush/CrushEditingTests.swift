@@ -4,10 +4,10 @@ import Foundation
 import NIOCore
 import Testing
 
-/// Changes to a map, against crushtool's.
+/// Compares edits to a map with crushtool's.
 @Suite(.enabled(if: CrushTool.installed != nil, "crushtool is not installed"))
 struct CrushEditingTests {
-    /// A map with classes and weight sets, straw2 in all places.
+    /// A map with classes and weight sets, and only straw2 buckets.
     private static let text = """
         tunable choose_local_tries 0
         tunable choose_local_fallback_tries 0
@@ -54,7 +54,7 @@ struct CrushEditingTests {
             "{ bucket_id -4 weight_set [ [ 2 ] [ 1 1 ] ] }",
             with: "{ bucket_id -4 weight_set [ [ 2 ] [ 1 ] ] }")
 
-    /// Maps to edit: with straw2 and no, one and two weight sets, and with older algorithms.
+    /// The maps to edit: straw2 with zero, one or two weight sets, and older algorithms.
     enum Variant: String, CaseIterable, Sendable {
         case straw2, weightSet, twoWeightSets, straw, list, oldStraw
 
@@ -135,21 +135,21 @@ struct CrushEditingTests {
         let arguments =
             ["-i", "map.bin", "-o", "edited.bin"] + edit.arguments.split(separator: " ").map(String.init)
         let status = try tool.run(arguments).status
-        // crushtool itself corrupts its memory and is killed where a list bucket loses an item or a new
-        // bucket gets two weight sets; ours must only go through there.
+        // crushtool crashes with memory corruption if a list bucket loses an item or a new bucket gets two
+        // weight sets. In those cases the edit only has to succeed.
         let abort: Int32 = 6
         let segmentationFault: Int32 = 11
         if status == abort || status == segmentationFault { return try edit.apply(&map) }
         try #require(status == 0)
         let expected = try CrushMap.decode(from: try tool.read("edited.bin"))
         try edit.apply(&map)
-        // crushtool writes what it has; it finds the highest device when it reads it again.
+        // crushtool recomputes the highest device id only when it reads a map, so round-trip this map too.
         let found = try CrushMap.decode(from: map.encoded())
         #expect(found == expected, "\(differences(between: expected, and: found))")
         #expect(firstDifference(try expected.decompiled(), try found.decompiled()) == nil)
     }
 
-    @Test("Impossible edits are refused and leave the reason")
+    @Test("Impossible edits are rejected with the reason")
     func refusals() throws {
         var map = try CrushMap(text: Self.text)
         func code(_ edit: (inout CrushMap) throws -> Void) -> CrushEditError.Code? {
@@ -170,7 +170,7 @@ struct CrushEditingTests {
         #expect(code { _ = try $0.setDeviceClass(of: 0, to: "ssd") } == .busy)
     }
 
-    @Test("Classes come and go with their trees")
+    @Test("Classes are added and removed together with their shadow trees")
     func classes() throws {
         var map = try CrushMap(text: Self.text)
         #expect(try map.setDeviceClass(of: 4, to: "nvme"))

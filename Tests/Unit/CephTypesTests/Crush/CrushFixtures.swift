@@ -4,7 +4,7 @@ import Foundation
 import NIOCore
 import TestSupport
 
-/// Maps of real clusters in Tests/Fixtures/crush: `.bin`, and what crushtool of their release says of them:
+/// Maps of real clusters in Tests/Fixtures/crush: `.bin`, and the output of their release's crushtool:
 /// `.json` (`--dump`), `.txt` (`-d`) and `.mappings` (`--test --show-mappings`, three replicas).
 enum CrushFixtures {
     static let names = ["pacific-rich", "pacific-quorum", "reef-rich", "tentacle-rich"]
@@ -27,7 +27,7 @@ enum CrushFixtures {
 }
 
 extension CrushMap {
-    /// What `crushtool --test --show-mappings` prints.
+    /// The output of `crushtool --test --show-mappings`.
     /// - Parameter reweights: devices that do not have the full weight.
     func testMappings(inputs: Range<Int32>, replicas: Int, reweights: [Int: UInt32] = [:]) -> String {
         let mapper = CrushMapper(self)

@@ -4,7 +4,7 @@ import Foundation
 import NIOCore
 import Testing
 
-/// Maps of real clusters against what their Ceph said of them.
+/// Compares maps of real clusters with the output of their Ceph release.
 struct CrushMapTests {
     @Test("A real map re-encodes to its own bytes", arguments: CrushFixtures.names)
     func reencodes(_ name: String) throws {
@@ -29,7 +29,7 @@ struct CrushMapTests {
     }
 
     @Test(
-        "A real map's text compiles to the map's own bytes but for weights, of which text has three decimals")
+        "A real map's text compiles to its own bytes, except for weights rounded to three decimals")
     func compiles() throws {
         let quorum = try CrushMap(text: try CrushFixtures.text("pacific-quorum.txt"))
         #expect(quorum == (try CrushFixtures.map("pacific-quorum")))
@@ -51,7 +51,7 @@ struct CrushMapTests {
     }
 
     @Test(
-        "Tunables and rules with multi-step retry go from text to text, and only those who know them get them"
+        "MSR tunables and rules round-trip through text, and only readers that support them get them"
     )
     func multiStepRetry() throws {
         let text = """
@@ -106,7 +106,7 @@ struct CrushMapTests {
         #expect(firstDifference(expected, found) == nil)
     }
 
-    @Test("The logarithm's ends are where the tables put them")
+    @Test("The logarithm's extreme values match the tables")
     func logarithm() {
         #expect(CrushLogarithm.log2(0) == 0)
         #expect(CrushLogarithm.log2(1) == 1 << 44)
@@ -158,7 +158,8 @@ struct CrushMapTests {
         for object in try Corpus.objects(of: "CrushWrapper") {
             let newest = CorpusTests.written.first { object.version.hasPrefix($0.version) }
             var features = CephFeatures.all(of: newest?.level ?? .pacific)
-            // Kraken knew no classes, hammer no stable chooseleaf; before it, tunables stopped earlier still.
+            // Kraken had no classes, and hammer no stable chooseleaf. Earlier releases had even fewer
+            // tunables.
             if object.version.hasPrefix("11.") || object.version.hasPrefix("0.94") {
                 features.subtract(.serverLuminous)
             }

@@ -22,7 +22,7 @@ struct CrushToolTests {
             "crushtool does not compile map \(seed)")
         let bytes = try tool.read("map.bin")
         let map = try CrushMap.decode(from: bytes)
-        // Written and read: since quincy all rules have the same sizes then.
+        // Encode and decode the map, which since quincy gives all rules the same sizes.
         let compiled = try CrushMap.decode(from: CrushMap(text: text).encoded(level: level))
         let (one, two) = (map.withoutStrayTreeNodes, compiled.withoutStrayTreeNodes)
         #expect(one == two, "map \(seed): \(differences(between: one, and: two))")
@@ -56,7 +56,7 @@ struct CrushToolTests {
     }
 
     static let oddTexts = [
-        // A uniform bucket's shadow cannot be made; crushtool goes on without.
+        // A uniform bucket cannot have a shadow, and crushtool continues without one.
         """
         device 0 osd.0 class ssd
         device 1 osd.1 class hdd
@@ -66,7 +66,7 @@ struct CrushToolTests {
         root r { alg straw2 item a }
         rule x { id 0 type replicated min_size 1 max_size 3 step take a step choose firstn 0 type host step emit }
         """.replacing("type host", with: "type root"),
-        // Buckets before what they hold, ids left out, a rule without a name at a high number.
+        // Buckets defined before their items, omitted ids, and an unnamed rule with a high number.
         """
         device 3 osd.3
         type 0 osd
@@ -132,8 +132,8 @@ struct CrushToolTests {
 }
 
 extension CrushMap {
-    /// The map with the leaves alone in the shadow trees' tree buckets: crushtool leaves nodes that no item
-    /// has uninitialized there, so no two runs give the same bytes.
+    /// The map with only the leaf weights in the tree buckets of shadow trees. crushtool leaves their unused
+    /// nodes uninitialized, so its output differs between runs.
     fileprivate var withoutStrayTreeNodes: CrushMap {
         var map = self
         for (index, bucket) in buckets.enumerated() {

@@ -117,7 +117,7 @@ struct RandomCrushText {
         }
     }
 
-    /// Rules that retry all their steps. A class's tree is left alone: an empty bucket there brings crushtool down.
+    /// Writes MSR rules. They avoid shadow trees, because an empty bucket there crashes crushtool.
     private mutating func writeMultiStepRules() {
         for id in 4..<8 {
             text += "rule rule\(id) {\n id \(id)\n type \(id % 2 == 0 ? "msr_firstn" : "msr_indep")\n"

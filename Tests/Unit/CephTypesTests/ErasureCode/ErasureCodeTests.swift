@@ -4,7 +4,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What Ceph 16.2.15's monitor made of these profiles.
+/// The expected results are those of Ceph 16.2.15's monitor for these profiles.
 @Suite struct ErasureCodeTests {
     private func profile(_ text: String) -> CephMap<String, String> {
         CephMap(
@@ -120,7 +120,7 @@ import Testing
                 + "No such file or directory"
         ),
     ])
-    func `Profiles that make no code are refused in Ceph's words`(
+    func `Invalid profiles are rejected with Ceph's messages`(
         _ given: String, _ errno: Int32, _ words: String
     ) throws {
         let error = #expect(throws: ErasureCodeError.self) { try ErasureCode(profile: profile(given)) }
@@ -141,7 +141,7 @@ import Testing
 
     /// The values are those of Ceph 16.2.15, 18.2.7 and 20.2.4.
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `Layers can be written out`(_ level: CephRelease) throws {
+    func `Layers can be given explicitly`(_ level: CephRelease) throws {
         var given: CephMap<String, String> = [
             "plugin": "lrc", "mapping": "__DD__DD",
             "layers": #"[[ "_cDD_cDD", "" ],[ "cDDD____", "" ],[ "____cDDD", "" ],]"#,
@@ -173,7 +173,7 @@ import Testing
         ),
         ("DD_", #"[["DDc","plugin=lrc"]]"#, 22, "a layer of lrc can't be lrc itself"),
     ])
-    func `Layers that make no code are refused`(
+    func `Invalid layers are rejected`(
         _ mapping: String, _ layers: String, _ errno: Int32, _ words: String
     ) throws {
         var given: CephMap<String, String> = ["plugin": "lrc", "layers": layers]

@@ -7,7 +7,9 @@ struct LogTests {
     static let stores = [StoredValues.fixture("log")] + StoredValues.outside
 
     @Test(arguments: [1, 2], [0, 3, 50])
-    func `a version leaves the summary that its lines leave one by one`(channels: UInt64, kept: Int) {
+    func `applying a version gives the same summary as adding its lines one by one`(
+        channels: UInt64, kept: Int
+    ) {
         var (atOnce, oneByOne) = (LogSummary(), LogSummary(version: 2))
         for numbers: Range<UInt64> in [0..<2, 2..<20] {
             let lines = numbers.map { LogEntry(sequence: $0, channel: "\($0 % channels)") }
@@ -56,7 +58,7 @@ struct LogTests {
         return summary
     }
 
-    @Test("The newest lines are told as ceph log last tells them")
+    @Test("The newest lines are printed as ceph log last prints them")
     func last() throws {
         let last = LogLast(of: try latest(), count: 100)
         #expect(try last.plain == StoredValues.answer("log/answers/log-last-100.txt"))
@@ -77,7 +79,7 @@ struct LogTests {
         return summary
     }
 
-    @Test("log last answers one line more than it was asked for, as Ceph does")
+    @Test("log last returns one line more than requested, as Ceph does")
     func oneMore() {
         let lines = summary("1", "2", "3", "4", "5!", "6")
         #expect(LogLast(of: lines, count: 2).entries.map(\.message) == ["3", "4", "6"])
@@ -86,7 +88,7 @@ struct LogTests {
         #expect(LogLast(of: lines, count: 9, channel: "none").entries.isEmpty)
     }
 
-    @Test("Lines below the level do not count")
+    @Test("Lines below the level are omitted")
     func levels() {
         let lines = summary("d1", "2", "d3", "d4", "5")
         #expect(LogLast(of: lines, count: 1).entries.map(\.message) == ["5"])
@@ -104,7 +106,7 @@ struct LogTests {
         #expect(lines.tailByChannel["cluster"]?.map(\.first) == [2, 3])
     }
 
-    @Test("Older peers get the forms they know, and they read back")
+    @Test("Older peers get encodings that they support, and those decode again")
     func olderForms() throws {
         let old = CephFeatures.all.subtracting(.serverNautilus).union(.serverLuminous)
         var entry = try #require(try latest().orderedTail.last)
@@ -117,7 +119,7 @@ struct LogTests {
         #expect(summary.orderedTail.map(\.message) == (try latest()).orderedTail.map(\.message))
     }
 
-    @Test("Quincy's form of a version is read and written")
+    @Test("Quincy's encoding of a version round-trips")
     func quincyForm() throws {
         let version = LogVersion([LogEntry(message: "x", channel: "audit")], pruneChannelsTo: ["audit": 7])
         let bytes = CephEncoder.encode(version)

@@ -4,7 +4,7 @@ import NIOCore
 import SeededRandom
 import Testing
 
-/// Maps that lie: an error or a value, never a trap.
+/// Corrupt maps give an error or a value, never a trap.
 struct HostileOSDMapTests {
     private func samples() throws -> [(any CephRecord.Type, ByteBuffer)] {
         let store = MapStore.fixtures[0]
@@ -16,7 +16,7 @@ struct HostileOSDMapTests {
         ]
     }
 
-    @Test("A map cut off anywhere is an error with a place")
+    @Test("A map truncated at any byte gives an error with an offset")
     func truncations() throws {
         for (type, bytes) in try samples() {
             for length in 0..<bytes.readableBytes {
@@ -70,7 +70,7 @@ struct HostileOSDMapTests {
         } catch {}
     }
 
-    @Test("Keys in any order become a map, the last of equal ones counting, and take no quadratic time")
+    @Test("Unsorted keys decode in less than quadratic time, and the last duplicate wins")
     func order() throws {
         let count: UInt32 = 200_000
         var encoder = CephEncoder()

@@ -4,15 +4,16 @@ import Foundation
 import NIOCore
 import TestSupport
 
-/// The OSD maps of real clusters, as their monitors' stores have them.
+/// The OSD maps from the monitor stores of real clusters.
 ///
-/// Tests/Fixtures/osdmap has of each cluster `NAME.values` (a std::map of `prefix/key` to value, as Ceph
-/// writes one: all incrementals, the last full map and a few more) and what osdmaptool of their release says of
-/// the last map: `NAME.osdmap.json` (`--dump json`), `.osdmap.txt` (`--print`), `.osdmap-pgs.txt`
-/// (`--test-map-pgs-dump-all`). Of the rich ones also the monitor's answers to `ceph osd dump`. The tools of 18.2
-/// and 20.2 crash over `--dump json` of theirs.
+/// For each cluster, Tests/Fixtures/osdmap has `NAME.values`, an encoded std::map from `prefix/key` to value
+/// with all incrementals, the last full map and a few more. It also has the output of that release's
+/// osdmaptool for the last map: `NAME.osdmap.json` (`--dump json`), `.osdmap.txt` (`--print`) and
+/// `.osdmap-pgs.txt` (`--test-map-pgs-dump-all`). The `-rich` clusters also have the monitor's replies to
+/// `ceph osd dump`. The tools of 18.2 and 20.2 crash on `--dump json` for their maps.
 ///
-/// `OSDMAP_VALUES` may name a folder of more of them: `CLUSTER/osdmap.KEY`, every full map included.
+/// `OSDMAP_VALUES` may name a directory with more clusters, as `CLUSTER/osdmap.KEY` files that include every
+/// full map.
 struct MapStore: CustomStringConvertible, Sendable {
     let name: String
     private let values: [String: ByteBuffer]
@@ -28,10 +29,10 @@ struct MapStore: CustomStringConvertible, Sendable {
     }
 
     static let all: [MapStore] = fixtures + unpacked
-    /// Those of which there are a monitor's answers.
+    /// The stores for which monitor replies were recorded.
     static let answered = fixtures.filter { $0.name.hasSuffix("-rich") && !$0.name.hasPrefix("nautilus") }
 
-    /// The release whose forms and texts the store has; 16.2 looked at nautilus's.
+    /// The release of the store's encodings and recorded output. The nautilus store was dumped with 16.2.
     var level: CephRelease {
         max(.pacific, name.split(separator: "-").first.flatMap(CephRelease.init(name:)) ?? .pacific)
     }
@@ -58,7 +59,7 @@ struct MapStore: CustomStringConvertible, Sendable {
 
     var description: String { name }
 
-    /// The epochs of which there is an incremental, in order.
+    /// The epochs that have an incremental, in order.
     var epochs: [Int] {
         values.keys.compactMap { $0.hasPrefix("osdmap/") ? Int($0.dropFirst(7)) : nil }.sorted()
     }

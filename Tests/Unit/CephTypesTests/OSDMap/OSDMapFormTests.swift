@@ -4,13 +4,13 @@ import NIOCore
 import SeededRandom
 import Testing
 
-/// The forms for older peers, and the small parts of the map.
+/// Tests the encodings for older peers, and the map's smaller types.
 struct OSDMapFormTests {
     private static func without(_ bits: UInt64...) -> CephFeatures {
         CephFeatures(rawValue: bits.reduce(CephFeatures.all.rawValue) { $0 & ~(1 << $1) })
     }
 
-    /// Peers of each age.
+    /// The features of peers from several releases.
     static let peers: [CephFeatures] = [
         .all, without(16), without(16, 2), without(16, 2, 28), without(16, 2, 28, 21),
         without(16, 2, 28, 21, 57, 56, 58, 59, 14), without(16, 2, 28, 21, 57, 56, 58, 59, 14, 43),
@@ -19,7 +19,7 @@ struct OSDMapFormTests {
         [.pgID64], [],
     ]
 
-    @Test("What older peers get decodes, and re-encodes to itself", arguments: peers)
+    @Test("The encodings for older peers round-trip", arguments: peers)
     func olderForms(_ features: CephFeatures) throws {
         for store in MapStore.fixtures {
             let map = try store.last()
@@ -50,7 +50,7 @@ struct OSDMapFormTests {
         map.pools[number] = try PGPool.decode(from: pool)
         #expect(map.pools[number]?.encoded(level: .tentacle) == pool)
         #expect(map.pools[number]?.encoded(level: .reef).getInteger(at: 0, as: UInt8.self) == 29)
-        // Version, compat and length of the whole stand before the clients' part.
+        // The outer envelope's version, compat and length precede the client section.
         let bytes = map.encodedWithCRC(features: map.encodingFeatures).bytes.extended(at: 6)
         let newer = try OSDMap.decode(from: bytes)
         let again = newer.encodedWithCRC(features: newer.encodingFeatures).bytes
@@ -61,7 +61,7 @@ struct OSDMapFormTests {
         #expect(try OSDMap.decode(from: again).verifiedCRC == true)
     }
 
-    @Test("The order of a temporary set with leaders first, and back")
+    @Test("A pg_temp converts between shard order and primary-first order")
     func leadersFirst() throws {
         var pool = PGPool()
         pool.size = 6
@@ -76,7 +76,7 @@ struct OSDMapFormTests {
         #expect(try CephDecoder.decode(ShardSet.self, from: CephEncoder.encode(shards)) == shards)
     }
 
-    @Test("A stretched cluster and ranges in the blocklist take later versions")
+    @Test("Stretch mode and blocklist ranges select later encoding versions")
     func lateFields() throws {
         var map = try MapStore.fixtures[0].last()
         map.stretchModeEnabled = true
@@ -94,7 +94,7 @@ struct OSDMapFormTests {
         #expect(try PGPool.decode(from: pool.encoded()) == pool)
     }
 
-    @Test("A wrong checksum is seen, and written anew")
+    @Test("A wrong checksum is detected, and recomputed on encoding")
     func checksum() throws {
         let store = MapStore.fixtures[0]
         var bytes = store.full(70) ?? ByteBuffer()
@@ -104,7 +104,7 @@ struct OSDMapFormTests {
         #expect(try OSDMap.decode(from: map.encoded()).verifiedCRC == true)
     }
 
-    @Test("Snapshot intervals melt and split as numbers do", arguments: 0..<20)
+    @Test("Snapshot intervals merge and split like a set of integers", arguments: 0..<20)
     func intervals(_ seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         var set = SnapIntervalSet()
@@ -167,7 +167,7 @@ struct OSDMapFormTests {
         #expect(pool.actualPG(PGID(pool: 1, seed: 13)).seed == 5)
     }
 
-    @Test("Keys of the snapshots' records keep their form")
+    @Test("Snapshot record keys round-trip")
     func snapKeys() throws {
         let keys: [SnapKey] = [
             .purgedSnap(pool: 3, last: 0x1f), .purgedEpoch(70), .removedSnap(pool: 12, last: 1),
@@ -191,7 +191,7 @@ struct OSDMapFormTests {
         }
     }
 
-    @Test("Releases compare with «no change» before all of them")
+    @Test("The release value for no change sorts before all others")
     func releases() {
         #expect(CephRelease.unchanged < .unknown)
         #expect(CephRelease.pacific > .octopus)
@@ -203,8 +203,8 @@ struct OSDMapFormTests {
 }
 
 extension ByteBuffer {
-    /// A newer writer's: an envelope of the next version with three bytes more, in an envelope that begins with the
-    /// buffer or the envelope itself.
+    /// Simulates a newer writer: raises the version of the envelope at `start` and appends three bytes to it,
+    /// adjusting any enclosing envelope.
     fileprivate func extended(at start: Int) -> ByteBuffer {
         var bytes = Array(readableBytesView)
         func length(_ at: Int) -> Int { (0..<4).reduce(0) { $0 | Int(bytes[at + 2 + $1]) << (8 * $1) } }

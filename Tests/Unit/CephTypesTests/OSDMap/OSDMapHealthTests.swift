@@ -3,8 +3,8 @@ import CephTypes
 import Testing
 
 @Suite struct OSDMapHealthTests {
-    /// What Ceph 16.2.15 said of the map when its OSDs were gone.
-    @Test func `A real map's health is what its monitor said`() throws {
+    /// The expected checks are Ceph 16.2.15's for this map with its OSDs down.
+    @Test func `A real map's health checks equal those that its monitor reported`() throws {
         let map = try MapStore.fixtures[0].last()
         let checks = map.healthChecks().checks
         #expect(
@@ -19,7 +19,7 @@ import Testing
         #expect(checks["OSD_FLAGS"]?.detail == ["osd.1 has flags nodown"])
     }
 
-    @Test func `Hosts and roots of which every OSD is down are told from the top`() throws {
+    @Test func `Hosts and roots whose OSDs are all down are reported from the top down`() throws {
         var map = try MapStore.fixtures[0].last()
         map.osdStates[1].remove(.up)
         let checks = map.healthChecks().checks
@@ -29,7 +29,7 @@ import Testing
         #expect(checks["OSD_DOWN"]?.count == 2)
     }
 
-    @Test func `All around an OSD is down when its whole host is`() throws {
+    @Test func `An OSD's subtree is down if its entire host is down`() throws {
         var map = try MapStore.fixtures[0].last()
         let parents = CrushParents(map.crush)
         for item in map.crush.itemNames.keys { #expect(parents[item] == map.crush.parent(of: item)) }
@@ -53,7 +53,7 @@ import Testing
         #expect(check?.detail == ["full_ratio (0.5) < backfillfull_ratio (0.9), increased"])
     }
 
-    @Test func `Full OSDs make pools full, and those stop being it`() throws {
+    @Test func `Full OSDs set and clear the full flag of their pools`() throws {
         var map = try MapStore.fixtures[0].last()
         map.osdStates[1].insert(.nearFull)
         #expect(map.healthChecks().checks["OSD_NEARFULL"]?.detail == ["osd.1 is near full"])
@@ -101,7 +101,7 @@ import Testing
         return options
     }
 
-    @Test func `An upgrade is finished when all OSDs have the new release, and all before it`() throws {
+    @Test func `An upgrade is complete when all OSDs support the new release and all earlier ones`() throws {
         var map = try MapStore.fixtures[0].last()
         func summary(_ level: CephRelease) -> String? {
             map.healthChecks(options(at: level)).checks["OSD_UPGRADE_FINISHED"]?.summary
@@ -113,7 +113,7 @@ import Testing
         #expect(summary(.tentacle) == expected && summary(.pacific) == nil)
     }
 
-    @Test func `OSDs outside of the public network are told since 18`() throws {
+    @Test func `OSDs outside the public network are reported since 18`() throws {
         let map = try MapStore.fixtures[0].last()
         func check(_ network: String, _ level: CephRelease = .reef) -> HealthCheck? {
             var options = options(at: level)
@@ -127,14 +127,14 @@ import Testing
         #expect(check("") == nil && check("ten") == nil)
     }
 
-    @Test func `OSDs with FileStore are told before 18 refuses them`() throws {
+    @Test func `FileStore OSDs are reported before 18 drops support for them`() throws {
         var options = options(at: .reef)
         options.fileStoreOSDs = [0, 1]
         let check = try MapStore.fixtures[0].last().healthChecks(options).checks["OSD_FILESTORE"]
         #expect(check?.summary == "2 osd(s) are running Filestore [Deprecated]" && check?.count == 2)
     }
 
-    @Test func `Sites may differ by a tenth since 20`() throws {
+    @Test func `Site weights may differ by a tenth since 20`() throws {
         let map = try MapStore.fixtures[0].last()
         func summary(_ other: Float, _ level: CephRelease) throws -> String? {
             var map = map
@@ -161,9 +161,9 @@ import Testing
         #expect(try summary(10, .reef) == nil)
     }
 
-    /// A monitor cleans up before it commits: there is nothing left to do in what it has committed.
+    /// A monitor cleans up an incremental before committing it, so cleaning it again must change nothing.
     @Test(arguments: MapStore.fixtures)
-    func `What real monitors committed is clean`(_ store: MapStore) throws {
+    func `Incrementals that real monitors committed need no cleanup`(_ store: MapStore) throws {
         guard let first = store.epochs.first else { return }
         var map = OSDMap()
         if first > 1 { map = try OSDMap.decode(from: try #require(store.full(first))) }

@@ -8,7 +8,7 @@ import Testing
 /// Ceph's osdmaptool.
 private let osdMapTools = CephTool.all(named: "osdmaptool")
 
-/// Random maps, written here, against the real osdmaptool.
+/// Compares random maps with the real osdmaptool.
 @Suite(.enabled(if: !osdMapTools.isEmpty, "osdmaptool is not installed"))
 struct OSDMapToolTests {
     @Test(
@@ -33,13 +33,13 @@ struct OSDMapToolTests {
                 placements.output.split(separator: "\n").prefix { !$0.hasPrefix("#osd") }.joined(
                     separator: "\n"),
                 map.placementLines.joined(separator: "\n")) == nil, "map \(seed)")
-        // A word a line, so that a difference is short.
+        // Put one word on each line, so that a reported difference is short.
         func words(_ text: String) -> String { text.replacingOccurrences(of: " ", with: "\n") }
         func fields(_ text: String) -> String { text.replacingOccurrences(of: ",", with: ",\n") }
         let printed = try tool.run(["map", "--print"]).output
         let text = map.printed(at: level)
         #expect(printed == text, "map \(seed): \(firstDifference(words(printed), words(text)) ?? "")")
-        // Since reef the tool crashes over pools whose reads it cannot judge.
+        // Since reef, the tool's JSON dump crashes on pools whose read balance it cannot compute.
         guard !text.contains("\n ERROR: "), !text.contains("\n Warning: ") else { return }
         let dump = try tool.run(["map", "--dump", "json"])
         let ours = CephFormatter.format(map, as: .json, level: level)

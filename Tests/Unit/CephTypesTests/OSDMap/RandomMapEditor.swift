@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import SeededRandom
 
-/// Gives a map of createsimple hosts, pools of all kinds, and exceptions of all kinds.
+/// Adds hosts, pools of all types, upmaps and temporary mappings to a map from `--createsimple`.
 struct RandomMapEditor {
     var map: OSDMap
     var random: SeededRandom
@@ -10,7 +10,7 @@ struct RandomMapEditor {
     private mutating func chance(_ share: Double) -> Bool { Double.random(in: 0..<1, using: &random) < share }
     private mutating func osd() -> Int32 { Int32.random(in: 0..<map.maxOSD, using: &random) }
 
-    /// - Parameter level: the release whose map it shall be.
+    /// - Parameter level: the release to build the map for.
     mutating func edit(level: CephRelease) throws {
         map.crush = try CrushMap(text: crushText(level))
         map.requireOSDRelease = level
@@ -63,11 +63,11 @@ struct RandomMapEditor {
         return text
     }
 
-    /// What tentacle has: rules with multi-step retry, shards that cannot lead.
+    /// Adds tentacle's features: MSR rules, and shards that cannot be primary.
     private mutating func optimizePools() {
         for (number, var pool) in map.pools {
             if chance(0.4) { pool.crushRule += 2 }
-            // It means something to the tool.
+            // This flag changes the tool's behaviour.
             pool.flags.remove(.ecOptimizations)
             if pool.isErasure && chance(0.5) {
                 pool.flags.insert(.ecOptimizations)
@@ -134,7 +134,7 @@ struct RandomMapEditor {
         }
     }
 
-    /// What shows in dumps and nowhere else.
+    /// Sets the fields that affect only dumps.
     private mutating func decorateMap() {
         map.requireMinCompatClient = [.unknown, .jewel, .luminous].randomElement(using: &random) ?? .unknown
         map.clusterSnapshot = chance(0.3) ? "snap" : ""
@@ -169,7 +169,7 @@ struct RandomMapEditor {
     }
 
     private mutating func decorate(_ pool: inout PGPool) {
-        // Full and its kin stay away: they mean something to the tool.
+        // Avoid the fullness flags, which change the tool's behaviour.
         pool.flags.formUnion(PGPool.Flags(rawValue: UInt64.random(in: 0..<1 << 20, using: &random) & ~1))
         pool.cacheMode = UInt8.random(in: 0...8, using: &random)
         pool.autoscaleMode = [0, 1, 2, 3, 255].randomElement(using: &random) ?? 0

@@ -4,7 +4,7 @@ import Foundation
 import NIOCore
 import Testing
 
-/// What real monitors stored, byte for byte.
+/// Compares with the exact bytes that real monitors stored.
 struct StoredMapTests {
     @Test(
         "Every stored incremental re-encodes to its bytes, and its checksum is right", arguments: MapStore.all
@@ -37,7 +37,7 @@ struct StoredMapTests {
     }
 
     @Test(
-        "Incrementals make each next map: its bytes, and the checksum that they foretold",
+        "Each incremental produces the next map's bytes and the checksum that it predicts",
         arguments: MapStore.all)
     func chain(_ store: MapStore) throws {
         var map = OSDMap()
@@ -56,7 +56,7 @@ struct StoredMapTests {
         var map = OSDMap()
         for epoch in store.epochs {
             let incremental = try OSDMap.Incremental.decode(from: store.incremental(epoch))
-            // A monitor goes by the map that comes out.
+            // A monitor takes the features from the resulting map.
             try map.apply(incremental)
             #expect(map.encodingFeatures == incremental.encodeFeatures, "epoch \(epoch)")
         }
@@ -73,9 +73,10 @@ struct StoredMapTests {
         #expect(firstDifference(expected, CephFormatter.format(map, as: .json)) == nil)
     }
 
-    @Test("A map that grew by incrementals dumps as the monitor's answers", arguments: MapStore.answered)
+    @Test("A map built from incrementals dumps like the monitor's replies", arguments: MapStore.answered)
     func answers(_ store: MapStore) throws {
-        // The monitor had read a full map once; what came since shows in the blocklist's order.
+        // The monitor loaded a full map once, and the incrementals since then determine the blocklist's
+        // order.
         var map = OSDMap()
         for epoch in store.epochs {
             try map.apply(try OSDMap.Incremental.decode(from: store.incremental(epoch)))
@@ -86,8 +87,8 @@ struct StoredMapTests {
         #expect(difference(from: try MapStore.text("\(store.name).osd-dump.txt"), text, in: store) == nil)
     }
 
-    /// The first difference of two answers, field by field. That 20.2 was built with a libstdc++ whose hash tables have
-    /// another order: of its blocklist only what is in it counts.
+    /// The first difference between two replies, field by field. The 20.2 fixture comes from a libstdc++ with
+    /// a different hash table order, so its blocklist is compared as a set.
     private func difference(from expected: String, _ found: String, in store: MapStore) -> String? {
         func lines(_ text: String) -> String {
             let lines = text.replacing("{", with: "{\n").replacing(",", with: "\n").replacing(
@@ -113,10 +114,10 @@ struct StoredMapTests {
         #expect(try store.last().placementLines == Array(expected))
     }
 
-    @Test("The groups being created re-encode to their bytes", arguments: MapStore.fixtures)
+    @Test("The creating PGs re-encode to their bytes", arguments: MapStore.fixtures)
     func creating(_ store: MapStore) throws {
         let creating = try CreatingPGs.decode(from: store.creating)
-        // Nautilus's map tells its monitors to write version 2.
+        // Monitors write version 2 for a nautilus map.
         let isNautilus = store.name.hasPrefix("nautilus")
         let features = isNautilus ? CephFeatures.all.subtracting(CephFeatures(rawValue: 1 << 16)) : .all
         #expect(creating.encoded(features: features) == store.creating)
@@ -124,7 +125,7 @@ struct StoredMapTests {
         #expect(CephFormatter.format(creating, as: .json).hasPrefix("{\"last_scan_epoch\":"))
     }
 
-    @Test("What is stored beside the maps re-encodes to its bytes", arguments: MapStore.fixtures)
+    @Test("The records stored alongside the maps re-encode to their bytes", arguments: MapStore.fixtures)
     func neighbours(_ store: MapStore) throws {
         for (key, value) in store.values(of: SnapKey.prefix) {
             #expect(
@@ -144,7 +145,7 @@ struct StoredMapTests {
         #expect(try PGMapFixture.text("digest-\(release).json") == ours)
     }
 
-    @Test("The monitor's `osd map` is found by name, pool and mask")
+    @Test("The result of `osd map` is computed from name, pool and mask")
     func objectToGroup() throws {
         let map = try MapStore.fixtures[0].last()
         let pool = try #require(map.pool(named: "rbd"))

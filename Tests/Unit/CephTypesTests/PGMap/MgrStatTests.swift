@@ -6,17 +6,17 @@ import Testing
 
 @Suite struct MgrStatTests {
     @Test(
-        "A version that a real monitor stored is written as it was read",
+        "A version that a real monitor stored re-encodes to the same bytes",
         arguments: ["pacific-88", "nautilus-358", "quorum-1"])
     func stored(_ name: String) throws {
         let bytes = try PGMapFixture.bytes("mgrstat-\(name).bin")
         #expect(CephEncoder.encode(try PGMapFixture.mgrStat(name)) == bytes)
     }
 
-    /// A folder of such values, one file each (`ceph-kvstore-tool … get mgrstat N out FILE`).
+    /// A directory of such values, one file each (`ceph-kvstore-tool … get mgrstat N out FILE`).
     static let values = ProcessInfo.processInfo.environment["CEPH_MGRSTAT_VALUES"]
 
-    @Test("All versions of whole stores are written as they were read", .enabled(if: values != nil))
+    @Test("All versions of complete stores re-encode to the same bytes", .enabled(if: values != nil))
     func allStored() throws {
         let folder = try #require(Self.values)
         let files = try #require(FileManager.default.enumerator(atPath: folder)?.allObjects as? [String])
@@ -24,7 +24,8 @@ import Testing
         for file in files where Int((file as NSString).lastPathComponent) != nil {
             let bytes = ByteBuffer(bytes: try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(file)")))
             let value: MgrStat = try CephDecoder.decode(from: bytes, named: file)
-            // 14.2 wrote progress events without a flag that 16.2 adds; all before them is the same.
+            // 14.2 wrote progress events without a flag that 16.2 adds. All bytes before the events are
+            // equal.
             var same = value
             if file.hasPrefix("nautilus"), value.progressEvents?.isEmpty == false {
                 same.progressEvents = nil
@@ -37,7 +38,7 @@ import Testing
         #expect(count > 0)
     }
 
-    @Test("The digest's summary is what the monitor said in its status")
+    @Test("The digest's summary matches the monitor's status")
     func status() throws {
         let digest = try PGMapFixture.mgrStat("pacific-88").digest
         let status = try PGMapFixture.text("status.txt")
@@ -50,7 +51,7 @@ import Testing
         #expect(json.contains(section.dropFirst().dropLast()))
     }
 
-    @Test("Progress events are what the monitor said in its status")
+    @Test("Progress events match the monitor's status")
     func progress() throws {
         let events = try #require(try PGMapFixture.mgrStat("pacific-88").progressEvents)
         let section = PGMapFixture.json {
@@ -59,7 +60,7 @@ import Testing
         #expect(try PGMapFixture.text("status.json").contains(section.dropFirst().dropLast()))
     }
 
-    @Test("Usage is what the monitor said to df", arguments: [false, true])
+    @Test("Usage matches the monitor's reply to df", arguments: [false, true])
     func usage(detailed: Bool) throws {
         let digest = try PGMapFixture.mgrStat("pacific-88").digest
         let name = detailed ? "df-detail" : "df"
@@ -74,7 +75,7 @@ import Testing
 
     private func trimmed(_ text: String) -> String { text.trimmingCharacters(in: .whitespacesAndNewlines) }
 
-    @Test("Free space is a rule's space without what replicas take")
+    @Test("Free space is a rule's space divided by the replication overhead")
     func freeSpace() throws {
         let digest = try PGMapFixture.mgrStat("pacific-88").digest
         #expect(digest.available(rule: 0) == 1_023_520_713)
@@ -83,7 +84,7 @@ import Testing
         #expect(digest.freeSpace(rule: 0, rawUsedRate: 0) == 0)
     }
 
-    @Test("A digest that Ceph has read and written twice is what it was")
+    @Test("A digest is unchanged after two re-encodings in Ceph's hash order")
     func hashOrder() throws {
         let digest = try PGMapFixture.mgrStat("pacific-88").digest
         let again = digest.inHashOrder().inHashOrder()

@@ -2,19 +2,20 @@ import CephEncoding
 import CephTypes
 import Testing
 
-/// One map of a real cluster's manager, and what it answered of it (16.2.15).
+/// One PG map from a real 16.2.15 manager, and the manager's replies for it.
 @Suite struct PGMapAnswersTests {
     private let map: PGMap
     init() throws { map = try PGMapFixture.map(123) }
 
     private func answer(_ name: String) throws -> String { try PGMapFixture.text("pgmap-123.\(name)") }
 
-    /// The lines in an order of their own: a manager's hash table has another one after it was filled bit by bit.
+    /// Sorts the lines, because a manager's hash table has a different order after it was filled
+    /// incrementally.
     private func lines(_ text: String) -> [Substring] {
         text.split(separator: "\n").sorted()
     }
 
-    @Test("Tables are those of «ceph pg dump»")
+    @Test("Tables equal those of ceph pg dump")
     func tables() throws {
         #expect(lines(map.fullText + PGMap.omapNote) == lines(try answer("pg-dump-all.txt")))
         #expect(lines(map.summaryText + PGMap.omapNote) == lines(try answer("pg-dump-summary.txt")))
@@ -26,11 +27,11 @@ import Testing
                 == lines(try answer("pg-dump-pools.txt")))
         #expect(lines(map.osdTable) == lines(try answer("pg-dump-osds.txt")))
         #expect(lines(map.osdPerfTable) == lines(try answer("osd-perf.txt")))
-        // What was read is in the manager's own order.
+        // A decoded map keeps the manager's order.
         #expect(map.pgTable(map.pgStats.elements, brief: true) == (try answer("pg-dump-pgs_brief.txt")))
     }
 
-    @Test("JSON is that of «ceph pg dump -f json»")
+    @Test("JSON equals that of ceph pg dump -f json")
     func json() throws {
         func wrapped(_ body: (inout CephFormatter) -> Void) -> String {
             var formatter = CephFormatter(.json)
@@ -53,9 +54,9 @@ import Testing
         #expect(wrapped { ordered.dumpOSDStats(to: &$0) } == (try answer("pg-dump-osds.json")))
     }
 
-    @Test("«ceph pg ls» lists a selection in order")
+    @Test("ceph pg ls lists a selection in order")
     func listing() throws {
-        // The moment of asking shows in ages alone.
+        // The time of the query affects only the ages.
         let now = UTime(seconds: 1_795_261_864, nanoseconds: 190_000_000)
         func listing(_ selection: PGSelection) -> String {
             PGMap.listing(map.pgs(in: selection), now: now) + PGMap.omapNote
@@ -78,7 +79,7 @@ import Testing
         #expect(map.pgs(in: PGSelection(pool: 9)).isEmpty)
     }
 
-    @Test("Ages are those of the moment of asking")
+    @Test("Ages are relative to the time of the query")
     func ages() throws {
         let first = try #require(map.pgs(in: PGSelection()).first)
         let now = UTime(
@@ -87,7 +88,7 @@ import Testing
         #expect(line.contains(" active+clean+remapped    71s "))
     }
 
-    @Test("Groups are stuck that are in a state since before a moment")
+    @Test("PGs are stuck if they have been in a state since before the cutoff")
     func stuck() throws {
         let stuck = map.stuckPGs([.inactive, .undersized], since: UTime(seconds: 1_795_261_860))
         #expect(lines(map.pgTable(stuck, brief: true)) == lines(try answer("pg-dump_stuck.txt")))

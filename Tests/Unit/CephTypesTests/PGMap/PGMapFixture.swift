@@ -4,8 +4,8 @@ import Foundation
 import NIOCore
 import TestSupport
 
-/// Files of Tests/Fixtures/PGMap: what a real 16.2.15 cluster's manager (`pgmap-*`, by `ceph pg getmap`) and
-/// monitors (`mgrstat-*`, from their stores) held, and what Ceph answered at that state.
+/// The files of Tests/Fixtures/PGMap: the state of a real 16.2.15 cluster's manager (`pgmap-*`, from
+/// `ceph pg getmap`) and monitors (`mgrstat-*`, from their stores), and Ceph's replies in that state.
 enum PGMapFixture {
     private static let folder = Repository.tests
         .appendingPathComponent("Fixtures/PGMap")
@@ -24,7 +24,7 @@ enum PGMapFixture {
         try CephDecoder.decode(from: bytes("mgrstat-\(name).bin"), named: "mgrstat")
     }
 
-    /// The pools of the cluster that both the answers and the maps are from.
+    /// The pools of the cluster that both the replies and the maps are from.
     static var pools: [PoolFacts] {
         func pool(_ id: Int64, _ name: String, pgs: UInt32, rate: Float = 2, rule: Int32 = 0) -> PoolFacts {
             var pool = PoolFacts(id: id, name: name)
@@ -60,7 +60,7 @@ enum PGMapFixture {
         return map
     }
 
-    /// What `body` writes into one object.
+    /// The JSON object that `body` writes.
     static func json(_ body: (inout CephFormatter) -> Void) -> String {
         var formatter = CephFormatter(.json)
         formatter.object("") { body(&$0) }

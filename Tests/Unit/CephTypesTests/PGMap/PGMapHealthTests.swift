@@ -6,7 +6,7 @@ import Testing
 @Suite struct PGMapHealthTests {
     private let now = UTime(seconds: 1_700_000_000)
 
-    /// A healthy group.
+    /// A healthy PG.
     private func group(objects: Int64 = 0) -> PGStat {
         var stat = PGStat()
         stat.state = [.active, .clean]
@@ -46,12 +46,12 @@ import Testing
         PGMapHealth(of: map, osdMap: osdMap ?? self.osdMap, now: now, options: options).checks
     }
 
-    @Test("A healthy map has nothing to say")
+    @Test("A healthy map raises no checks")
     func healthy() throws {
         #expect(checks(try map([(PGID(pool: 1, seed: 0), group())])).isEmpty)
     }
 
-    @Test("States that last are reported with what they mean")
+    @Test("Persistent PG states are reported with their consequences")
     func states() throws {
         var stale = group()
         stale.state.insert(.stale)
@@ -87,7 +87,7 @@ import Testing
         #expect(found.count == 3)
     }
 
-    @Test("Pools are checked for what was set for them")
+    @Test("Pools are checked against their own settings")
     func pools() throws {
         var pool = osdMap
         pool.pools[0].quotaMaxObjects = 25_000
@@ -118,7 +118,7 @@ import Testing
         #expect(found.count == 6)
     }
 
-    @Test("OSDs are checked for alerts, repairs, slow heartbeats and too many groups")
+    @Test("OSDs are checked for alerts, repairs, slow heartbeats and too many PGs")
     func osds() throws {
         var stat = OSDStat()
         stat.alerts = [1: ["BLUEFS_SPILLOVER": "spilled over 3 MiB"]]
@@ -150,7 +150,7 @@ import Testing
         #expect(found.count == 5)
     }
 
-    @Test("Groups are checked for scrubs and snapshots that are due")
+    @Test("PGs are checked for overdue scrubs and snapshot trimming")
     func scrubs() throws {
         var stats: [(PGID, PGStat)] = []
         for seed in 0..<UInt32(4) {

@@ -3,7 +3,7 @@ import CephTypes
 import NIOCore
 import Testing
 
-/// Bytes that nobody sane wrote give an error or some value.
+/// Corrupt input gives an error or a value, never a trap.
 @Suite struct PGMapHostileTests {
     private struct Generator: RandomNumberGenerator {
         var state: UInt64
@@ -13,7 +13,7 @@ import Testing
         }
     }
 
-    /// Reads and uses what was read.
+    /// Decodes the bytes, and exercises the result.
     private func use(_ bytes: ByteBuffer) throws {
         let value: MgrStat = try CephDecoder.decode(from: bytes)
         _ = value.digest.summary
@@ -28,7 +28,7 @@ import Testing
         for pool in PGMapFixture.pools { _ = value.digest.activity(of: pool) }
     }
 
-    @Test("A value cut off anywhere is an error")
+    @Test("A value truncated at any byte is an error")
     func truncated() throws {
         let bytes = try PGMapFixture.bytes("mgrstat-pacific-88.bin")
         let digest = try PGMapFixture.mgrStat("pacific-88").digest.encoded().readableBytes

@@ -18,7 +18,7 @@ import Testing
         }
     }
 
-    /// A version with everything of a map in it.
+    /// An incremental that contains an entire map.
     private func whole(_ map: PGMap, version: UInt64) -> PGMap.Incremental {
         var change = PGMap.Incremental(version: version)
         change.stamp = map.stamp
@@ -46,12 +46,12 @@ import Testing
         #expect(read.pgStats == map.pgStats && read.osdStats == map.osdStats)
         #expect(read.digest.pgSum == map.digest.pgSum)
         #expect(read.osdEpochs[1] == 70)
-        // Some groups have never been reported.
+        // Some PGs have never been reported.
         #expect(read.minLastEpochClean == 0)
         #expect(change.pgs.count == 93 && change.osds == [0, 1, 2])
     }
 
-    @Test("A peon follows version by version, also where reports go")
+    @Test("A peon follows each version, including those that remove reports")
     func follow() throws {
         let map = try PGMapFixture.map(134)
         var store = Store()
@@ -76,7 +76,7 @@ import Testing
         #expect(store.value(prefix: "pgmap_pg", key: "7.0") == nil)
     }
 
-    @Test("Values have jewel's forms")
+    @Test("Values have jewel's encodings")
     func forms() throws {
         var change = PGMap.Incremental(version: 5)
         change.stamp = UTime(seconds: 1, nanoseconds: 2)
@@ -101,7 +101,7 @@ import Testing
         #expect(CephEncoder.encode(version) == ByteBuffer(bytes: expected))
     }
 
-    @Test("A report that can't be read is named")
+    @Test("An undecodable report is named in the error")
     func unreadable() throws {
         var store = Store()
         store.values["pgmap_pg"] = ["1.2": ByteBuffer(bytes: [26, 22, 9])]

@@ -5,21 +5,21 @@ import NIOCore
 import Testing
 
 @Suite struct PGMapTests {
-    @Test("A manager's map is written as it was read", arguments: [120, 134])
+    @Test("A manager's map re-encodes to the same bytes", arguments: [120, 134])
     func roundTrip(_ version: Int) throws {
         let bytes = try PGMapFixture.bytes("pgmap-\(version).bin")
-        // The manager writes it for a reader that knows everything, more than 16.2 says of itself.
+        // The manager encodes with all feature bits set, which is more than 16.2 announces.
         let again = try PGMap.decode(from: bytes).encoded(features: CephFeatures(rawValue: .max))
         let difference = zip(again.byteArray, bytes.byteArray).enumerated().first { $1.0 != $1.1 }?.offset
         #expect(difference == nil && again.readableBytes == bytes.readableBytes)
     }
 
-    /// The manager's answer to `pg dump -f json` is long: its parts are compared by checksum and length. A live
-    /// map's hash tables have the order in which they are written.
-    @Test("It dumps to the manager's answer to pg dump")
+    /// The manager's reply to `pg dump -f json` is long, so its parts are compared by checksum and length. A
+    /// live map's hash tables are encoded in their iteration order.
+    @Test("The map's dump equals the manager's reply to pg dump")
     func dump() throws {
         let map = try PGMapFixture.map(134)
-        // Rates are not in a map that is read.
+        // A decoded map has no rates.
         let basic = PGMapFixture.json { map.dumpBasic(to: &$0) }
         let rates = try #require(basic.range(of: "\"pg_stats_delta\":"))
         #expect(checksum(String(basic[..<rates.lowerBound])) == Checksum(crc: 0x2ebe_475a, length: 2049))
@@ -75,11 +75,11 @@ import Testing
         String(PGMapFixture.json(body).dropFirst().dropLast())
     }
 
-    @Test("Its summary is the manager's answer to pg stat")
+    @Test("The map's summary equals the manager's reply to pg stat")
     func summary() throws {
         let map = try PGMapFixture.map(134)
         let answer = try PGMapFixture.text("pgmap-134.pg-stat.txt").trimmingCharacters(in: .newlines)
-        // The order of states depends on which ones there have been.
+        // The order of the states depends on which states occurred earlier.
         func parts(_ line: String) -> [String] {
             line.split(separator: ";").map { part in
                 let text = part.replacingOccurrences(of: "93 pgs: ", with: "")
@@ -89,7 +89,7 @@ import Testing
         #expect(parts(map.digest.onelineSummary) == parts(answer))
     }
 
-    @Test("Its health is the manager's")
+    @Test("The map's health checks equal the manager's")
     func health() throws {
         struct Answer: Decodable {
             struct Check: Decodable {
@@ -125,7 +125,7 @@ import Testing
         }
     }
 
-    @Test("Its digest has the space that df said there is")
+    @Test("The map's digest has the space that df reported")
     func digest() throws {
         let digest = try PGMapFixture.map(134).makeDigest(for: PGMapFixture.osdMap)
         #expect(digest.available(rule: 0) == 679_017_997)
@@ -157,7 +157,7 @@ import Testing
         #expect(map.pgByOSD == later.pgByOSD)
         #expect(map.blockedBy == later.blockedBy)
         #expect(map.pgStats == later.pgStats)
-        // 18 seconds lie between the two.
+        // The two maps are 18 seconds apart.
         #expect(map.digest.deltaSpan.seconds == 18)
         let written =
             later.digest.pgSum.stats.sum.numWr - (try PGMapFixture.map(120)).digest.pgSum.stats.sum.numWr
@@ -173,7 +173,7 @@ import Testing
         return change
     }
 
-    @Test("A pool whose last placement group goes is forgotten")
+    @Test("A pool is removed with its last PG")
     func deletedPool() throws {
         var map = try PGMapFixture.map(134)
         var change = PGMap.Incremental(version: map.version + 1)
@@ -188,7 +188,7 @@ import Testing
         #expect(map.digest.poolDelta[2] != nil)
     }
 
-    @Test("An OSD that goes takes its space along")
+    @Test("Removing an OSD subtracts its space")
     func removedOSD() throws {
         var map = try PGMapFixture.map(134)
         var change = PGMap.Incremental(version: map.version + 1)
@@ -220,7 +220,7 @@ import Testing
         #expect(map == (try PGMapFixture.map(134)))
     }
 
-    @Test("A pool's rate is over at most twice the reset interval, all rates over the last versions")
+    @Test("A pool's rate covers at most twice the reset interval, and all rates the last versions")
     func smoothing() throws {
         var map = PGMap()
         let id = PGID(pool: 3, seed: 1)

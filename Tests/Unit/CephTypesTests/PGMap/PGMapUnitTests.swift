@@ -3,7 +3,7 @@ import CephTypes
 import Testing
 
 @Suite struct PGMapUnitTests {
-    @Test("Sizes and counts are as short as Ceph's")
+    @Test("Sizes and counts are abbreviated as in Ceph")
     func units() {
         let sizes: [(UInt64, String)] = [
             (0, "0 B"), (1023, "1023 B"), (1024, "1 KiB"), (1025, "1.0 KiB"), (2306, "2.3 KiB"),
@@ -79,7 +79,7 @@ import Testing
         #expect(sum.bins == [1, 0, 2])
     }
 
-    @Test("Sums add, subtract and lose what is negative")
+    @Test("Sums add, subtract and clamp negative values")
     func sums() {
         var one = ObjectStatSum()
         one.numBytes = 5
@@ -103,7 +103,7 @@ import Testing
         #expect(one.numBytes == .min)
     }
 
-    @Test("Alerts of an OSD come into a sum and go")
+    @Test("An OSD's alerts are added to and removed from a sum")
     func alerts() {
         var report = OSDStat()
         report.alerts = [3: ["BLUEFS_SPILLOVER": "spilled over"]]

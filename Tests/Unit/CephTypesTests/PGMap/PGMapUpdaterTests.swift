@@ -3,7 +3,7 @@ import CephTypes
 import Testing
 
 @Suite struct PGMapUpdaterTests {
-    /// Three OSDs that are up and in, and a pool of four groups.
+    /// Three OSDs that are up and in, and a pool of four PGs.
     private func osdMap(pgs: UInt32 = 4) -> OSDMap {
         var map = OSDMap()
         map.epoch = 7
@@ -37,7 +37,7 @@ import Testing
         return stat
     }
 
-    @Test("Groups come and go with their pools")
+    @Test("PGs are added and removed with their pools")
     func pools() throws {
         var map = PGMap()
         try apply({ $0.follow(osdMap(), from: $1) }, to: &map)
@@ -54,7 +54,7 @@ import Testing
         #expect(map.pgStats.isEmpty && map.digest.poolSum.isEmpty)
     }
 
-    @Test("Reports are taken if they are no older than what is known")
+    @Test("Reports are applied unless they are older than the known state")
     func reports() throws {
         var map = PGMap()
         let osds = osdMap()
@@ -81,7 +81,7 @@ import Testing
         #expect(map.pgStats[known]?.state == [.active, .clean])
     }
 
-    @Test("What an OSD that is out reports of its space does not count")
+    @Test("The space reported by an OSD that is out is ignored")
     func out() throws {
         var map = PGMap()
         var osds = osdMap()
@@ -100,7 +100,7 @@ import Testing
         #expect(map.osdStats[2] == nil)
     }
 
-    @Test("Groups whose primary is down are stale until they are reported again")
+    @Test("PGs whose primary is down are stale until they are reported again")
     func stale() throws {
         var map = PGMap()
         var osds = osdMap()
@@ -114,7 +114,7 @@ import Testing
         let now = UTime(seconds: 2000)
         try apply({ $0.markStale(osds, in: $1, now: now) }, to: &map)
         #expect(map.pgStats[id]?.state == [.active, .stale] && map.pgStats[id]?.lastUnstale == now)
-        // Groups that nobody ever reported stay unknown.
+        // PGs that were never reported stay unknown.
         #expect(map.digest.numPGUnknown == 3)
         osds.osdStates[0] = [.exists, .up]
         try apply({ $0.take(report, into: $1, osdMap: osds) }, to: &map)

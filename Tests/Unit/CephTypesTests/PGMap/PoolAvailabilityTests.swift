@@ -7,7 +7,7 @@ import Testing
         UTime(seconds: seconds, nanoseconds: nanoseconds)
     }
 
-    @Test func `the time between looks counts by what was seen`() {
+    @Test func `the time between updates counts as uptime or downtime by the observed state`() {
         var pool = PoolAvailability(poolName: "p", since: time(100))
         pool.look(at: time(160), isServing: true)
         pool.look(at: time(220), isServing: false)
@@ -31,7 +31,7 @@ import Testing
         #expect(pool.resumed(at: time(500)).lastUptime == time(500))
     }
 
-    @Test func `it stands at the end of what mgrstat keeps, since 20.2`() throws {
+    @Test func `availability is stored at the end of an mgrstat version since 20.2`() throws {
         var stat = MgrStat(serviceMap: CephEncoder.encode(ServiceMap()))
         stat.poolAvailability[3] = PoolAvailability(poolName: "p", since: time(7))
         let value = CephEncoder.encode(stat, level: .tentacle)

@@ -6,11 +6,11 @@ import Testing
 
 @testable import Monitor
 
-/// Words of a command line beside what Ceph's own program sends for them, with the commands of 16.2, 18.2 and 20.2 and of
-/// their managers' modules.
+/// Compares parsed command lines with the JSON that `ceph` sends for them, using the commands of 16.2, 18.2
+/// and 20.2 and their manager modules.
 ///
-/// Each line of `typed.tsv` has the releases (p, r, t), the words, and the JSON, or `-` where Ceph refuses them. A `␣` is a
-/// space within a word.
+/// Each line of `typed.tsv` has the releases (p, r, t), the words, and the JSON, or `-` if Ceph rejects the
+/// words. A `␣` is a space within a word.
 @Suite struct CommandLineMatcherTests {
     private struct Release {
         let letter: Character

@@ -17,14 +17,14 @@ import Testing
         ),
         ("something else altogether", "no valid command found"),
     ])
-    func `A mistyped command gets the way out`(typed: String, complaint: String) {
+    func `A mistyped command gets a suggestion`(typed: String, complaint: String) {
         let error = #expect(throws: CommandError.self) {
             try CommandRegistry.ofMonitor[.newest].match(typed.split(separator: " ").map(String.init))
         }
         #expect(error?.status == complaint)
     }
 
-    @Test func `Letters that differ are counted`() {
+    @Test func `The edit distance counts differing letters`() {
         #expect("".editDistance(to: "abc") == 3 && "abc".editDistance(to: "") == 3)
         #expect("status".editDistance(to: "statsu") == 2 && "tree".editDistance(to: "tree") == 0)
     }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import Monitor
 
-/// `osd_pool_default_erasure_code_profile` is JSON or words, as an operator likes.
+/// `osd_pool_default_erasure_code_profile` may be JSON or `key=value` pairs.
 @Suite struct DefaultProfileTests {
     private func profile(ofClusterWith text: String) throws -> [String: String]? {
         let options = MonitorOptions(["osd_pool_default_erasure_code_profile": text])
@@ -14,12 +14,12 @@ import Testing
     }
 
     @Test(arguments: ["plugin=jerasure k=4\tm=2", #"{"plugin": "jerasure", "k": "4", "m": "2"}"#])
-    func `the default profile is read in both forms`(text: String) throws {
+    func `the default profile is parsed in both formats`(text: String) throws {
         #expect(try profile(ofClusterWith: text) == ["plugin": "jerasure", "k": "4", "m": "2"])
     }
 
     @Test(arguments: ["1", "[]", #"{"k": 4}"#])
-    func `a default profile that is neither is refused where it is needed`(text: String) throws {
+    func `an invalid default profile is rejected when it is used`(text: String) throws {
         #expect(try profile(ofClusterWith: text) == nil)
         let options = MonitorOptions(["osd_pool_default_erasure_code_profile": text])
         let (monitor, _) = try TestEnvironment.newCluster(options: options)

@@ -4,7 +4,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct DocumentTests {
-    @Test func `A long answer is written once for a version, and anew for the next`() throws {
+    @Test func `A long reply is rendered once per version`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         let service = monitor.service(OSDMapService.self)
         _ = try monitor.ask("osd setmaxosd", ["newmax": .int(300)])

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// Commands that came after 16.2. The texts are those of monitors of 18.2.7 and 20.2.4.
+/// Tests commands added after 16.2. The expected messages are those of ceph-mon 18.2.7 and 20.2.4.
 @Suite struct NewerCommandTests {
     /// Two file systems, `a` and `b`, with the ids 1 and 2.
     private func fileSystems() throws -> FileSystemCluster {
@@ -25,7 +25,7 @@ import Testing
         ).status
     }
 
-    @Test func `a file system has its new name when no client can be using it`() throws {
+    @Test func `a file system can be renamed only when no client can be using it`() throws {
         let cluster = try fileSystems()
         func rename(_ new: String, isSure: Bool = true) throws -> CommandReply {
             try cluster.ask(
@@ -80,7 +80,7 @@ import Testing
         #expect(try swap(2, 1).status.hasPrefix("FSCIDs provided in command arguments are swapped"))
     }
 
-    @Test func `a key is replaced and keeps what it allows, and all service keys are made anew`() throws {
+    @Test func `a rotated key keeps its capabilities, and all service keys can be regenerated`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         monitor.monmap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
@@ -100,11 +100,11 @@ import Testing
         let before = service.state.keys
         let version = monitor.paxos.lastCommitted
         #expect(try monitor.ask("auth wipe-rotating-service-keys").status == "wiped rotating service keys!")
-        // The monmap changed in the same value: nothing is left to do when the monitors elect anew.
+        // The monmap changed in the same Paxos value, so nothing is left to commit after the election.
         #expect(monitor.paxos.lastCommitted == version + 1)
         let after = service.state.keys
         #expect(after.rotatingVersion == before.rotatingVersion + 1)
-        // The monitors' own tickets stay good.
+        // The auth tickets stay valid.
         for (type, keys) in after.rotatingSecrets where type != EntityType.auth.rawValue {
             #expect(keys.maxVersion == 3 && keys.secrets != before.rotatingSecrets[type]?.secrets)
         }

@@ -9,7 +9,7 @@ import Testing
         ([-4, 2, 4, 18, 36], [-4, nil, 1, 5, 10]), ([-36, -2, 2, 4], [-10, nil, 2, 4]),
         ([-10, 3, 10], [-10, 3, 10]),
     ])
-    func `a monitor that starts brings priorities of old clusters into the range that OSDs know`(
+    func `at startup, pool priorities of old clusters are scaled into the range that OSDs accept`(
         _ before: [Int64], _ after: [Int64?]
     ) throws {
         let world = try OSDMapMessageTests.World(osds: 3)

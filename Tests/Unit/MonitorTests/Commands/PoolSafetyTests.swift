@@ -5,7 +5,8 @@ import Testing
 
 @testable import Monitor
 
-/// What keeps pools readable: their rules, profiles and sizes. The texts are those of monitors of 16.2.15, 18.2.7 and 20.2.4.
+/// Tests the checks on rules, profiles and sizes that keep pools readable. The expected messages are those of
+/// ceph-mon 16.2.15, 18.2.7 and 20.2.4.
 @Suite struct PoolSafetyTests {
     private let cluster: FileSystemCluster
     private var map: OSDMap { cluster.osdMaps.map }
@@ -29,7 +30,7 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `a profile is overridden only by who is sure`(_ level: CephRelease) throws {
+    func `overriding a profile requires confirmation`(_ level: CephRelease) throws {
         cluster.monitor.monmap.minMonRelease = level
         #expect(
             try setProfile(["k=2", "m=2"], ["force": .bool(true)])
@@ -45,13 +46,13 @@ import Testing
             try setProfile(["k=2", "m=2"], ["force": .bool(true)]).hasPrefix("-16 ec, ecow could not be read")
         )
         #expect(map.erasureCodeProfiles["k2"]?["m"] == "1")
-        // Where new pools place their chunks is another matter.
+        // A change of only the placement settings is allowed.
         _ = try setProfile(["k=2", "m=1", "crush-failure-domain=osd"], ["force": .bool(true)])
         #expect(map.erasureCodeProfiles["k2"]?["crush-failure-domain"] == "osd")
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `an erasure coded pool takes its own rule along`(_ level: CephRelease) throws {
+    func `deleting an erasure-coded pool deletes its own rule`(_ level: CephRelease) throws {
         cluster.monitor.monmap.minMonRelease = level
         #expect(map.crush.rule(named: "ec") != nil)
         #expect(
@@ -62,14 +63,14 @@ import Testing
         #expect(map.crush.rule(named: "ecow") != nil)
     }
 
-    @Test func `a rule that another pool has stays`() throws {
+    @Test func `a rule that another pool uses is kept`() throws {
         cluster.monitor.monmap.minMonRelease = .tentacle
         let other = try create("ec2", ["pool_type": "erasure", "erasure_code_profile": "k2", "rule": "ec"])
         _ = try ask("osd pool rm", ["pool": "ec", "pool2": "ec", "yes_i_really_really_mean_it": .bool(true)])
         #expect(map.crush.rule(named: "ec") == Int(other.crushRule))
     }
 
-    @Test func `chosen primaries are for replicated pools, and go with them`() throws {
+    @Test func `upmap primaries apply only to replicated pools, and are removed with them`() throws {
         cluster.monitor.monmap.minMonRelease = .tentacle
         cluster.osdMaps.map.requireMinCompatClient = .reef
         let number = try #require(map.pool(named: "ec"))
@@ -83,7 +84,7 @@ import Testing
         #expect(map.pool(named: "bulk") == nil && map.pgUpmapPrimaries.isEmpty)
     }
 
-    @Test func `since 17 a pool begins with one group, and the autoscaler adds more`() throws {
+    @Test func `since 17 a pool starts with one PG, and the autoscaler adds more`() throws {
         #expect(try create("old").pgNumTarget == 32)
         cluster.monitor.monmap.minMonRelease = .reef
         #expect(try create("new").pgNumTarget == 1)
@@ -91,14 +92,14 @@ import Testing
         #expect(try create("given", ["pg_num": .int(4)]).pgNumTarget == 4)
     }
 
-    @Test func `fewer copies are allowed where there are too many groups already`() throws {
+    @Test func `reducing the size is allowed even if there are too many PGs`() throws {
         cluster.monitor.monmap.minMonRelease = .tentacle
         _ = try ask("config set", ["who": "mon", "name": "mon_max_pg_per_osd", "value": "10"])
         func size(_ value: String) throws -> String {
             try ask("osd pool set", ["pool": "m", "var": "size", "val": .string(value)])
         }
         #expect(try size("2") == "0 set pool 1 size to 2")
-        // Nine pools of eight groups, eight of them with three copies.
+        // Nine pools of eight PGs, eight of them with three replicas.
         #expect(
             try size("3")
                 == "-34 pool id 1 pg_num 8 size 3 for this pool would result in 72 cumulative PGs per OSD (216 total PG"
@@ -107,7 +108,7 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `a new pool of a stretched cluster has copies at both sites`(_ level: CephRelease) throws {
+    func `a new pool in a stretch cluster has replicas at both sites`(_ level: CephRelease) throws {
         cluster.monitor.monmap.minMonRelease = level
         #expect(
             try ask("osd crush rule create-replicated", ["name": "sites", "root": "default", "type": "host"])

@@ -5,8 +5,8 @@ import Testing
 
 @testable import Monitor
 
-/// Commands of 20.2 about pools that span sites, and about snapshots that nobody can name. The texts are those of a monitor
-/// of 20.2.4.
+/// Tests the commands of 20.2 for stretch pools and for force-removing snapshots. The expected messages are
+/// those of ceph-mon 20.2.4.
 @Suite struct PoolStretchTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -47,7 +47,7 @@ import Testing
             ])
     }
 
-    @Test func `a single pool spans two sites, and no longer`() throws {
+    @Test func `a single pool can be stretched over two sites, and unstretched`() throws {
         let pool = ["pool": CommandValue.string("p")]
         #expect(try answer("osd pool stretch show", pool) == "-2 p  is not a stretch pool.")
         #expect(try stretch() == "0 pool p stretch values are set successfully")
@@ -75,7 +75,7 @@ import Testing
         #expect(try answer("osd pool stretch unset", back) == "-2 pool p is not a stretch pool")
     }
 
-    @Test func `a pool is not stretched over what is not there`() throws {
+    @Test func `a pool cannot be stretched with nonexistent or invalid settings`() throws {
         #expect(try stretch(count: 0).hasPrefix("-22 peering_crush_bucket_count must be >= 0! FYI use"))
         #expect(try stretch(barrier: "moon") == "-22 peering_crush_bucket_barrier moon does not exist")
         #expect(try stretch(barrier: "osd") == "-22 peering_crush_bucket_barrier osd is not a bucket type")
@@ -85,13 +85,13 @@ import Testing
                 == "-1 peering_crush_bucket_target=3 > datacenter=2 can lead to data unavailability, pass"
                 + " --yes-i-really-mean-it to proceed")
         #expect(try stretch(target: 3, isSure: true).hasPrefix("0 "))
-        // Ceph would take these for 0 and 44 copies.
+        // Ceph would truncate these to 0 and 44 replicas.
         #expect(try stretch(size: 0, minSize: 0) == "-22 pool size must be between 1 and 10")
         #expect(try stretch(size: 300) == "-22 pool size must be between 1 and 10")
         #expect(map.pools[1]?.size == 4)
     }
 
-    @Test func `snapshots that OSDs may have kept are removed once more`() throws {
+    @Test func `snapshots that OSDs may have leaked are removed again`() throws {
         let pool = ["pool": CommandValue.string("p")]
         #expect(try answer("osd pool force-remove-snap", pool) == "-22 pool p invalid snaps mode")
         for name in ["s1", "s2", "s3"] {
@@ -112,11 +112,11 @@ import Testing
                 == "-2 error, lower bound can't be higher than higher bound")
     }
 
-    @Test func `a cluster that is not stretched can't leave stretch mode`() throws {
+    @Test func `a cluster that is not in stretch mode cannot leave it`() throws {
         #expect(try answer("mon disable_stretch_mode") == "-22 stretch mode is already disabled")
     }
 
-    @Test func `leaving stretch mode gives pools their sizes and monitors their rights back`() throws {
+    @Test func `leaving stretch mode restores the pool sizes and lets all monitors lead`() throws {
         let (site, rule) = (map.crush.type(named: "datacenter") ?? 0, "one-site")
         try done(
             "osd crush rule create-simple",

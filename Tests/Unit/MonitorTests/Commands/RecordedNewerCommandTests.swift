@@ -7,8 +7,8 @@ import Testing
 
 @testable import Monitor
 
-/// What 18.2 and 20.2 can and 16.2 cannot, asked rightly and wrongly, one after the other. The answers are those of
-/// 18.2.7's and 20.2.4's monitors (Tests/Fixtures/commands/newer.jsonl).
+/// A sequence of valid and invalid commands that 18.2 and 20.2 have and 16.2 lacks. The expected replies are
+/// those of ceph-mon 18.2.7 and 20.2.4 (Tests/Fixtures/commands/newer.jsonl).
 @Suite struct RecordedNewerCommandTests {
     struct Answer: Decodable, Equatable, CustomStringConvertible {
         let code: Int32
@@ -26,7 +26,8 @@ import Testing
             output = try list.decode(String.self)
         }
 
-        /// Without what is new each time: keys, times, epochs, and whose turn it is. A positive code is none to clients.
+        /// The reply without the parts that vary between runs: keys, times, epochs and the rebalanced group.
+        /// Clients treat a positive code as 0.
         var steady: [String] {
             [String(min(code, 0))]
                 + [status, output].map { text in
@@ -45,7 +46,7 @@ import Testing
         let command: String
         let reef: Answer?
         let tentacle: Answer?
-        /// By release, where this monitor answers otherwise on purpose.
+        /// The replies in which swift-ceph-mon deliberately differs, by release.
         let ours: [String: Answer]?
     }
 
@@ -58,7 +59,9 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `commands that 16.2 lacks are answered as their own monitors do`(_ release: CephRelease) throws {
+    func `commands that 16.2 lacks get the same replies as in their own releases`(_ release: CephRelease)
+        throws
+    {
         let world = try OSDMapMessageTests.World(osds: 3, release: release)
         let steps = try Self.steps()
         try #require(steps.count > 300)

@@ -6,7 +6,8 @@ import Testing
 
 @testable import Monitor
 
-/// Answers that Ceph's own tests get and do not look at. The values are those of monitors of 16.2.15, 18.2.7 and 20.2.4.
+/// Tests replies that Ceph's own tests receive but do not check. The expected values are those of ceph-mon
+/// 16.2.15, 18.2.7 and 20.2.4.
 @Suite struct ReleaseAnswerTests {
     typealias World = OSDMapMessageTests.World
 
@@ -18,7 +19,7 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `since 18 keyrings go out and come in without a word`(_ level: CephRelease) throws {
+    func `since 18 keyring export and import print no status message`(_ level: CephRelease) throws {
         let (monitor, _) = try TestEnvironment.newCluster(release: level)
         _ = try monitor.ask("auth add", ["entity": "client.a", "caps": .strings(["mon", "allow r"])])
         let one = try monitor.ask("auth export", ["entity": "client.a"])
@@ -31,7 +32,7 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `since 20 the status says that a cluster is stretched`(_ level: CephRelease) throws {
+    func `since 20 the status shows stretch mode`(_ level: CephRelease) throws {
         let (monitor, _) = try TestEnvironment.newCluster(release: level)
         func thirdLine() throws -> Substring {
             String(buffer: try monitor.ask("status").output).split(separator: "\n")[2]
@@ -43,7 +44,7 @@ import Testing
         #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
     }
 
-    @Test func `a monitor tells its uptime in milliseconds`() throws {
+    @Test func `a monitor reports its uptime in milliseconds`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: .reef)
         try environment.advance(by: monitor.began + .milliseconds(7250) - environment.monotonicTime)
         let status = try monitor.ask("mon_status", ["format": "json"])
@@ -53,14 +54,14 @@ import Testing
     @Test(arguments: [
         (CephRelease.pacific, 2_449_958_747_317_026_820 as UInt64), (.tentacle, 2_451_647_607_914_708_996),
     ])
-    func `monitors ask each other for the features that Ceph's do`(_ level: CephRelease, _ bits: UInt64)
+    func `monitors require the same features of each other as ceph-mon`(_ level: CephRelease, _ bits: UInt64)
         throws
     {
         let (monitor, _) = try TestEnvironment.newCluster(release: level)
         #expect(monitor.requiredFeatures.rawValue == bits)
     }
 
-    @Test func `a pool of crimson keeps its number of groups, and has no part in tiers`() throws {
+    @Test func `a crimson pool cannot change its PG count or join a tier`() throws {
         let world = try World(osds: 3, release: .tentacle)
         world.monitor.service(OSDMapService.self).map.allowCrimson = true
         let monitor = world.monitor
@@ -74,7 +75,7 @@ import Testing
         #expect(try said(monitor, "osd tier add", ["pool": "c", "tierpool": "p"]) == refusal)
     }
 
-    @Test func `a primary is not chosen from where its rule takes only further copies`() throws {
+    @Test func `a primary is not chosen from OSDs that its rule uses only for other replicas`() throws {
         let world = try World(osds: 2, release: .tentacle)
         let monitor = world.monitor
         let text = """
@@ -102,7 +103,7 @@ import Testing
     }
 
     @Test(arguments: ["pg repeer", "pg map", "osd force-create-pg", "osd pg-temp"])
-    func `since 18 a group that is not there is refused in the same words`(_ command: String) throws {
+    func `since 18 a nonexistent PG is always rejected with the same message`(_ command: String) throws {
         let (monitor, _) = try TestEnvironment.newCluster(release: .reef)
         #expect(try said(monitor, command, ["pgid": "99.0"]) == "-2 pgid '99.0' does not exist")
     }
@@ -115,7 +116,7 @@ import Testing
                 == "-16 crush rule replicated_rule (0) is in use")
     }
 
-    @Test func `a misspelt range is not blocklisted as one address`() throws {
+    @Test func `a malformed range is not blocklisted as a single address`() throws {
         let (monitor, _) = try TestEnvironment.newCluster(release: .reef)
         #expect(
             try said(
@@ -124,7 +125,7 @@ import Testing
         #expect(monitor.service(OSDMapService.self).map.blocklist.isEmpty)
     }
 
-    @Test func `who follows the log is told of lines that are gone`() throws {
+    @Test func `a log subscriber is notified of trimmed lines`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         for line in ["one", "two", "three"] { _ = try monitor.ask("log", ["logtext": .strings([line])]) }
         let log = monitor.service(LogService.self)

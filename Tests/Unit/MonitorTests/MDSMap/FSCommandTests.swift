@@ -7,7 +7,7 @@ import Testing
 @testable import Monitor
 
 @Suite struct FSCommandTests {
-    /// Times differ, nothing else may.
+    /// Removes timestamps, which are the only allowed difference.
     private func timeless(_ text: String) -> String {
         text.replacing(#/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}\+0000/#, with: "TIME")
     }
@@ -17,7 +17,7 @@ import Testing
         for (index, expected) in try MDSMapFixtures.answers().enumerated() {
             let reply = try cluster.monitor.ask(json: expected.command)
             let place: Comment = "\(index): \(expected.command)"
-            // A positive code, which Ceph gives for balancers, is none to librados.
+            // librados treats a positive code, which Ceph returns for balancers, as 0.
             #expect(min(reply.code, 0) == expected.code, place)
             #expect(reply.status == expected.status, place)
             #expect(timeless(String(buffer: reply.output)) == timeless(expected.output), place)
@@ -57,7 +57,7 @@ import Testing
         #expect(huge.code == 0)
     }
 
-    /// Ceph's monitor ends at such a number.
+    /// Such a number crashes ceph-mon.
     @Test(arguments: [63, 64, Int64.max]) func `A feature without a bit is refused`(_ feature: Int64) throws {
         let cluster = try FileSystemCluster()
         try cluster.ask("fs new", ["fs_name": .string("a"), "metadata": .string("m"), "data": .string("d")])
@@ -71,7 +71,9 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific, .reef])
-    func `Who may see one file system is shown and lets change no other`(release: CephRelease) throws {
+    func `A client restricted to one file system can neither see nor change another`(release: CephRelease)
+        throws
+    {
         let cluster = try FileSystemCluster(release: release)
         for (name, metadata, data) in [("a", "m", "d"), ("b", "r", "bulk")] {
             try cluster.ask(

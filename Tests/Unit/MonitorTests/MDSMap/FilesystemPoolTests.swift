@@ -4,7 +4,7 @@ import Testing
 
 @testable import Monitor
 
-/// A pool serves one file system. The texts are those of monitors of 18.2.7 and 20.2.4.
+/// A pool belongs to at most one file system. The expected messages are those of ceph-mon 18.2.7 and 20.2.4.
 @Suite struct FilesystemPoolTests {
     private static let levels: [CephRelease] = [.reef, .tentacle]
 
@@ -49,7 +49,7 @@ import Testing
         #expect(cluster.map.filesystem(named: "a")?.mdsMap.dataPools == [2])
     }
 
-    @Test func `a pool whose tag was taken away is still its file system's`() throws {
+    @Test func `a pool whose tag was removed still belongs to its file system`() throws {
         let cluster = try cluster(at: .tentacle)
         _ = try cluster.ask(
             "osd pool application disable",
@@ -60,7 +60,7 @@ import Testing
                 == used("d", by: "a", as: "data"))
     }
 
-    @Test(arguments: levels) func `who makes a file system on the pools of a removed one must force it`(
+    @Test(arguments: levels) func `reusing the pools of a removed file system requires force`(
         _ level: CephRelease
     ) throws {
         let cluster = try cluster(at: level)
@@ -74,7 +74,7 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific] + levels)
-    func `a file system that is up keeps its ranks when it is called up again`(_ level: CephRelease) throws {
+    func `a file system that is up keeps its ranks when it is marked up again`(_ level: CephRelease) throws {
         let cluster = try cluster(at: level)
         func set(_ variable: String, _ value: String) throws -> String {
             try cluster.ask("fs set", ["fs_name": "a", "var": .string(variable), "val": .string(value)])

@@ -17,7 +17,7 @@ import Testing
         try cluster.ask("fs new", ["fs_name": .string("a"), "metadata": .string("m"), "data": .string("d")])
     }
 
-    /// The way of a server that has got a rank to being active.
+    /// Takes an MDS that has a rank through its states until it is active.
     private func activate(_ server: Session) throws {
         for state: MDSState in [.replay, .reconnect, .rejoin, .active] {
             guard let info = map.info(ofGID: server.connection.rawValue), info.state != .active,
@@ -32,7 +32,7 @@ import Testing
 
     private var log: [String] { cluster.environment.clusterLog.map(\.message) }
 
-    @Test func `A server boots, gets a rank and becomes active`() throws {
+    @Test func `An MDS boots, gets a rank and becomes active`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         #expect(map.standbyDaemons[11]?.name == "s11" && map.standbyDaemons[11]?.stateSequence == 1)
@@ -49,7 +49,7 @@ import Testing
         #expect(map.summary == "a:1 {0=s11=up:active}")
     }
 
-    @Test func `A beacon that brings no news is answered without a new map`() throws {
+    @Test func `A beacon without changes is acknowledged without a new map`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         let epoch = map.epoch
@@ -59,7 +59,7 @@ import Testing
         #expect(reply.state == .standby && reply.sequence == 2 && reply.paxos.version == UInt64(epoch))
     }
 
-    @Test func `A server that has not seen its map yet is answered, whatever it wants`() throws {
+    @Test func `An MDS with an outdated map gets a reply, whatever state it requests`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         let epoch = map.epoch
@@ -67,7 +67,7 @@ import Testing
         #expect(map.epoch == epoch && map.standbyDaemons[11] != nil)
     }
 
-    @Test func `A server that nobody knows is sent a map without it`() throws {
+    @Test func `An unknown MDS is sent a map that does not contain it`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .standby)
         let answer = try #require(cluster.last(MMDSMap.self, to: server))
@@ -75,7 +75,7 @@ import Testing
     }
 
     @Test(arguments: ["allow r", "allow service osd x"])
-    func `Whoever may not act as a server is ignored`(_ caps: String) throws {
+    func `A beacon from a sender without MDS capabilities is ignored`(_ caps: String) throws {
         let server = try cluster.server(11, caps: caps)
         try cluster.beacon(server, .boot)
         #expect(
@@ -91,7 +91,7 @@ import Testing
         #expect(try #require(cluster.last(MMDSMap.self, to: server)).epoch == .max)
     }
 
-    @Test func `A server whose features change is taken out`() throws {
+    @Test func `An MDS whose features change is removed`() throws {
         let server = try cluster.server(11)
         try newFileSystem()
         try cluster.beacon(server, .boot)
@@ -104,7 +104,7 @@ import Testing
         #expect(cluster.osdMaps.map.blocklist.contains(address))
     }
 
-    @Test func `A server that restarts replaces itself, and its rank waits`() throws {
+    @Test func `A restarted MDS replaces its old instance, and its rank waits`() throws {
         let first = try cluster.server(11)
         try cluster.beacon(first, .boot, name: "m")
         try newFileSystem()
@@ -119,13 +119,13 @@ import Testing
         #expect(map.info(ofGID: 12)?.state == .active)
     }
 
-    @Test func `A silent server is laggy, and is replaced by a standby`() throws {
+    @Test func `A silent MDS is laggy, and is replaced by a standby`() throws {
         let (first, second) = (try cluster.server(11), try cluster.server(12))
         try cluster.beacon(first, .boot)
         try newFileSystem()
         try activate(first)
         try cluster.beacon(second, .boot)
-        // Until the quorum is a minute old, servers have that long.
+        // MDS daemons get a longer grace period during the quorum's first minute.
         try cluster.keepAlive([first, second], for: .seconds(64))
         #expect(map.info(ofGID: 11)?.isLaggy == false)
         try cluster.keepAlive([second], for: .seconds(28))
@@ -137,7 +137,7 @@ import Testing
         #expect(map.problems() == [])
     }
 
-    @Test func `A silent server stays while nobody can take over, and is welcome back`() throws {
+    @Test func `A silent MDS stays if no standby can take over, and may recover`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         try newFileSystem()
@@ -148,7 +148,7 @@ import Testing
         #expect(map.info(ofGID: 11)?.isLaggy == false)
     }
 
-    @Test func `A standby follows a rank, takes it over, and another follows it then`() throws {
+    @Test func `A standby-replay daemon takes over its rank, and another then follows it`() throws {
         let servers = try (11...13).map { try cluster.server($0) }
         try newFileSystem()
         for server in servers { try cluster.beacon(server, .boot) }
@@ -212,7 +212,7 @@ import Testing
         #expect(map.filesystems[1]?.mdsMap.up[0] == 12)
     }
 
-    @Test func `Complaints are stored, become health checks, and their end is told of`() throws {
+    @Test func `Health metrics are stored, become health checks, and are logged when they clear`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         let slow = MDSHealth.Metric(type: 10, severity: .warning, message: "2 slow requests are blocked")
@@ -228,7 +228,7 @@ import Testing
         #expect(cluster.service.healthChecks().isEmpty)
     }
 
-    @Test func `A server that went takes its records along`() throws {
+    @Test func `Removing an MDS removes its records`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         try cluster.ask("mds rm", ["gid": .int(11)])
@@ -237,7 +237,7 @@ import Testing
         #expect(try cluster.service.storedMetadata().servers.isEmpty)
     }
 
-    @Test func `A standby that prefers the file system replaces a server that prefers another`() throws {
+    @Test func `A standby that prefers the file system replaces an MDS that prefers another`() throws {
         let (first, second) = (try cluster.server(11), try cluster.server(12))
         try cluster.beacon(first, .boot)
         try newFileSystem()
@@ -250,7 +250,7 @@ import Testing
                 "Dropping low affinity active daemon mds.s11 in favor of higher affinity standby."))
     }
 
-    @Test func `What needs the OSD map waits until it can be changed`() throws {
+    @Test func `Changes that need the OSD map wait until it is writeable`() throws {
         let (first, second) = (try cluster.server(11), try cluster.server(12))
         try cluster.beacon(first, .boot, name: "m")
         cluster.environment.holdsWrites = true
@@ -267,7 +267,7 @@ import Testing
         #expect(map.roles[11] == nil && map.roles[12] != nil)
     }
 
-    @Test func `Load targets are noted once`() throws {
+    @Test func `Load targets are recorded once`() throws {
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
         try newFileSystem()
@@ -282,7 +282,7 @@ import Testing
 
     // MARK: Subscriptions
 
-    @Test func `Subscribers are told of each map once`() throws {
+    @Test func `Subscribers receive each map once`() throws {
         let server = try cluster.server(11)
         let client = Session(connection: ConnectionID(50), name: EntityName(.client, 4))
         client.caps = .allowAll
@@ -308,9 +308,9 @@ import Testing
         #expect(cluster.environment.sent.count == count)
     }
 
-    // MARK: Life
+    // MARK: Restarts
 
-    @Test func `A restarted monitor goes on with the map, and trims old ones`() throws {
+    @Test func `A restarted monitor continues with the map, and trims old ones`() throws {
         let environment = cluster.environment
         let server = try cluster.server(11)
         try cluster.beacon(server, .boot)
@@ -323,7 +323,7 @@ import Testing
         #expect(try second.fileSystems.trimTarget() == UInt64(before.epoch) - 1)
     }
 
-    @Test func `A map that is not whole is not gone on with, unless that is asked for`() throws {
+    @Test func `An inconsistent map is rejected, unless an option allows it`() throws {
         var broken = FSMap()
         broken.epoch = 2
         broken.roles[7] = 1

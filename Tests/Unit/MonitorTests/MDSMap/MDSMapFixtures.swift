@@ -9,8 +9,8 @@ import Testing
 
 @testable import Monitor
 
-/// Files of `Tests/Fixtures/fsmap`: what a real 16.2.15 monitor answered to commands about file systems, one after
-/// the other.
+/// The files of `Tests/Fixtures/fsmap`: the replies of ceph-mon 16.2.15 to a sequence of file system
+/// commands.
 enum MDSMapFixtures {
     struct Answer: Decodable {
         var command: String
@@ -38,7 +38,7 @@ extension CommandValue: ExpressibleByStringLiteral {
     public init(stringLiteral text: String) { self = .string(text) }
 }
 
-/// A monitor with pools, and metadata servers that a test plays.
+/// A monitor with pools, and simulated MDS daemons.
 struct FileSystemCluster {
     let monitor: Monitor
     let environment: TestEnvironment
@@ -77,7 +77,7 @@ struct FileSystemCluster {
         try monitor.ask(prefix, arguments)
     }
 
-    /// A metadata server's session.
+    /// Opens an MDS's session.
     func server(_ number: UInt64, caps: String = "allow *") throws -> Session {
         let port = 6800 + number
         let addresses = try #require(
@@ -91,8 +91,8 @@ struct FileSystemCluster {
         return session
     }
 
-    /// Sends a beacon and lets time pass.
-    /// - Parameter epoch: that the server has seen; nil for the right one.
+    /// Sends a beacon and advances the clock.
+    /// - Parameter epoch: the epoch that the MDS has seen; nil for the current one.
     func beacon(
         _ session: Session, _ state: MDSState, name: String? = nil, health: [MDSHealth.Metric] = [],
         fs: String = "", epoch: UInt32? = nil, compat: CompatSet = .mdsAll, after: Duration = .seconds(2)
@@ -119,7 +119,7 @@ struct FileSystemCluster {
             .message.body as? T
     }
 
-    /// Lets time pass in which these servers send beacons.
+    /// Advances the clock while these MDS daemons send beacons.
     func keepAlive(_ sessions: [Session], for span: Duration) throws {
         var left = span
         while left > .zero {

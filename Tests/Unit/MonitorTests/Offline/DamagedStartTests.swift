@@ -8,9 +8,9 @@ import Testing
 
 @testable import Monitor
 
-/// A monitor does not start on a store that is damaged where it reads, and says where.
+/// A monitor refuses to start if a value that it reads is corrupt, and names the key.
 @Suite struct DamagedStartTests {
-    /// What was planted, and under which key.
+    /// An injected corruption and its key.
     struct Damage: Sendable, CustomStringConvertible {
         enum Kind: String, CaseIterable { case missing, garbage, truncated }
 
@@ -25,12 +25,12 @@ import Testing
     private static let garbage = ByteBuffer(
         bytes: (0..<37).map { UInt8(truncatingIfNeeded: 0xc3 ^ $0 &* 29) })
 
-    /// Values that cannot be done without, with the value gone, cut short, and overwritten.
+    /// Required values. Each is tested missing, truncated and overwritten.
     private static let needed = [
         "monmap/1", "osdmap/full_70", "mdsmap/6", "mgr/6", "mgrstat/88", "kv/15", "auth/12", "auth/full_1",
         "logm/220", "logm/full_219", "pgmap/1", "paxos/390",
     ]
-    /// Values that need not be there, but must be whole if they are.
+    /// Optional values, which must be intact if they are present.
     private static let optional = [
         "health/quorum", "health/leader", "health/mutes", "health/osdmap", "mds_health/4131",
         "mds_metadata/last_metadata", "mgr_command_descs/", "osd_pg_creating/creating", "pgmap_pg/1.0",
@@ -54,7 +54,7 @@ import Testing
         return StoreKey(parts[0], parts[1])
     }
 
-    /// The recorded store, with what a monitor of jewel kept of one placement group.
+    /// The recorded store, plus one PG's statistics as a jewel monitor stored them.
     private static func store() throws -> MemoryStore {
         let cluster = try RecordedCluster.shared.get()
         let snapshot = try SnapshotStore(path: try MonitorDirectory(path: cluster.store).database)
@@ -83,7 +83,7 @@ import Testing
         try monitor.load()
     }
 
-    @Test func `a monitor does not start on damage, and names its key`() throws {
+    @Test func `a monitor does not start on a corrupt value, and names its key`() throws {
         let store = try Self.store()
         for damage in Self.damages {
             let key = Self.key(damage.key)
@@ -106,7 +106,7 @@ import Testing
             change.put(key.prefix, key.key, whole)
             try store.apply(change)
         }
-        // All is as it was.
+        // The monitor starts again once the value is restored.
         try start(store)
     }
 
@@ -114,7 +114,7 @@ import Testing
         ("osdmap", "full_latest"), ("logm", "full_latest"), ("auth", "full_latest"), ("paxos", "last_pn"),
         ("paxos", "first_committed"), ("osdmap", "first_committed"),
     ])
-    func `a counter that is no number is refused by its name`(prefix: String, key: String) throws {
+    func `a counter that is not a number is rejected with its name`(prefix: String, key: String) throws {
         let store = try Self.store()
         var change = StoreTransaction()
         change.put(prefix, key, ByteBuffer(string: "seven"))
@@ -123,10 +123,10 @@ import Testing
         #expect(error?.description.contains("\(prefix)/\(key)") == true, "\(String(describing: error))")
     }
 
-    @Test func `an increment that is missing where it is needed is refused`() throws {
+    @Test func `a missing incremental that is needed is an error`() throws {
         let store = try Self.store()
         var change = StoreTransaction()
-        // The newest full map is then an older one, and an increment after it is missing.
+        // Make an older map the newest full one, so that the missing incremental is needed.
         change.put("osdmap", "full_latest", version: 60)
         change.erase("osdmap", "65")
         try store.apply(change)

@@ -1,7 +1,7 @@
 import Foundation
 import TestSupport
 
-/// The list of what may differ between a running monitor's answers and those from its store:
+/// The fields that may differ between a running monitor's replies and offline replies from its store:
 /// `Fixtures/stores/differing-fields.txt`.
 struct DifferingFields {
     struct Field: Hashable, Sendable {
@@ -19,7 +19,7 @@ struct DifferingFields {
         }
     }
 
-    /// The text without the fields that may differ, and which of them it had.
+    /// The text without the fields that may differ, and the set of those fields that it had.
     func cut(from text: String, of answer: String) -> (text: String, found: Set<Field>) {
         var text = text
         var found: Set<Field> = []
@@ -56,7 +56,7 @@ struct DifferingFields {
         return key.lowerBound..<end
     }
 
-    /// The quorum's age as `ceph status` says it to people.
+    /// The quorum's age in the plain output of `ceph status`.
     private func age(_ name: String, in text: String) -> Range<String.Index>? {
         guard name == "quorum_age", let match = text.firstMatch(of: /quorum [a-z,]+( \(age \w+\))/) else {
             return nil

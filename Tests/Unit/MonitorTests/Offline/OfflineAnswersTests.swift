@@ -8,19 +8,19 @@ import Testing
 
 @testable import Monitor
 
-/// A store answers as the monitor did that wrote it, but for what `differing-fields.txt` and
-/// `differing-answers.txt` name.
+/// Offline replies from a store must equal those of the monitor that wrote it, except as listed in
+/// `differing-fields.txt` and `differing-answers.txt`.
 @Suite struct OfflineAnswersTests {
-    /// A monitor that was asked everything, and then stopped.
+    /// A monitor whose replies to all commands were recorded before it was stopped.
     struct Recording: Sendable {
-        /// The last commit before an answer, and about when it was given: ages are counted from here.
+        /// The last commit before a reply, and the approximate time of the reply, to which ages are relative.
         struct Moment: Sendable {
             let version: UInt64
             let seconds: UInt32
         }
 
         let name: String
-        /// Of the answers about health, the first ones. The manager was missed soon after them.
+        /// The moment of the first health replies. The manager timed out soon after them.
         let first: Moment
         let later: Moment
         let count: Int
@@ -47,7 +47,7 @@ import Testing
         return try Monitor.offline(store: past, name: nil, now: UTime(seconds: moment.seconds))
     }
 
-    /// As `ceph` prints it; nil for an unknown command.
+    /// The reply as `ceph` prints it; nil for an unknown command.
     private func ask(_ command: String, asJSON: Bool, of monitor: Monitor) throws -> String? {
         let words = command.split(separator: " ").map(String.init)
         guard var arguments = try? monitor.commands.match(words) else { return nil }
@@ -67,7 +67,7 @@ import Testing
             })
     }
 
-    @Test func `every answer has the running monitor's bytes, outside what is listed`() throws {
+    @Test func `every reply equals the running monitor's, except for the listed differences`() throws {
         let differing = try DifferingFields()
         var seen: Set<DifferingFields.Field> = []
         var different: Set<String> = []
@@ -93,7 +93,7 @@ import Testing
             }
             #expect(count == recording.count, "\(recording.name)")
         }
-        // An answer or a field that does not differ has no place in the lists.
+        // The lists must not contain replies or fields that no longer differ.
         let listed = try differingAnswers()
         #expect(different.subtracting(listed).sorted() == [])
         #expect(listed.subtracting(different).sorted() == [])
@@ -101,7 +101,7 @@ import Testing
     }
 
     @Test(arguments: [("reef-rich", CephRelease.reef), ("tentacle-rich", .tentacle)])
-    func `a monitor goes on with a store of a later release in that release's forms`(
+    func `a monitor on a store of a later release keeps writing that release's encodings`(
         name: String, release: CephRelease
     ) throws {
         let cluster = try RecordedCluster(name)
@@ -122,10 +122,10 @@ import Testing
         let version = try #require(try store.version("logm", "last_committed"))
         let lines = try #require(store.value(of: StoreKey("logm", String(version))))
         #expect(lines.getInteger(at: lines.readerIndex, as: UInt8.self) == 2)
-        // Each record that a service wrote has the bytes that this release makes of it.
+        // Each record that a service wrote must have this release's encoding.
         for service in monitor.services where service.keepsVersions {
             let key = StoreKey(service.name, String(service.lastCommitted))
-            // OSD maps go by the release of the OSDs.
+            // The encoding of OSD maps follows the OSDs' release instead.
             guard service.name != "osdmap", let value = store.value(of: key) else { continue }
             let record = try StoredValues.decode(value, prefix: key.prefix, key: key.key)
             #expect(record?.encoded(level: release) == value, "\(key)")

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// Who may send what: by the key that was proven, and nothing else.
+/// Message access depends only on the key with which the sender authenticated.
 @Suite struct AccessTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -41,7 +41,7 @@ import Testing
     }
 
     private static let ofStrangers: Set = ["MAuth", "MPing"]
-    /// With any key. What commands and subscriptions need is looked at for each.
+    /// The messages allowed with any key. Commands and subscriptions are then checked individually.
     private static let ofAll = ofStrangers.union([
         "MMonGetMap", "MGetConfig", "MMonSubscribe", "MMonCommand", "MCommand", "MPoolOp", "MRemoveSnaps",
     ])
@@ -55,7 +55,7 @@ import Testing
         "MOSDMarkMeDead", "MOSDPGCreated", "MOSDFull", "MOSDFailure",
     ])
 
-    @Test func `A key says which messages its owner may send`() throws {
+    @Test func `A key determines which messages its owner may send`() throws {
         #expect(allowed(try session(EntityName(.client, 1), "allow *", isProven: false)) == Self.ofStrangers)
         #expect(allowed(try session(EntityName(.mon, 1), "allow *", isProven: false)) == Self.ofStrangers)
         #expect(allowed(try session(EntityName(.client, 1), "")) == Self.ofAll)
@@ -63,7 +63,8 @@ import Testing
         #expect(allowed(try session(EntityName(.client, 1), "profile rbd")) == Self.ofReaders)
         #expect(allowed(try session(EntityName(.client, 1), "allow *")) == Self.ofReaders.union(["MLog"]))
         #expect(allowed(try session(EntityName(.osd, 1), "allow profile osd")) == Self.ofOSDs)
-        // Whoever may do everything is still no OSD, and an OSD with a client's capability may tell nothing.
+        // A client with all capabilities is still not an OSD, and an OSD with only client capabilities may
+        // send no reports.
         #expect(
             allowed(try session(EntityName(.osd, 1), "allow r")).isSubset(
                 of: Self.ofReaders.union(["MMonGetPurgedSnaps"])))
@@ -73,7 +74,7 @@ import Testing
         #expect(mgr.contains("MMonMgrReport") && mgr.contains("MMgrBeacon") && !mgr.contains("MMDSBeacon"))
     }
 
-    @Test func `A monitor outside of the monmap may probe, copy and join, and no more`() throws {
+    @Test func `A monitor outside the monmap may only probe, sync and join`() throws {
         let members: Set = [
             "MForward", "MRoute", "MMonScrub", "MMonPaxos", "MMonElection", "MMonPing", "MTimeCheck2",
             "MMonHealthChecks", "MMonGlobalID", "MLogAck", "MMonUsedPendingKeys",
@@ -85,7 +86,7 @@ import Testing
         #expect(outside.isDisjoint(with: members))
     }
 
-    @Test func `An administrator who speaks as a monitor is not heard`() throws {
+    @Test func `An administrator who claims to be a monitor is ignored`() throws {
         let admin = try session(EntityName(.client, 4100), "allow *")
         let before = try environment.memory.keys(of: "monmap")
         environment.sent = []
@@ -98,7 +99,7 @@ import Testing
             tid: 1, clientCaps: .allowAll, entityName: AuthEntityName(.client, "admin"),
             message: EmbeddedMessage(MessageEnvelope(command)))
         for message: any CephMessage in [join, MMonSync(op: .getCookieFull), forward] {
-            // The header's source is what a sender writes there.
+            // The sender controls the header's source field.
             monitor.receive(MessageEnvelope(message, source: EntityName(.mon, 0)), on: admin.connection)
         }
         try environment.advance(by: .seconds(5))
@@ -106,8 +107,7 @@ import Testing
         #expect(try environment.memory.keys(of: "monmap") == before)
     }
 
-    @Test func `A forwarded message is judged by its sender's capabilities, and is none of a monitor`() throws
-    {
+    @Test func `A forwarded message is checked against its sender's capabilities, not the peon's`() throws {
         let peon = try member()
         var number: UInt64 = 0
         func forward(_ message: any CephMessage, _ caps: String, as kind: EntityType) throws -> [MRoute] {

@@ -8,7 +8,7 @@ import Testing
 
 @testable import Monitor
 
-/// Clients of every kind may do what Ceph's monitor lets them do, and nothing that is next to it.
+/// Each kind of client may do exactly what ceph-mon allows it.
 @Suite struct ClientRightsTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -60,7 +60,7 @@ import Testing
         }
     }
 
-    /// What a client of RBD sends for a snapshot, and for its end.
+    /// Sends the pool operation with which an RBD client creates or removes a snapshot.
     private func operate(_ operation: MPoolOp.Op, pool: Int64, _ client: Session) throws -> Int32 {
         environment.sent = []
         let message = MPoolOp(
@@ -71,7 +71,7 @@ import Testing
         return Int32(bitPattern: try #require(answers.first).replyCode)
     }
 
-    @Test func `Who may write to a pool's objects may take snapshots of them, as with Ceph`() throws {
+    @Test func `A client that may write to a pool may take snapshots in it, as with Ceph`() throws {
         let pools = try ["p", "q"].map { try #require(monitor.osdMap.pool(named: $0)) }
         #expect(rows("snaps").count > 30)
         for (number, row) in rows("snaps").enumerated() {

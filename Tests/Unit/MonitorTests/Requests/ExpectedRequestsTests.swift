@@ -4,7 +4,7 @@ import Testing
 
 @testable import Monitor
 
-/// Clients that write one key after the other share their rounds.
+/// Clients that write sequentially should share Paxos rounds.
 @Suite struct ExpectedRequestsTests {
     private let round = Duration.milliseconds(4)
 
@@ -14,21 +14,22 @@ import Testing
         return expected
     }
 
-    @Test func `A version waits for those who were answered, and no longer than a round`() {
+    @Test func `A proposal waits for clients that just got replies, but for at most one round`() {
         let expected = expecting(answered: 3, waiting: 2, after: round)
         #expect(expected.wait(at: .milliseconds(1001), present: 4) == .milliseconds(3))
         #expect(expected.wait(at: .milliseconds(1001), present: 5) == .zero)
         #expect(expected.wait(at: .milliseconds(1005), present: 1) == .zero)
     }
 
-    @Test func `Neither a crowd nor a stalled disk makes the wait long`() {
+    @Test func `Neither many clients nor a stalled disk makes the wait long`() {
         let expected = expecting(answered: 500, waiting: 500, after: .seconds(30))
         #expect(expected.wait(at: .seconds(1), present: 64) == .zero)
         #expect(expected.wait(at: .seconds(1), present: 1) == .milliseconds(50))
     }
 
-    /// Clients on a disk that takes `round` for a write. Each sends its next key 1 ms after its answer.
-    /// - Returns: how many versions and how much time they need.
+    /// Simulates clients on a disk that takes `round` per write. Each sends its next key 1 ms after its
+    /// reply.
+    /// - Returns: the number of versions and the time that they need.
     private func run(writes: [Int]) throws -> (versions: UInt64, time: Duration) {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let session = Session(connection: ConnectionID(1), name: EntityName(.client, 1))
@@ -64,7 +65,7 @@ import Testing
     }
 
     @Test func `Eight busy clients come to share one round`() throws {
-        // In two groups they would need 40.
+        // Two alternating batches would need 40 versions.
         #expect(try run(writes: Array(repeating: 20, count: 8)).versions <= 21)
     }
 

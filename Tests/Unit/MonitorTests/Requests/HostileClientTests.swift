@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// A short run of `monfuzz clients`, and what longer ones have found.
+/// A short run of `monfuzz clients`, and regression tests from longer runs.
 @Suite struct HostileClientTests {
     @Test(arguments: 0..<8)
     func `Hostile clients leave a monitor alive, its store clean, and others served`(_ number: Int) throws {
@@ -15,7 +15,7 @@ import Testing
         try run.run(HostileSequence(seed: 13, number: number, length: 80, on: cluster))
     }
 
-    @Test func `A command without measure is refused before it is read`() throws {
+    @Test func `An oversized command is rejected before it is parsed`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
         func answer(_ length: Int) throws -> CommandReply {
             let text = String(repeating: "a", count: length)
@@ -45,7 +45,7 @@ import Testing
     }
 
     @Test(arguments: ["1e300", "-1e300", "0"])
-    func `A factor without measure gives a time that can be waited for`(_ factor: String) throws {
+    func `A huge factor still gives a valid timeout`(_ factor: String) throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let set = try monitor.ask(
             "config set",
@@ -56,7 +56,7 @@ import Testing
         #expect(environment.failure == nil)
     }
 
-    @Test func `An OSD whose metadata name processors again and again is shown without them`() throws {
+    @Test func `An OSD whose metadata lists excessive CPU ranges is shown without them`() throws {
         let world = try OSDMapMessageTests.World(osds: 1)
         func status(_ cpus: String) throws -> String {
             var boot = MOSDBoot(

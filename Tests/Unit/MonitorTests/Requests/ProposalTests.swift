@@ -6,14 +6,14 @@ import Testing
 
 @testable import Monitor
 
-/// A value that no monitor could read would end all of them, for good. It is refused before it is proposed.
+/// An undecodable Paxos value would permanently crash all monitors, so it is rejected before it is proposed.
 @Suite struct ProposalTests {
     private let world: OSDMapMessageTests.World
     private var monitor: Monitor { world.monitor }
 
     init() throws { world = try OSDMapMessageTests.World(osds: 3) }
 
-    /// That the monitor is alive, and another starts on its store.
+    /// Checks that the monitor is alive, and that another can start on its store.
     private func checkAlive() throws {
         #expect(world.environment.failure == nil && monitor.state == .leader)
         #expect(try monitor.ask("osd set", ["key": .string("noout")]).code == 0)
@@ -34,7 +34,7 @@ import Testing
         try checkAlive()
     }
 
-    @Test func `A snapshot number at the end of all numbers is refused, and what came with it is done`()
+    @Test func `A snapshot id at the maximum is rejected, and other requests of the round succeed`()
         throws
     {
         _ = try monitor.ask("osd pool create", ["pool": .string("data"), "pg_num": .int(8)])
@@ -60,7 +60,7 @@ import Testing
         try checkAlive()
     }
 
-    @Test func `An OSD with a number far from all others is refused`() throws {
+    @Test func `An OSD id far above all others is rejected`() throws {
         try refused("osd new", ["uuid": .string("\(CephUUID(high: 7, low: 7))"), "id": .int(5_000_000)])
         try refused("osd create", ["uuid": .string("\(CephUUID(high: 7, low: 7))"), "id": .int(5_000_000)])
     }
@@ -69,7 +69,7 @@ import Testing
         try refused("health mute", ["code": .string("X"), "ttl": .string("9223372036")])
     }
 
-    @Test func `A pool is refused where an option of its defaults is no ratio`() throws {
+    @Test func `A pool is rejected if one of its default ratios is invalid`() throws {
         let option = "osd_pool_default_cache_target_dirty_ratio"
         let set = try monitor.ask(
             "config set",

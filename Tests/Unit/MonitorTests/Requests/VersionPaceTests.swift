@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// How long changes wait for others before they are proposed.
+/// Tests the proposal interval, during which changes are batched.
 @Suite struct VersionPaceTests {
     private func delays(of pace: VersionPace, _ options: MonitorOptions = MonitorOptions()) -> [Duration] {
         var tunables = MonitorTunables(options)
@@ -21,11 +21,11 @@ import Testing
         return pace
     }
 
-    @Test func `A version that costs nothing is followed by the next at once`() {
+    @Test func `A cheap version is followed by the next without delay`() {
         #expect(delays(of: pace(cost: .microseconds(300))) == [.zero, .zero, .zero])
     }
 
-    @Test func `The interval grows with the cost, up to Ceph's second`() {
+    @Test func `The interval grows with the cost, up to Ceph's one second`() {
         #expect(
             delays(of: pace(cost: .milliseconds(600)))
                 == [.milliseconds(600), .milliseconds(100), .milliseconds(30)])
@@ -33,7 +33,7 @@ import Testing
         #expect(delays(of: slow) == [.seconds(1), .milliseconds(500), .milliseconds(50)])
     }
 
-    @Test func `An interval that somebody has set counts`() throws {
+    @Test func `An explicitly configured interval is used`() throws {
         var options = MonitorOptions()
         try options.set("paxos_propose_interval", to: "2", at: .file)
         #expect(
@@ -43,7 +43,7 @@ import Testing
         #expect(delays(of: pace(cost: .zero), options)[2] == .milliseconds(200))
     }
 
-    @Test func `Commands in a small cluster do not wait for each other, those of one moment share an epoch`()
+    @Test func `Commands in a small cluster do not wait, and simultaneous ones share an epoch`()
         throws
     {
         let (monitor, environment) = try TestEnvironment.newCluster()
@@ -62,7 +62,7 @@ import Testing
         }
         try environment.completeWrites()
         #expect(answers == 3 && environment.monotonicTime == time)
-        // The first is on its way when the others come.
+        // The first command is already being committed when the others arrive.
         #expect(monitor.service(OSDMapService.self).map.epoch == epoch + 5)
     }
 }

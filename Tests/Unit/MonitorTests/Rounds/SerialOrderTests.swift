@@ -68,7 +68,7 @@ import Testing
         }
     }
 
-    /// Fields that tell in which epoch something happened, or what the last epoch changed.
+    /// Fields that record the epoch of an event, or the changes of the last epoch.
     private static let epochFields = [
         "epoch", "last_change", "last_force_op_resend", "_at", "crush_version", "new_removed_snaps",
         "read_balance",

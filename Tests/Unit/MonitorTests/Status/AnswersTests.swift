@@ -6,9 +6,9 @@ import Testing
 
 @testable import Monitor
 
-/// A monitor on a recorded store answers as the real one did, byte for byte.
+/// A monitor on a recorded store must give the same replies as ceph-mon, byte for byte.
 @Suite struct AnswersTests {
-    /// Command, file.
+    /// Each command with its arguments and its fixture file.
     static let questions: [(String, [String: CommandValue], String)] = [
         ("status", [:], "status"), ("health", [:], "health"),
         ("health", ["detail": .string("detail")], "health-detail"), ("df", [:], "df"),
@@ -21,11 +21,11 @@ import Testing
     ]
 
     @Test(arguments: questions.indices)
-    func `answers are those of the real monitor`(index: Int) throws {
+    func `replies equal those of ceph-mon`(index: Int) throws {
         let (prefix, arguments, file) = Self.questions[index]
         let monitor = try RecordedStore.monitor()
         if prefix == "features" {
-            // The program that asked.
+            // The client that sent the recorded commands.
             let client = Session(connection: ConnectionID(1), name: EntityName(.client, 4200))
             monitor.sessionOpened(client)
         }
@@ -56,7 +56,7 @@ import Testing
         #expect(reply.status.hasPrefix("report "))
     }
 
-    @Test func `single questions are answered`() throws {
+    @Test func `individual queries get the expected replies`() throws {
         let monitor = try RecordedStore.monitor()
         let number = try monitor.ask("osd last-stat-seq", ["id": .int(0)])
         #expect(String(buffer: number.output) == "21474836515\n")
@@ -75,7 +75,7 @@ import Testing
     }
 
     private func text(_ reply: CommandReply) -> String { withoutEnd(String(buffer: reply.output)) }
-    /// The program ends plain answers that do not end by themselves.
+    /// `ceph` appends a newline to plain replies that lack one.
     private func withoutEnd(_ text: String) -> String {
         text.hasSuffix("\n") ? String(text.dropLast()) : text
     }

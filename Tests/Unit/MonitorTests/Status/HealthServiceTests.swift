@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// Texts are those of a real 16.2.15 monitor.
+/// The expected messages are those of ceph-mon 16.2.15.
 @Suite struct HealthServiceTests {
     private let code = "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED"
     private let monitor: Monitor
@@ -24,7 +24,7 @@ import Testing
         get throws { String(buffer: try monitor.ask("health").output) }
     }
 
-    @Test func `a monitor finds what is wrong with itself and stores it`() throws {
+    @Test func `a monitor raises and stores its own health checks`() throws {
         #expect(try health == "HEALTH_WARN mon is allowing insecure global_id reclaim\n")
         let stored = try #require(environment.memory.value(of: StoreKey("health", "quorum")))
         #expect(try QuorumHealth.decode(from: stored).checks[0]?.checks[code]?.count == 1)
@@ -32,7 +32,7 @@ import Testing
         #expect(String(buffer: try again.ask("health").output) == (try health))
     }
 
-    @Test func `mutes hide a check until they end`() throws {
+    @Test func `mutes hide a check until they expire`() throws {
         #expect(
             try ask("health mute", ["code": .string("NOPE")])
                 == "-2 health alert NOPE is not currently raised")
@@ -56,18 +56,18 @@ import Testing
             "The option value '99999999999999999999' seems to be invalid"
         ),
     ])
-    func `odd spans are refused`(text: String, reason: String) throws {
+    func `invalid durations are rejected`(text: String, reason: String) throws {
         #expect(
             try ask("health mute", ["code": .string(code), "ttl": .string(text)])
                 == "-22 invalid duration: \(text) (\(reason))")
     }
 
     @Test(arguments: [("90", 90), ("1h 30m", 5400), ("1hour", 3600), ("3mo", 7_776_000), ("1h30", 3630)])
-    func `spans are read as people write them`(text: String, seconds: Int64) throws {
+    func `durations are parsed in their common formats`(text: String, seconds: Int64) throws {
         #expect(try Timespan.seconds(text) == seconds)
     }
 
-    @Test func `what monitors look at depends on options`() throws {
+    @Test func `options determine which checks a monitor runs`() throws {
         let options = MonitorOptions([
             "auth_allow_insecure_global_id_reclaim": "false", "mon_osd_down_out_interval": "0",
         ])
@@ -83,7 +83,7 @@ import Testing
                 """)
     }
 
-    @Test func `the cluster log is told when a check fails`() throws {
+    @Test func `a failed check is written to the cluster log`() throws {
         try environment.advance(by: .seconds(10))
         #expect(
             environment.clusterLog.contains {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Monitor
 
-/// The release in whose forms a cluster's monitors write: where it begins, and how it rises.
+/// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
 @Suite struct LevelTests {
     private func voter(_ program: MonitorProgram) -> Voter {
         let marker: CephMap<String, String> = program.isCephs ? [:] : [Monitor.programKey: "x"]
@@ -20,21 +20,21 @@ import Testing
         return QuorumTerms(of: voters, at: level)
     }
 
-    @Test func `the oldest of Ceph's own monitors decides how far a cluster goes`() {
+    @Test func `the oldest ceph-mon in the quorum limits the cluster's release`() {
         #expect(terms([nil, .reef, .tentacle], at: .pacific).release == .reef)
         #expect(terms([nil, .pacific, .reef], at: .pacific).release == .pacific)
         #expect(terms([nil, nil, .reef], at: .reef).features == .reef)
         #expect(terms([.pacific, nil], at: .pacific).monFeatures == .supported)
     }
 
-    @Test func `without any, the cluster stays, and could follow an operator to the newest release`() {
+    @Test func `without ceph-mon the release stays, and an operator may raise it to the newest`() {
         let alone = terms([nil, nil, nil], at: .quincy)
         #expect(alone.release == .quincy && alone.reach == .newest)
         #expect(alone.monFeatures == .supported(by: .quincy))
     }
 
     @Test(arguments: [CephRelease.unknown, .reef, .tentacle])
-    func `a new cluster begins at the release that mkfs was told`(release: CephRelease) throws {
+    func `a new cluster starts at the release given to mkfs`(release: CephRelease) throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: release)
         let level = max(release, .pacific)
         #expect(monitor.monmap.minMonRelease == level)
@@ -50,7 +50,8 @@ import Testing
         #expect(again.features.hasSameFeatures(as: .monitorSupported(by: level)))
     }
 
-    @Test func `an operator raises a cluster of our monitors, and its log goes along`() throws {
+    @Test func `an operator raises the release of a swift-ceph-mon cluster, and its log is converted`() throws
+    {
         let (monitor, environment) = try TestEnvironment.newCluster()
         _ = try monitor.ask("log", ["logtext": .strings(["before"])])
         let refused = try monitor.ask(

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Monitor
 
-/// The monitor's own session with the active manager, which a script plays.
+/// Tests the monitor's own session with a simulated active manager.
 @Suite struct ManagerClientTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -22,7 +22,7 @@ import Testing
         monitor.sessionOpened(first)
     }
 
-    /// A manager says that it lives, and where; the first that does so becomes active.
+    /// Sends a manager's beacon with its address. The first manager to send one becomes active.
     private func beacon(port: Int = 6800, features: CephFeatures = .all, available: Bool = true) throws {
         var beacon = MMgrBeacon()
         beacon.fsid = monitor.monmap.fsid
@@ -50,7 +50,7 @@ import Testing
         return session
     }
 
-    /// A program's command, as it comes over the network.
+    /// Sends a client's command as it would arrive from the network.
     private func send(_ command: String, from session: Session, data: String = "", tid: UInt64 = 3) {
         var message = MMonCommand()
         message.fsid = monitor.monmap.fsid
@@ -69,13 +69,13 @@ import Testing
         environment.sentToManager.compactMap { $0.body as? M }
     }
 
-    @Test func `without a manager nobody is connected with and nothing waits`() throws {
+    @Test func `without a manager, no connection is made and no command waits`() throws {
         try beacon(available: false)
         try environment.advance(by: .seconds(30))
         #expect(environment.managerConnections.isEmpty)
     }
 
-    @Test func `a session is opened with the manager that is available, and again where it moves`() throws {
+    @Test func `a session is opened with the available manager, and reopened when it moves`() throws {
         try activate()
         #expect(environment.managerConnections.map(\.description) == ["v2:127.0.0.1:6800/1"])
         let open = try #require(told(MMgrOpen.self).first)
@@ -96,7 +96,7 @@ import Testing
         #expect(told(MMgrOpen.self).count == 1)
     }
 
-    @Test func `a connection that breaks is made again, after the interval`() throws {
+    @Test func `a broken connection is reopened after the interval`() throws {
         try activate()
         monitor.managerConnectionBroke()
         #expect(environment.managerConnections.count == 2)
@@ -165,7 +165,7 @@ import Testing
         #expect(told(MMgrReport.self).count <= count + 1)
     }
 
-    @Test func `options that were changed and requests that wait too long are in the next report`() throws {
+    @Test func `changed options and slow requests are in the next report`() throws {
         try activate()
         monitor.receiveFromManager(MessageEnvelope(MMgrConfigure(statsPeriod: 5, statsThreshold: 5)))
         try monitor.changeOptions { options throws(MonitorOptions.SetError) in
@@ -185,7 +185,7 @@ import Testing
 
     // MARK: Commands
 
-    @Test func `a command that only managers answer goes to the manager, and its answer to the client`()
+    @Test func `a manager command is relayed to the manager, and its reply to the client`()
         throws
     {
         try activate()
@@ -207,7 +207,7 @@ import Testing
         #expect(monitor.manager.commandBytes == 0)
     }
 
-    @Test func `what the monitor answers is not the manager's, what nobody knows is refused`() throws {
+    @Test func `monitor commands are not relayed, and unknown commands are rejected`() throws {
         try activate()
         let client = try client()
         for command in ["pg", "osd p", "osd tree", "fly", "", "status"] {
@@ -215,20 +215,20 @@ import Testing
         }
         #expect(told(MMgrCommand.self).isEmpty && answers(to: client).count == 6)
         #expect(answers(to: client)[3].ack.resultString == "command not known")
-        // The beginning of a manager's command is for the manager to judge.
+        // A prefix of a manager command is relayed, and the manager decides.
         send(#"{"prefix": "pg d"}"#, from: client)
         send(#"{"prefix": "pg dump"}"#, from: client)
         #expect(told(MMgrCommand.self).count == 2)
     }
 
-    @Test func `a command waits for a manager, and is sent again where the session was new`() throws {
+    @Test func `a command waits for a manager, and is resent after a session reset`() throws {
         let client = try client()
         send(#"{"prefix": "pg stat"}"#, from: client)
         send(#"{"prefix": "osd perf"}"#, from: client)
         try environment.advance(by: .seconds(5))
         #expect(answers(to: client).isEmpty)
         try activate(features: .nautilus)
-        // A manager of 14.2 knows the older message only.
+        // A manager of 14.2 supports only the older message type.
         #expect(
             told(MCommand.self).map(\.command) == [[#"{"prefix": "pg stat"}"#], [#"{"prefix": "osd perf"}"#]])
         let tids = environment.sentToManager.filter { $0.body is MCommand }.map(\.tid)
@@ -239,7 +239,7 @@ import Testing
         #expect(environment.sentToManager.filter { $0.body is MCommand }.map(\.tid) == [tids[1]])
     }
 
-    @Test func `a client needs the monitor's leave`() throws {
+    @Test func `a client needs monitor capabilities for manager commands`() throws {
         try activate()
         let reader = try client(caps: "allow r")
         send(#"{"prefix": "pg dump"}"#, from: reader)
@@ -249,9 +249,9 @@ import Testing
         #expect(answers(to: reader).map(\.ack.result) == [-13])
     }
 
-    @Test func `commands that wait take no more than their share of what clients may send`() throws {
+    @Test func `waiting commands use only their share of the client throttle`() throws {
         let client = try client()
-        // 63 bytes each, of 0.3 of 2000.
+        // Each command has 63 bytes, and the limit is 30% of 2,000.
         for _ in 0..<12 { send(#"{"prefix": "pg stat"}"#, from: client) }
         let refused = answers(to: client).map(\.ack)
         #expect(refused.count == 3)

@@ -40,7 +40,7 @@ import Testing
         try environment.advance(by: .seconds(2))
     }
 
-    /// Beacons every two seconds for as long.
+    /// Sends beacons every two seconds for `span` seconds.
     private func live(_ span: Int, _ managers: [(Session, MMgrBeacon)]) throws {
         for _ in 0..<span / 2 {
             for (session, beacon) in managers {
@@ -50,7 +50,7 @@ import Testing
         }
     }
 
-    @Test func `a new cluster begins with the modules that are wanted and the commands of all managers`()
+    @Test func `a new cluster starts with the initial modules and the built-in manager commands`()
         throws
     {
         #expect(service.map.epoch == 1)
@@ -63,7 +63,7 @@ import Testing
         #expect(stored.readableBytes - help == 5770)
     }
 
-    @Test func `the first manager becomes active, the second waits and takes its place`() throws {
+    @Test func `the first manager becomes active, and the second is a standby that takes over`() throws {
         let (first, second) = (session(4100), session(4200))
         try send(beacon("x", gid: 4100), from: first)
         #expect(service.map.activeName == "x" && !service.map.isAvailable)
@@ -92,7 +92,7 @@ import Testing
         #expect(try service.metadata(of: "x") != nil)
     }
 
-    @Test func `one that thinks it is active but is not gets an empty map`() throws {
+    @Test func `a manager that wrongly believes it is active gets an empty map`() throws {
         let (first, second) = (session(4100), session(4200))
         try send(beacon("x", gid: 4100), from: first)
         try send(beacon("y", gid: 4200, available: true), from: second)
@@ -100,7 +100,7 @@ import Testing
         #expect((told.last?.message.body as? MMgrMap)?.map == MgrMap())
     }
 
-    @Test func `subscribers get maps as they come, and managers what is wrong`() throws {
+    @Test func `subscribers get each new map, and managers get the health digest`() throws {
         let manager = session(4100)
         manager.subscriptions["mgrmap"] = Subscription(next: 0, isOneTime: false)
         manager.subscriptions["mgrdigest"] = Subscription(next: 0, isOneTime: false)
@@ -164,14 +164,14 @@ import Testing
         #expect(
             String(buffer: try monitor.ask("health").output)
                 == "HEALTH_WARN mon is allowing insecure global_id reclaim; few\n")
-        // Of one that is not active.
+        // A report from a manager that is not active.
         report.gid = 9
         report.healthChecks = HealthCheckMap()
         try send(report, from: manager)
         #expect(stat.storedHealth.checks["PG_DEGRADED"] != nil)
     }
 
-    @Test func `how available a pool was is counted where that is wanted, and can begin anew`() throws {
+    @Test func `pool availability is tracked if enabled, and can be reset`() throws {
         monitor.monmap.minMonRelease = .tentacle
         let pool = ["pool": CommandValue.string("p")]
         _ = try monitor.ask("osd pool create", ["pool": .string("p"), "pg_num": .int(8)])
@@ -207,7 +207,7 @@ import Testing
         #expect(try status().contains(#""uptime":0,"downtime":0,"#))
     }
 
-    @Test func `no manager is active while it is told so, and a module that always runs can be stopped`()
+    @Test func `no manager is active while the down flag is set, and an always-on module can be disabled`()
         throws
     {
         monitor.monmap.minMonRelease = .tentacle

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// Texts and codes are those of a real 16.2.15 monitor.
+/// The expected messages and codes are those of ceph-mon 16.2.15.
 @Suite struct MonMapCommandTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -22,7 +22,7 @@ import Testing
         #expect(monitor.monmap.epoch == 2 && monitor.monmap.ranks == ["a", "b"])
     }
 
-    /// Peers compare addresses: one without a protocol would keep them apart.
+    /// Peers compare addresses, so an address without a protocol would never match.
     @Test(arguments: [
         ("127.0.0.2:6700", "v2:127.0.0.2:6700/0"), ("any:127.0.0.2:6700", "v2:127.0.0.2:6700/0"),
         ("v1:127.0.0.2:6700", "v1:127.0.0.2:6700/0"), ("127.0.0.2:3300/7", "v2:127.0.0.2:3300/0"),
@@ -81,7 +81,7 @@ import Testing
     }
 
     @Test(arguments: ["0.0.0.0", "::", "[::]:3300"])
-    func `no monitor gets an address at which nobody finds it`(_ address: String) throws {
+    func `an unreachable address is rejected for a monitor`(_ address: String) throws {
         for reply in [
             try ask("mon add", ["name": .string("b"), "addr": .string(address)]),
             try ask("mon set-addrs", ["name": .string("a"), "addrs": .string(address)]),
@@ -91,7 +91,7 @@ import Testing
         #expect(monitor.monmap.epoch == 1)
     }
 
-    @Test func `the last monitor stays`() throws {
+    @Test func `the last monitor cannot be removed`() throws {
         #expect(
             try ask("mon rm", ["name": .string("a")]) == "-22 error: refusing removal of last monitor a")
         #expect(
@@ -99,7 +99,7 @@ import Testing
                 == "0 mon.zz does not exist or has already been removed")
     }
 
-    @Test func `features are listed, and set by those who really mean it`() throws {
+    @Test func `features are listed, and setting them requires confirmation`() throws {
         #expect(try ask("mon feature set", ["feature_name": .string("zz")]) == "-2 unknown feature 'zz'")
         #expect(
             try ask("mon feature set", ["feature_name": .string("nautilus")])
@@ -118,7 +118,7 @@ import Testing
         #expect(String(buffer: valued.output).contains(#""supported":{"kraken":1,"luminous":2,"#))
     }
 
-    @Test func `weights, ranks, addresses and places are changed in the map`() throws {
+    @Test func `weights, ranks, addresses and locations are changed in the map`() throws {
         #expect(try ask("mon set-weight", ["name": .string("a"), "weight": .int(3)]) == "0 ")
         #expect(monitor.monmap.monitors["a"]?.weight == 3)
         #expect(
@@ -167,7 +167,7 @@ import Testing
         #expect(map == monitor.monmap && map.epoch == 2)
     }
 
-    @Test func `changes that come together are committed one after the other`() throws {
+    @Test func `simultaneous changes are committed one after the other`() throws {
         let session = Session(connection: ConnectionID(.max), name: EntityName(.client, 0))
         session.caps = .allowAll
         for weight in [3, 4, 5] as [Int64] {
@@ -187,7 +187,7 @@ import Testing
         #expect(monitor.monmap.epoch == 4)
     }
 
-    @Test func `whether monitors may go is told`() throws {
+    @Test func `the ok-to commands report whether monitors may be stopped or removed`() throws {
         #expect(
             try ask("mon ok-to-stop", ["ids": .strings(["a"])])
                 == "-16 not enough monitors would be available () after stopping mons [a]")

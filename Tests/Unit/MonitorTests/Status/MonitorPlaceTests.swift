@@ -5,7 +5,7 @@ import Testing
 
 @testable import Monitor
 
-/// The places of monitors, by which a stretched cluster knows its sites.
+/// Tests the CRUSH locations of monitors, which define the sites of a stretch cluster.
 @Suite struct MonitorPlaceTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
@@ -17,7 +17,7 @@ import Testing
         try #require(answer.code == 0, "\(answer.status)")
     }
 
-    @Test func `the place that a monitor was started with counts until it has another`() throws {
+    @Test func `a monitor's startup location applies until it is given another`() throws {
         try monitor.takePlace(["datacenter=east"])
         #expect(monitor.ownPlace.isDue)
         try setLocation("east")
@@ -45,7 +45,7 @@ import Testing
         return monitor.monmap.monitors["b"]
     }
 
-    @Test func `nobody joins a stretched cluster without a place`() throws {
+    @Test func `a monitor cannot join a stretch cluster without a location`() throws {
         monitor.monmap.stretchModeEnabled = true
         #expect(try join { _ in } == nil)
         let joined = try join { $0.crushLocation = ["datacenter": "west"] }

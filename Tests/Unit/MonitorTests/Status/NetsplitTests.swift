@@ -11,7 +11,7 @@ import Testing
         ).descriptions
     }
 
-    /// What each monitor says of its connections, by rank.
+    /// Builds a tracker from each monitor's view of its connections, by rank.
     private func tracker(_ views: [Int32: [Int32: Bool]]) -> ConnectionTracker {
         var all = ConnectionTracker(rank: 0)
         for (rank, peers) in views.sorted(by: { $0.key < $1.key }) {
@@ -24,7 +24,7 @@ import Testing
         return all
     }
 
-    @Test func `monitors are separated that others reach, and not those that are down`() {
+    @Test func `a netsplit is reported for monitors that others can reach, not for those that are down`() {
         let split = tracker([
             0: [1: true, 2: true], 1: [0: true, 2: false], 2: [0: true, 1: false],
         ])
@@ -35,7 +35,7 @@ import Testing
         #expect(noticed.separatedPairs(without: []).isEmpty)
     }
 
-    @Test func `two places are named where all of one miss all of the other`() {
+    @Test func `a netsplit between two locations is reported if it separates all of their monitors`() {
         let places: [String: String?] = ["a": "dc1", "b": "dc1", "c": "dc2", "d": "dc2", "e": "dc3"]
         let all = [("a", "c"), ("a", "d"), ("c", "b"), ("b", "d")]
         #expect(descriptions(all, places) == ["dc1 and dc2"])

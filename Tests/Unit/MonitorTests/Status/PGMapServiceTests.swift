@@ -54,7 +54,7 @@ import Testing
         try environment.advance(by: .seconds(2))
     }
 
-    @Test func `it sleeps and writes nothing where managers report`() throws {
+    @Test func `the service is idle and writes nothing while managers report`() throws {
         #expect(!service.isAwake && service.digest == nil)
         try environment.advance(by: .seconds(30))
         #expect(try environment.memory.keys(of: "pgmap").isEmpty)
@@ -62,7 +62,7 @@ import Testing
         #expect(answer.code == -11)
     }
 
-    @Test func `a first report wakes it, and all groups of the OSD map are in it`() throws {
+    @Test func `the first OSD report activates the service, with all PGs of the OSD map`() throws {
         let session = osd(1)
         try send(report(bytes: 4096), from: session)
         #expect(service.isAwake && service.map.pgStats.count == 93)
@@ -108,7 +108,7 @@ import Testing
         #expect(service.digest?.pgSum.stats.sum.numBytes == 8192)
     }
 
-    @Test func `reports of OSDs that the map does not have so are dropped`() throws {
+    @Test func `reports from OSDs that do not match the map are dropped`() throws {
         try send(report(bytes: 1), from: osd(0))
         try send(
             report(bytes: 1), from: osd(1, at: EntityAddressVector("v1:127.0.0.9:6800/1")))
@@ -118,7 +118,7 @@ import Testing
         #expect(!service.isAwake)
     }
 
-    @Test func `a report that says nothing new is answered at once and commits nothing`() throws {
+    @Test func `a report without changes is acknowledged at once and commits nothing`() throws {
         let session = osd(1)
         try send(report(bytes: 4096), from: session)
         let version = service.map.version

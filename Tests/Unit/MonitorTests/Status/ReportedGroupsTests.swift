@@ -8,7 +8,7 @@ import Testing
 
 @testable import Monitor
 
-/// Reports that OSDs of 0.52 to 11.2 sent (`MPGStats` in Ceph's object corpus), kept as jewel kept them.
+/// Reports that OSDs of 0.52 to 11.2 sent (`MPGStats` in Ceph's object corpus), stored as jewel stored them.
 @Suite(.enabled(if: PGReportCorpus.root != nil, "CEPH_OBJECT_CORPUS is not set"))
 struct ReportedGroupsTests {
     @Test func `what OSDs reported is committed, read back after a restart, and shown`() throws {
@@ -24,7 +24,7 @@ struct ReportedGroupsTests {
             session.addresses = monitor.osdMap.clientAddresses[1]
             monitor.sessionOpened(session)
 
-            // Its groups are ones of this cluster here; all else is as it was sent.
+            // Replace the report's PG ids with this cluster's, and keep everything else.
             var report = recorded
             report.fsid = monitor.monmap.fsid
             let groups = recorded.pgStat.values.prefix(16).enumerated().map { index, stat in
@@ -64,7 +64,7 @@ struct ReportedGroupsTests {
         #expect(groupCount > 0)
     }
 
-    /// What `pg dump` says of a group.
+    /// The number of objects that `pg dump` shows for a PG.
     private static func objects(in dump: String, of id: PGID) throws -> Int64? {
         let parsed = try JSONSerialization.jsonObject(with: Data(dump.utf8)) as? [String: Any]
         let map = parsed?["pg_map"] as? [String: Any] ?? parsed
@@ -75,7 +75,7 @@ struct ReportedGroupsTests {
     }
 }
 
-/// Where the reports are found.
+/// The location of the reports.
 private enum PGReportCorpus {
     static let root = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS"]
 

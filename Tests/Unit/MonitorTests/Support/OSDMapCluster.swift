@@ -38,8 +38,8 @@ enum OSDMapCluster {
         }
         transaction.put("osdmap", "first_committed", version: 1)
         transaction.put("osdmap", "last_committed", version: 70)
-        // Without `full_latest` every increment is applied, as in the monitor that gave the answers: the order of
-        // the blocklist depends on it.
+        // Without `full_latest` every incremental is applied, as in the monitor that gave the recorded
+        // replies: the order of the blocklist depends on it.
         try environment.memory.apply(transaction)
         let full = try OSDMap.decode(
             from: environment.memory.value(of: StoreKey("osdmap", "full_70")) ?? ByteBuffer())

@@ -6,18 +6,18 @@ import Testing
 
 @testable import Monitor
 
-/// An NVMe-oF gateway that sends beacons and applies maps by the rules of `ceph-nvmeof-monitor-client`.
+/// A simulated NVMe-oF gateway that sends beacons and applies maps as `ceph-nvmeof-monitor-client` does.
 final class PlayedGateway {
     static let key = NVMeofMap.GroupKey("rbd", "g")
 
     let name: String
-    /// The number of beacons that it sends after its first map and before its target answers.
+    /// The number of beacons that the gateway sends between its first map and the start of its target.
     var startupBeacons = 0
     /// False for a gateway of 19.2, which always lists all subsystems.
     var knowsDifferences = true
     /// The names of its subsystems.
     var offers = ["nqn"]
-    /// Whether a map has made it exit.
+    /// Whether a map has made the gateway exit.
     private(set) var hasExited = false
     /// Its entry of the last map that it has applied.
     private(set) var state: MNVMeofGwMap.Gateway?
@@ -74,7 +74,7 @@ final class PlayedGateway {
         }
     }
 
-    /// - Parameter isLost: whether the beacon is lost on its way.
+    /// - Parameter isLost: whether the beacon is dropped in transit.
     func beat(isLost: Bool = false) {
         listen()
         guard !hasExited else { return }

@@ -9,11 +9,11 @@ import Testing
 
 @testable import Monitor
 
-/// What a real 16.2.15 monitor of a new cluster answered to commands, one after another: files in
+/// The replies of ceph-mon 16.2.15 to a sequence of commands on a new cluster, from
 /// `Tests/Fixtures/commands`. Its monmap and keyring are those of ``newMonitor()``.
 struct RecordedAnswers {
     struct Answer: Decodable {
-        /// As it was sent.
+        /// The command as it was sent.
         var command: String
         var input: String
         var code: Int32
@@ -37,7 +37,7 @@ struct RecordedAnswers {
         	caps mon = "allow *"
 
         """
-    /// What `ceph-mon --mkfs` leaves in the store: all but the monitors' own key.
+    /// The keyring that `ceph-mon --mkfs` leaves in the store: all keys except `mon.`.
     private static let keyring = """
         [client.admin]
         	key = AQD8hAFrSx3pOhAAS0fXSdbCvbx+r+dCE2FnYA==
@@ -61,8 +61,8 @@ struct RecordedAnswers {
         return (monitor, environment)
     }
 
-    /// Gives the commands to a monitor, and compares its answers. Times, random keys and what names the client's
-    /// connection are left aside.
+    /// Sends the commands to a monitor, and compares its replies. Timestamps, random keys and client
+    /// connection names are ignored.
     func replay(on monitor: Monitor) throws {
         for answer in answers {
             let reply = try monitor.ask(
@@ -84,7 +84,7 @@ struct RecordedAnswers {
         text.replace("<rank>client.?</rank>", with: "<rank>client.0</rank>")
         text.replace(/"addrvec":\[.*?\]/, with: "ADDRESSES")
         text.replace(/<addrvec>.*?<\/addrvec>/, with: "ADDRESSES")
-        // Keys that the keyrings bring stay.
+        // Keys that come from the keyrings are not masked.
         for match in text.matches(of: /AQ[A-Za-z0-9+\/]{36}==/).reversed()
         where !(Self.keyring + Self.ownKeyring).contains(match.output) && !match.output.hasPrefix("AQCHAABl")
         {

@@ -15,7 +15,7 @@ final class SteppedQuorum {
     }
     /// Messages from and to this rank are lost.
     var isolated: Int?
-    /// What the monitors have sent to peers other than monitors.
+    /// The messages that the monitors have sent to peers other than monitors.
     private(set) var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     /// The connections below this number are the monitors' ranks.
     private var nextConnection: UInt64 = 3
