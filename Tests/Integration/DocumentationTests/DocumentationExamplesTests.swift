@@ -70,16 +70,20 @@ import Testing
         #expect(monMap.ranks == ["a"])
     }
 
-    @Test func `A stored OSD map maps PGs to OSDs`() throws {
+    @Test func `A stored OSD map maps PGs to OSDs`() async throws {
         let store = try SnapshotStore(path: "\(small)/store.db")
         let value = try #require(try store.value(of: StoreKey("osdmap", "full_19")))
-        let record = try StoredValues.decode(value, prefix: "osdmap", key: "full_19")
-        guard let osdMap = record as? OSDMap else { return }
-        let mapper = PGMapper(osdMap)
-        for seed in 0..<8 {
-            print(mapper.placement(of: PGID(pool: 1, seed: UInt32(seed))))
+        // The example may return early, which must fail the test.
+        try await confirmation { reachedEnd in
+            let record = try StoredValues.decode(value, prefix: "osdmap", key: "full_19")
+            guard let osdMap = record as? OSDMap else { return }
+            let mapper = PGMapper(osdMap)
+            for seed in 0..<8 {
+                print(mapper.placement(of: PGID(pool: 1, seed: UInt32(seed))))
+            }
+            #expect(osdMap.epoch == 19)
+            reachedEnd()
         }
-        #expect(osdMap.epoch == 19)
     }
 
     // MARK: DatabaseReader, LevelDBWriter
@@ -110,14 +114,18 @@ import Testing
 
     // MARK: MonitorStore
 
-    @Test func `The newest OSD map can be read from a store`() throws {
+    @Test func `The newest OSD map can be read from a store`() async throws {
         let path = small
         let directory = try MonitorDirectory(path: path)
         let store = try SnapshotStore(path: directory.database)
-        guard let epoch = try store.version("osdmap", "last_committed"),
-            let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
-        else { return }
-        #expect(try OSDMap.decode(from: value).epoch == 20)
+        // The example may return early, which must fail the test.
+        try await confirmation { reachedEnd in
+            guard let epoch = try store.version("osdmap", "last_committed"),
+                let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
+            else { return }
+            #expect(try OSDMap.decode(from: value).epoch == 20)
+            reachedEnd()
+        }
     }
 
     @Test func `A transaction changes a store`() throws {
@@ -139,6 +147,8 @@ import Testing
             let first = try store.version(service.prefix, "first_committed") ?? 0
             print(service.prefix, first, last)
         }
+        let osdMap = try #require(StoreService.all.first { $0.prefix == "osdmap" })
+        #expect(try store.version(osdMap.prefix, "last_committed") == 20)
     }
 
     @Test func `The CRUSH map of bad epochs can be replaced`() throws {

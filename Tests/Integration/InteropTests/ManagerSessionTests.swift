@@ -58,6 +58,18 @@ struct ManagerSessionTests {
         #expect(answers.allSatisfy { $0.hasPrefix("[0, ") }, "\(answers)")
     }
 
+    /// The page of the manager's Prometheus module; empty until the module listens. This uses Python, which
+    /// the suite already requires.
+    private func metrics(port: String) throws -> String {
+        let script = """
+            import http.client, sys
+            connection = http.client.HTTPConnection("127.0.0.1", int(sys.argv[1]), timeout=10)
+            connection.request("GET", "/metrics")
+            sys.stdout.buffer.write(connection.getresponse().read())
+            """
+        return try Program.run(LibradosClient.python, ["-c", script, port], limit: 30).text
+    }
+
     @Test func `the manager knows each monitor's options and counters`() throws {
         let cluster = try cluster(["a", "b"])
         // The new monitor gets the mgrmap through a store sync.
@@ -68,7 +80,6 @@ struct ManagerSessionTests {
         }
         #expect(try cluster.ceph("config", "set", "mon", "mon_op_complaint_time", "29").status == 0)
         try cluster.wait(["config", "show", "mon.b", "mon_op_complaint_time"]) { $0.contains("29") }
-        guard Program.installed("curl") != nil else { return }
         let port = "\(try CephMonitor.freePort())"
         for (name, value) in [("server_port", port), ("server_addr", "127.0.0.1")] {
             #expect(try cluster.ceph("config", "set", "mgr", "mgr/prometheus/\(name)", value).status == 0)
@@ -85,7 +96,7 @@ struct ManagerSessionTests {
         var seen = ""
         for _ in 0..<120 where !wanted.allSatisfy(seen.contains) {
             usleep(500_000)
-            seen = try Program.run("curl", ["-sm", "10", "127.0.0.1:\(port)/metrics"], limit: 20).text
+            seen = try metrics(port: port)
         }
         #expect(wanted.filter { !seen.contains($0) }.isEmpty)
         let commits = try #require(seen.firstMatch(of: /ceph_paxos_commit\{ceph_daemon="mon.a"\} ([0-9]+)/))

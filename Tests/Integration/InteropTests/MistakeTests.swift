@@ -140,7 +140,13 @@ struct MistakeTests {
             Mistake(
                 tool, store, "ask", "status", "--at-paxos-version", "999", says: ["has 1 to 59"], status: 22),
         ])
-        guard geteuid() == 0 else { return }
+    }
+
+    @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
+    func `a store that the user may not read gives a permission error`() throws {
+        let folder = try TemporaryFolder()
+        let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
+        let tool = "monstore-tool"
         chmod(folder.path, 0o755)
         chmod(store, 0o700)
         let other = try Program.run(

@@ -27,6 +27,20 @@ struct StatusPageTests {
     }
 
     @Test func `the page names the new leader, and says why the old one is missing`() throws {
+        try killTwoMonitors { _, _ in }
+    }
+
+    @Test(.enabled(if: Program.installed("chromium") != nil, "the optional browser check requires chromium"))
+    func `a browser shows the state of the quorum in the headline`() throws {
+        try killTwoMonitors { headline, port in
+            let page = try rendered(port)
+            #expect(page.contains(headline))
+        }
+    }
+
+    /// Kills two of three monitors in turn, and checks the data of the survivor's page.
+    /// - Parameter afterKill: called with the expected headline and the page's port.
+    private func killTwoMonitors(afterKill: (String, UInt16) throws -> Void) throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         let port = try CephMonitor.freePort()
         cluster.stop("c")
@@ -44,22 +58,22 @@ struct StatusPageTests {
         }
         #expect((seen.first?["absence"] as? String)?.hasPrefix("not running") == true, "\(seen)")
         #expect(seen.map { $0["leader"] as? Bool } == [false, true, false])
-        #expect(try shows("2 of 3 monitors in quorum, leader mon.b", port))
+        try afterKill("2 of 3 monitors in quorum, leader mon.b", port)
 
         cluster.kill("b")
         while try monitors(port).filter({ $0["silent"] as? Bool == true }).count < 2, Date() < deadline {
             usleep(300_000)
         }
-        #expect(try shows("2 of 3 monitors are needed, and mon.a and mon.b are not responding", port))
+        #expect(try monitors(port).map { $0["silent"] as? Bool == true } == [true, true, false])
+        try afterKill("2 of 3 monitors are needed, and mon.a and mon.b are not responding", port)
     }
 
-    /// Whether a browser shows a text, if there is one.
-    private func shows(_ text: String, _ port: UInt16) throws -> Bool {
-        guard let chromium = Program.installed("chromium") else { return true }
+    /// The page's DOM after a browser has run its script.
+    private func rendered(_ port: UInt16) throws -> String {
         let page = try Program.run(
-            chromium,
+            #require(Program.installed("chromium")),
             ["--headless", "--no-sandbox", "--disable-gpu", "--dump-dom", "http://127.0.0.1:\(port)/"])
-        return page.text.contains(text)
+        return page.text
     }
 
     @Test func `the page is served on a public address only with --status-page`() throws {

@@ -5,8 +5,8 @@ import NIOCore
 import Testing
 
 /// Tests the messages of Ceph's object corpus, `archive/VERSION/objects/CLASS/HASH` below
-/// `CEPH_OBJECT_CORPUS`. Ceph 14.2's dumps of them are `VERSION/CLASS/HASH.json` in the sibling directory
-/// whose name ends in `-json`.
+/// `CEPH_OBJECT_CORPUS`. Ceph 14.2's dumps of them are `VERSION/CLASS/HASH.json` below
+/// `CEPH_OBJECT_CORPUS_JSON`, which defaults to the corpus's path with `-json` appended.
 @Suite(.enabled(if: MessageCorpus.root != nil, "CEPH_OBJECT_CORPUS is not set"))
 struct MessageCorpusTests {
     @Test func `Every message is read to its last byte`() throws {
@@ -39,7 +39,8 @@ struct MessageCorpusTests {
         }
     }
 
-    @Test func `Messages are printed as Ceph printed them`() throws {
+    @Test(.enabled(if: MessageCorpus.hasDumps, "CEPH_OBJECT_CORPUS_JSON is not set"))
+    func `Messages are printed as Ceph printed them`() throws {
         var compared = 0
         for object in try MessageCorpus.objects() where MessageCorpus.unreadable[object.kind] == nil {
             guard let dump = FileManager.default.contents(atPath: object.dumpPath),
@@ -65,10 +66,13 @@ enum MessageCorpus {
         var kind: String { "\(version)/\(type)" }
         var key: String { "\(kind)/\(name)" }
         var path: String { "\(root ?? "")/archive/\(version)/objects/\(type)/\(name)" }
-        var dumpPath: String { "\(root ?? "")-json/\(kind)/\(name).json" }
+        var dumpPath: String { "\(dumps)/\(kind)/\(name).json" }
     }
 
     static let root = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS"]
+    private static let namedDumps = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS_JSON"]
+    private static let dumps = namedDumps ?? "\(root ?? "")-json"
+    static var hasDumps: Bool { namedDumps != nil || FileManager.default.fileExists(atPath: dumps) }
 
     /// The messages that 16.2 cannot decode either, by version and class, with the reason.
     static let unreadable = [

@@ -22,11 +22,18 @@ struct Corpus {
 
     static let root = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS"]
     static var isPresent: Bool { root != nil }
+    private static let dumps =
+        ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS_JSON"] ?? root.map { $0 + "-json" }
+
+    /// Whether to compare dumps. The default directory is optional, but an explicit one must exist.
+    static var hasDumps: Bool {
+        ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS_JSON"] != nil
+            || dumps.map(FileManager.default.fileExists(atPath:)) == true
+    }
 
     /// All objects of a type, oldest version first.
     static func objects(of type: String, version: String? = nil) throws -> [Object] {
-        guard let root else { return [] }
-        let dumps = ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS_JSON"] ?? root + "-json"
+        guard let root, let dumps else { return [] }
         let files = FileManager.default
         var objects: [Object] = []
         for version in try files.contentsOfDirectory(atPath: "\(root)/archive").sorted(by: numerically) {

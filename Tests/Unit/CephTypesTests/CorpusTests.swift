@@ -19,11 +19,32 @@ struct CorpusTests {
         return names.filter(Set(wanted.split(separator: ",").map(String.init)).contains)
     }()
 
+    /// The types that have a matching object. A test case for any other type would check nothing.
+    private static func typeNames(having matches: (Corpus.Object) -> Bool) -> [String] {
+        typeNames.filter { (try? Corpus.objects(of: $0).contains(where: matches)) == true }
+    }
+
+    private static let decodableTypes = typeNames { CorpusExceptions.undecodable[$0.key] == nil }
+    private static let writtenTypes = typeNames { object in written.contains { $0.version == object.version }
+    }
+    private static let dumpedTypes = typeNames { FileManager.default.fileExists(atPath: $0.dumpPath) }
+
+    /// A wrong path would otherwise leave the tests below without cases.
+    @Test func `The corpus has objects to decode and to re-encode`() {
+        #expect(!Self.decodableTypes.isEmpty)
+        #expect(!Self.writtenTypes.isEmpty)
+    }
+
+    @Test(.enabled(if: Corpus.hasDumps, "CEPH_OBJECT_CORPUS_JSON is not set"))
+    func `The directory of dumps has dumps to compare`() {
+        #expect(!Self.dumpedTypes.isEmpty)
+    }
+
     private func record(_ name: String) throws -> any CephRecord.Type {
         try #require(RecordCatalog.type(named: name))
     }
 
-    @Test("Every object decodes to its last byte", arguments: typeNames)
+    @Test("Every object decodes to its last byte", arguments: decodableTypes)
     func decodes(_ name: String) throws {
         let type = try record(name)
         for object in try Corpus.objects(of: name) where CorpusExceptions.undecodable[object.key] == nil {
@@ -35,7 +56,7 @@ struct CorpusTests {
         }
     }
 
-    @Test("Objects of 16.2 and later re-encode to the same bytes", arguments: typeNames)
+    @Test("Objects of 16.2 and later re-encode to the same bytes", arguments: writtenTypes)
     func reencodes(_ name: String) throws {
         let type = try record(name)
         for (version, level) in Self.written {
@@ -50,14 +71,17 @@ struct CorpusTests {
         }
     }
 
-    @Test("Dumps hold every field of Ceph's dumps, with its value", arguments: typeNames)
+    @Test(
+        "Dumps hold every field of Ceph's dumps, with its value",
+        .enabled(if: Corpus.hasDumps, "CEPH_OBJECT_CORPUS_JSON is not set"), arguments: dumpedTypes)
     func dumps(_ name: String) throws {
         let type = try record(name)
+        var compared = 0
         for object in try Corpus.objects(of: name) where CorpusExceptions.undecodable[object.key] == nil {
-            guard let expected = object.dump, let wanted = try? JSONSerialization.jsonObject(with: expected)
-            else {
-                continue
-            }
+            // Only objects that Ceph 14.2 could decode have a dump.
+            guard let expected = object.dump else { continue }
+            let wanted = try JSONSerialization.jsonObject(with: expected)
+            compared += 1
             let text = CephFormatter.format(try type.decode(from: object.bytes), as: .json)
             let found = try JSONSerialization.jsonObject(with: Data(text.utf8))
             let all = differences(wanted, found).filter {
@@ -65,6 +89,7 @@ struct CorpusTests {
             }
             #expect(all.isEmpty, "\(object.path): \(all.prefix(5).joined(separator: "; "))")
         }
+        #expect(compared > 0)
     }
 }
 

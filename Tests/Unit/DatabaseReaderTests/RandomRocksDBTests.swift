@@ -47,7 +47,7 @@ struct RandomRocksDBTests {
     private static func compareCut(
         _ folder: TemporaryFolder, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
     ) throws {
-        guard let name = folder.names(ending: ".log").last else { return }
+        let name = try #require(folder.names(ending: ".log").last, "\(context)")
         let log = folder.read(name)
         let copy = folder.copy()
         copy.write(Array(log.prefix(Int.random(in: 0...log.count, using: &random))), to: name)

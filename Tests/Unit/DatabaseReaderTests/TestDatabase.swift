@@ -1,6 +1,7 @@
 import CLevelDB
 import Glibc
 import SeededRandom
+import Testing
 
 @testable import DatabaseReader
 
@@ -37,7 +38,10 @@ final class TemporaryFolder: Sendable {
     }
 
     func write(_ bytes: [UInt8], to name: String) {
-        guard let file = fopen("\(path)/\(name)", "w") else { return }
+        guard let file = fopen("\(path)/\(name)", "w") else {
+            Issue.record("cannot write \(path)/\(name): \(String(cString: strerror(errno)))")
+            return
+        }
         fwrite(bytes, 1, bytes.count, file)
         fclose(file)
     }

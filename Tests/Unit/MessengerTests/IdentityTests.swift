@@ -9,10 +9,9 @@ import Testing
 
 /// Tests peers that claim a false identity.
 struct IdentityTests {
-    @Test(arguments: [false, true], [EntityType.mon, .osd, .mds, .mgr])
+    /// Over msgr v1 only monitors authenticate in the handshake. Other peers are checked later, in `MAuth` messages.
+    @Test(arguments: [(false, EntityType.mon), (false, .osd), (false, .mds), (false, .mgr), (true, .mon)])
     func `a client's key cannot authenticate a monitor or a daemon`(isV1: Bool, type: EntityType) throws {
-        // Clients of msgr v1 show nothing yet; what they say counts when they have.
-        guard !isV1 || type == .mon else { return }
         let keys = TestKeys(modes: [.crc])
         var pair = WirePair(isV1: isV1, keys: keys, clientType: type, authClient: keys.client())
         pair.start()

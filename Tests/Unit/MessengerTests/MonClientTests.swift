@@ -157,9 +157,9 @@ import Testing
     }
 
     /// Measures the round-trip time of one command. `MESSENGER_ROUNDTRIPS` sets the number of samples.
-    @Test(arguments: [nil, EntityAddress.Kind.legacy], [ConnectionMode.secure, .crc])
+    @Test(
+        arguments: [(nil, .secure), (nil, .crc), (.legacy, .crc)] as [(EntityAddress.Kind?, ConnectionMode)])
     func `a command's round trip is short`(kind: EntityAddress.Kind?, mode: ConnectionMode) async throws {
-        guard kind == nil || mode == .crc else { return }
         let count = Environment.number("MESSENGER_ROUNDTRIPS") ?? 200
         let cluster = try await Cluster(1, modes: [mode])
         let client = cluster.client { $0.onlyKind = kind }

@@ -36,8 +36,11 @@ struct BlameTests {
             try told("pool gone size", store) == [
                 "size 3 → none: admin: ceph osd pool delete gone gone --yes-i-really-really-mean-it"
             ])
-        // In the oldest store, the monitor exited before this line was committed.
-        guard store != "small" else { return }
+    }
+
+    /// In the store `small`, the monitor exited before this command's audit line was committed.
+    @Test(arguments: ["small-reef", "small-tentacle"])
+    func `The command that created a key is named`(_ store: String) throws {
         #expect(
             try told("auth client.rbd mon", store) == [
                 "mon none → profile rbd: admin: ceph auth get-or-create client.rbd mon 'profile rbd' osd 'profile rbd pool=rbd'"

@@ -97,7 +97,8 @@ import Testing
     @Test func `No pool is deleted in random disasters`() throws {
         let count = ProcessInfo.processInfo.environment["WORST_DAYS"].flatMap { UInt64($0) } ?? 40
         let start = ProcessInfo.processInfo.environment["SEED"].flatMap { UInt64($0) } ?? 1
-        for seed in start..<start + count { try worstDay(seed) }
+        let rescued = try (start..<start + count).count { try worstDay($0) }
+        #expect(rescued > 0, "no seed left a store with an OSD map, so nothing was checked")
     }
 
     private func change(_ history: inout MapHistory, _ time: inout UInt32, _ random: inout SeededRandom)
@@ -138,7 +139,8 @@ import Testing
         return try StoreSource(name: name, store, gaps: [gap])
     }
 
-    private func worstDay(_ seed: UInt64) throws {
+    /// - Returns: whether the seed's disaster left enough for a rescue.
+    private func worstDay(_ seed: UInt64) throws -> Bool {
         var random = SeededRandom(seed: seed)
         var time: UInt32 = 2_000_000_000
         var history = MapHistory(first)
@@ -167,8 +169,8 @@ import Testing
         }
         let read = osds.filter { _ in Int.random(in: 0..<4, using: &random) > 0 }.shuffled(using: &random)
         let seen = read.map { SeenMap(osd: $0.number, map: $0.seen) }
-        // Then there is nothing to begin with, and no store is made.
-        guard stores.contains(where: { OSDMapSource.newestMap(in: $0) != nil }) else { return }
+        // A rescue needs at least one store with an OSD map.
+        guard stores.contains(where: { OSDMapSource.newestMap(in: $0) != nil }) else { return false }
         let rescue = try rescue(stores, seen)
         for osd in osds {
             let losses = osd.losses(with: rescue.osdMap)
@@ -177,5 +179,6 @@ import Testing
             #expect(losses.isEmpty || isNamed, "seed \(seed): \(losses)")
             #expect(rescue.osdMap.poolMax >= osd.seen.poolMax || isNamed, "seed \(seed)")
         }
+        return true
     }
 }

@@ -28,9 +28,10 @@ struct AuthValuesTests {
 
     @Test("A cephx change within a version re-encodes to the same bytes", arguments: stores.indices)
     func changesReencode(_ index: Int) throws {
+        var compared = 0
         for (key, bytes) in Self.stores[index].values("auth") where UInt64(key) != nil {
-            for change in try CephDecoder.decode(AuthVersion.self, from: bytes).changes {
-                guard case .authData(AuthMonitorIncremental.cephx, let data) = change else { continue }
+            for data in Self.cephxData(of: try CephDecoder.decode(AuthVersion.self, from: bytes)) {
+                compared += 1
                 let inner = try KeyServerData.Incremental.decode(from: data)
                 #expect(inner.encoded() == data, "\(key)")
                 if case .setRotating(let rotating) = inner {
@@ -38,6 +39,14 @@ struct AuthValuesTests {
                     #expect(CephEncoder.encode(update) == rotating)
                 }
             }
+        }
+        #expect(compared > 0)
+    }
+
+    /// The encoded cephx changes of a version.
+    private static func cephxData(of version: AuthVersion) -> [ByteBuffer] {
+        version.changes.compactMap { change in
+            if case .authData(AuthMonitorIncremental.cephx, let data) = change { data } else { nil }
         }
     }
 
@@ -72,10 +81,9 @@ struct AuthValuesTests {
     func realCapsAreValid() throws {
         let keys = try latest(.fixture("auth")).keys
         #expect(CapsValidation.problems(of: keys).isEmpty)
-        for (_, auth) in keys.secrets {
-            guard let text = auth.cap(for: "mon") else { continue }
-            #expect(try !MonCap(text).grants.isEmpty)
-        }
+        let texts = keys.secrets.values.compactMap { $0.cap(for: "mon") }
+        #expect(!texts.isEmpty)
+        for text in texts { #expect(try !MonCap(text).grants.isEmpty) }
     }
 
     @Test("Hostile bytes never trap")
@@ -84,7 +92,7 @@ struct AuthValuesTests {
         survives(AuthVersion.self, try #require(store.value("auth", "1")), mutations: 1500)
         survives(AuthFull.self, try #require(store.value("auth", "full_1")), mutations: 1500)
         let version = try CephDecoder.decode(AuthVersion.self, from: #require(store.value("auth", "9")))
-        guard case .authData(_, let data)? = version.changes.first else { return }
+        let data = try #require(Self.cephxData(of: version).first)
         survives(KeyServerData.Incremental.self, data)
         survives(CephXAuthenticate.self, CephXAuthenticate(oldTicket: CephXTicketBlob(blob: data)).encoded())
         survives(AuthTicket.self, AuthTicket(caps: AuthCapsInfo(caps: data)).encoded())

@@ -101,10 +101,15 @@ struct CrushToolTests {
         #expect(firstDifference(try tool.run(["-d", "map.bin"]).output, try map.decompiled()) == nil)
     }
 
-    @Test("The text of a real map compiles to crushtool's bytes", arguments: CrushFixtures.names)
+    /// The fixtures whose release's crushtool is available.
+    private static let compilableFixtures = CrushFixtures.names.filter { name in
+        CrushTool.all.contains { $0.level == CrushFixtures.level(of: name) }
+    }
+
+    @Test("The text of a real map compiles to crushtool's bytes", arguments: compilableFixtures)
     func compilesRealText(_ name: String) throws {
         let level = CrushFixtures.level(of: name)
-        guard let program = CrushTool.all.first(where: { $0.level == level }) else { return }
+        let program = try #require(CrushTool.all.first { $0.level == level })
         let tool = try ToolFolder(program)
         defer { tool.remove() }
         let text = try CrushFixtures.text("\(name).txt")

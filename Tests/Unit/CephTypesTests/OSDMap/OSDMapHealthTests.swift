@@ -164,7 +164,7 @@ import Testing
     /// A monitor cleans up an incremental before committing it, so cleaning it again must change nothing.
     @Test(arguments: MapStore.fixtures)
     func `Incrementals that real monitors committed need no cleanup`(_ store: MapStore) throws {
-        guard let first = store.epochs.first else { return }
+        let first = try #require(store.epochs.first)
         var map = OSDMap()
         if first > 1 { map = try OSDMap.decode(from: try #require(store.full(first))) }
         for epoch in store.epochs where epoch > first || first == 1 {
