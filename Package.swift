@@ -127,6 +127,12 @@ let package = Package(
                 "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Archive/ClusterWatch"),
         .target(
+            name: "ClusterClient",
+            dependencies: [
+                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
+                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", nio, nioPosix, system,
+            ], path: "Sources/Archive/ClusterClient"),
+        .target(
             name: "MonitorSimulation",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "Monitor", "MonitorStore", "SeededRandom",
@@ -165,7 +171,8 @@ let package = Package(
         .executableTarget(
             name: "monctl",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
+                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
+                "ClusterWatch",
                 "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, nioPosix, system,
             ],
@@ -292,6 +299,10 @@ let package = Package(
                 "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport", "WebPort",
                 nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
+        .testTarget(
+            name: "ClusterClientTests",
+            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "Monitor"],
+            path: "Tests/Unit/ClusterClientTests"),
         .testTarget(
             name: "DocumentationTests",
             dependencies: [

@@ -1,3 +1,4 @@
+import ClusterClient
 import Glibc
 import Synchronization
 
@@ -6,7 +7,7 @@ private let pendingSignal = Atomic<Int32>(0)
 
 /// Defers SIGTERM, SIGINT and SIGHUP, so that a monitor's full copy can be released first. A second signal stops the process
 /// at once.
-struct DeferredStop {
+struct DeferredStop: StopDeferral {
     private let signals: [Int32]
 
     init() {

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephTypes
 import ClusterArchive
+import ClusterClient
 import ClusterWatch
 import FoundationEssentials
 import Messenger
@@ -9,10 +10,9 @@ import NIOPosix
 import StoreAnalysis
 import WebPort
 
-/// `monctl follow ARCHIVE`: writes down what the cluster's monitors commit, as long as it runs.
-struct Follow: ParsableCommand {
+/// `monctl follow`
+struct Follow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "monctl follow",
         abstract: "Records every state of a cluster's monitors in an archive.",
         discussion: """
             Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). It changes nothing in the cluster, and \
@@ -23,13 +23,16 @@ struct Follow: ParsableCommand {
               monstore-tool /var/lib/ceph-archive history --since 30d --audit
             """)
 
+    @ParentCommand var monctl: Monctl
     @Argument(help: "The archive directory. It is created if necessary.")
     var archive: String
-    @Option(help: "How long every state is kept: 12h, 7d, 4w.")
+    @Option(help: ArgumentHelp("How long every state is kept: 12h, 7d, 4w.", valueName: "duration"))
     var keep = "7d"
-    @Option(help: "The age up to which one state per hour is kept.")
+    @Option(help: ArgumentHelp("The age up to which one state per hour is kept.", valueName: "duration"))
     var keepHourly = "30d"
-    @Option(help: "The age up to which one state per day is kept. Events are kept forever.")
+    @Option(
+        help: ArgumentHelp(
+            "The age up to which one state per day is kept. Events are kept forever.", valueName: "duration"))
     var keepDaily = "366d"
 
     @Option(
@@ -67,7 +70,8 @@ struct Follow: ParsableCommand {
         settings.isPublic = statusPage
         settings.address = try listen.map { text in
             guard let address = WebAddress(text) else {
-                throw ValidationError("--listen takes HOST:PORT, such as 127.0.0.1:9289, not '\(text)'")
+                throw ValidationError(
+                    "invalid --listen '\(text)': expected HOST:PORT, such as 127.0.0.1:9289")
             }
             return address
         }
@@ -76,21 +80,24 @@ struct Follow: ParsableCommand {
         } catch {
             throw ValidationError("--webhook \(error)")
         }
-        let watch = ArchiveWatch(settings, say: AnswerOutput.note)
+        let watch = ArchiveWatch(settings, say: ReplyPrinter.note)
         do {
-            if let port = try await watch.start() { AnswerOutput.note("the page is at port \(port)") }
+            if let port = try await watch.start() {
+                ReplyPrinter.note("serving the web page on port \(port)")
+            }
         } catch {
-            throw ValidationError("--listen \(listen ?? ""): \(error)")
+            throw ValidationError("cannot listen on \(listen ?? ""): \(error)")
         }
         return watch
     }
 
-    /// - Throws: `ValidationError` for a time that can't be read.
+    /// The retention periods from the `--keep` options.
     private var keeping: ArchiveKeeping {
         get throws {
             func seconds(_ name: String, _ text: String) throws -> UInt32 {
                 guard let span = TypedSpan.seconds(text) else {
-                    throw ValidationError("\(name) takes a time such as 12h, 7d or 4w, not '\(text)'")
+                    throw ValidationError(
+                        "invalid \(name) '\(text)': expected a duration such as 12h, 7d or 4w")
                 }
                 return span
             }
@@ -102,14 +109,15 @@ struct Follow: ParsableCommand {
         }
     }
 
-    func run(_ cluster: MonClientConfiguration) async throws {
+    func run() async throws {
+        let cluster = try monctl.connection.clientConfiguration(as: "mon.")
         let keeping = try keeping
         let secret = try archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
         let writer = try ArchiveWriter(
             path: archive, secret: secret, recipients: recipient.map(FileBytes.read))
         let watch = try await startWatch(secret)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        let follower = try Follower(writer, cluster, group, keeping, secret, watch)
+        let follower = try Follower(writer, cluster, group, keeping, secret, watch, callbacks: .standard)
         do {
             try await follower.run()
         } catch {

@@ -1,9 +1,11 @@
 import ArgumentParser
 import CephTypes
 
-/// Puts the options of a command line before its words: as with `ceph`, they may stand anywhere among these.
+/// Moves the global options to the front of a command line.
+///
+/// As with `ceph`, they may appear anywhere, but ArgumentParser stops parsing at the first word of a Ceph command.
 enum OptionOrder {
-    /// Those that have a value, by the long name that the parser knows.
+    /// The options that take a value, mapped to their long names.
     private static let options = [
         "-c": "--conf", "-n": "--name", "-k": "--keyring", "-m": "--mon-host", "-f": "--format",
         "-i": "--in-file", "-o": "--out-file", "--conf": "--conf", "--name": "--name", "--id": "--id",
@@ -12,14 +14,14 @@ enum OptionOrder {
         "--connect-timeout": "--connect-timeout", "-p": "--period", "--period": "--period",
         "-W": "--watch-channel", "--watch-channel": "--watch-channel",
     ]
-    /// Those that have none.
+    /// The options without a value, mapped to their long names.
     private static let flags = [
         "-w": "--watch", "--watch": "--watch", "--watch-debug": "--watch-debug",
         "--watch-info": "--watch-info",
         "--watch-sec": "--watch-sec", "--watch-warn": "--watch-warn", "--watch-error": "--watch-error",
     ]
 
-    /// - Parameter environment: `CEPH_ARGS`. Its options come first, because the last one of a kind counts.
+    /// - Parameter environment: `CEPH_ARGS`. Its options come first, so that the command line overrides them.
     static func sorted(_ arguments: [String], after environment: String?) throws -> [String] {
         let others = (environment ?? "").split(whereSeparator: \.isWhitespace).map(String.init)
         let (first, last) = (try split(others), try split(arguments))
@@ -30,7 +32,7 @@ enum OptionOrder {
         var (options, words): ([String], [String]) = ([], [])
         var rest = arguments[...]
         while var word = rest.popFirst() {
-            // -fjson
+            // A short option may have its value attached, as in -fjson.
             if word.count > 2, !word.hasPrefix("--"), Self.options[String(word.prefix(2))] != nil {
                 rest = [String(word.dropFirst(2))] + rest
                 word = String(word.prefix(2))
@@ -39,7 +41,7 @@ enum OptionOrder {
                 words += rest
                 break
             }
-            // This program's own, and not to be taken for a parameter of a command.
+            // After the first word, --timeout is a parameter of the Ceph command.
             if word == "--timeout", words.isEmpty, let value = rest.popFirst() {
                 options.append("--timeout=\(value)")
                 continue
@@ -51,7 +53,7 @@ enum OptionOrder {
             func value() throws -> String {
                 if isLong, pair.count == 2 { return pair[1] }
                 guard let next = rest.popFirst() else {
-                    throw ValidationError("\(word) needs a value after it")
+                    throw ValidationError("\(word) requires a value")
                 }
                 return next
             }

@@ -1,52 +1,67 @@
 import ArgumentParser
 import CephMessages
 import CephTypes
+import ClusterClient
 import Messenger
 import Monitor
 import NIOCore
 import SystemPackage
 
-/// `-w`: the cluster's status, and then its log as it grows.
+/// `-w`: prints the cluster status, then follows the cluster log.
 struct Watch: ParsableArguments {
-    enum Level: String, EnumerableFlag {
+    enum Level: EnumerableFlag {
         case watchDebug, watchInfo, watchSec, watchWarn, watchError
 
         static func name(for value: Level) -> NameSpecification { .long }
 
         static func help(for value: Level) -> ArgumentHelp? {
-            value == .watchDebug ? "With -w: lines of this level and above (default: --watch-info)." : nil
+            "Like -w, with the minimum log level \(value.level)\(value == .watchInfo ? " (the default)" : "")."
         }
 
-        var subscription: String { "log-\(rawValue.dropFirst("watch".count).lowercased())" }
+        private var level: String {
+            switch self {
+            case .watchDebug: "debug"
+            case .watchInfo: "info"
+            case .watchSec: "sec"
+            case .watchWarn: "warn"
+            case .watchError: "error"
+            }
+        }
+
+        var subscription: String { "log-\(level)" }
     }
 
-    @Flag(name: [.customShort("w"), .long], help: "Show the status, and then the cluster log as it grows.")
+    @Flag(name: [.customShort("w"), .long], help: "Print the status, then follow the cluster log.")
     var watch = false
     @Option(
         name: [.customShort("W"), .long],
-        help: "Likewise one channel of the log: cluster, audit, cephadm; '*' for all.")
+        help: ArgumentHelp(
+            "Like -w, for one log channel: cluster, audit, cephadm, or '*' for all.", valueName: "channel"))
     var watchChannel: String?
     @Flag var level: Level?
 
-    var isWanted: Bool { watch || watchChannel != nil || level != nil }
+    var isRequested: Bool { watch || watchChannel != nil || level != nil }
 
-    func run(_ target: MonClientConfiguration, within limit: Int, _ output: AnswerOutput) async throws {
+    func run(_ connection: ConnectionOptions, _ printer: ReplyPrinter) async throws {
         let subscription = (level ?? .watchInfo).subscription
         let (lines, queue) = AsyncStream.makeStream(of: MLog.self)
-        var target = target
-        target.onMessage = { message in
+        let timeout = connection.effectiveConnectTimeout
+        var configuration = try connection.clientConfiguration()
+        configuration.onMessage = { message in
             if let log = message.body as? MLog { queue.yield(log) }
         }
-        target.subscriptions[subscription] = MMonSubscribe.Item()
-        try await Patience.withClient(of: target, limit) { patience in
-            let status = try await patience.answer(of: nil, #"{"prefix":"status"}"#, within: limit)
-            try output.show(status)
+        configuration.subscriptions[subscription] = MMonSubscribe.Item()
+        try await CommandSession.withConnection(
+            to: configuration, connectTimeout: timeout, callbacks: .standard
+        ) { session in
+            let status = try await session.send(#"{"prefix":"status"}"#, timeout: timeout)
+            try printer.print(status)
             guard status.code == 0 else { return }
             for await log in lines {
-                patience.client.received(subscription, upTo: log.paxos.version)
+                session.client.received(subscription, upTo: log.paxos.version)
                 for entry in log.entries
                 where ["*", entry.channel].contains(watchChannel ?? LogChannel.cluster) {
-                    try output.print("\(entry.stamp) \(entry.name) \(entry.priority) \(entry.message)")
+                    try printer.print("\(entry.stamp) \(entry.name) \(entry.priority) \(entry.message)")
                 }
             }
         }

@@ -39,12 +39,13 @@ struct JoiningTests {
             return try Program.run(Program.built("monctl"), first + words, limit: 200)
         }
         let plan = try move("127.1.0.0/16", "--dry-run")
-        #expect(plan.status == 0 && plan.text.contains("127.1.0.1") && plan.text.contains("leads now"))
+        #expect(
+            plan.status == 0 && plan.text.contains("127.1.0.1") && plan.text.contains("leader moves last"))
         // IPv6 addresses are accepted with and without brackets. An IPv6 network alone does not determine the
         // new addresses.
         let six = try move("b=fd00::2", "c=[fd00::3]", "--dry-run").text
         #expect(six.contains("->  [v2:[fd00::2]:") && six.contains("->  [v2:[fd00::3]:"))
-        #expect(try move("fd00::/64", "--dry-run").errorText.contains("has no counterpart in fd00::/64"))
+        #expect(try move("fd00::/64", "--dry-run").errorText.contains("address family differs"))
         let taken = try move("a=\(cluster.addresses[1])")
         #expect(taken.status != 0 && taken.errorText.contains("nothing was changed"))
         #expect(cluster.status("a")?["quorum"] as? [Int] == [0, 1, 2])

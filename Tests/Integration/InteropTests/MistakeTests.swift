@@ -84,15 +84,16 @@ struct MistakeTests {
             Mistake("monctl", "-c", conf, "statsu", says: ["did you mean 'status'?"], status: 22),
             Mistake(
                 "monctl", "-c", conf, "--timeout", "1", "osd", "df",
-                says: ["no answer within 1 s", "manager", "systemctl start ceph-mgr@ID"], status: 1),
+                says: ["no reply within 1 s", "manager", "systemctl start ceph-mgr@ID"], status: 1),
             Mistake("monctl", "-c", conf, "osd", "pool", says: ["osd pool create"], status: 22),
             Mistake(
                 "monctl", "-c", conf, "osd", "pool", "create",
                 says: ["<pool> is missing", "osd pool create <pool> [<pg_num>]"], status: 22),
             Mistake(
                 "monctl", "-c", conf, "tell", "osd.0", "version",
-                says: ["there is no osd.0", "the cluster has none"], status: 2),
-            Mistake("monctl", "-c", conf, "tell", "mon.b", "version", says: ["there are mon.a"], status: 2),
+                says: ["osd.0 does not exist", "the cluster has none"], status: 2),
+            Mistake(
+                "monctl", "-c", conf, "tell", "mon.b", "version", says: ["the cluster has mon.a"], status: 2),
             Mistake(
                 "monctl", "-c", conf, "tell", "mgr", "version", says: ["systemctl start ceph-mgr@ID"],
                 status: 6),
@@ -100,7 +101,7 @@ struct MistakeTests {
             Mistake("monctl", "-c", conf, "tell", "mon.a", says: ["tell DAEMON COMMAND"], status: 22),
             Mistake("monctl", "-c", conf, "ping", "mon.a", says: ["tell mon.ID mon_status"], status: 64),
             Mistake(
-                "monctl", "-c", conf, "daemon", "osd.0", "version", says: ["osd.0.asok", "does not run"]),
+                "monctl", "-c", conf, "daemon", "osd.0", "version", says: ["osd.0.asok", "is not running"]),
             Mistake("monctl", "--cnof", conf, "status", says: ["did you mean --conf?"], status: 64),
             Mistake("monctl", "-c", conf, "-f", "jsn", "status", says: ["json-pretty"], status: 64),
             Mistake("monctl", "-c", conf, "-n", "admin", "status", says: ["client.admin"]),
@@ -111,7 +112,7 @@ struct MistakeTests {
             Mistake("monctl", "-c", "\(folder)/none.conf", "status", says: ["none.conf", "No such file"]),
             Mistake(
                 "monctl", "-c", conf, "-m", nobody, "--timeout", "1", "status",
-                says: [nobody, "no answer within 1 s", "no monitor runs there", "systemctl start"]),
+                says: [nobody, "no reply within 1 s", "no monitor is listening", "systemctl start"]),
         ])
         // As with `ceph`, options can come from the environment. The command line takes precedence.
         let variables = [

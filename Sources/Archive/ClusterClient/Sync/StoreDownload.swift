@@ -6,17 +6,18 @@ import NIOCore
 
 /// Copies the store of a live cluster.
 enum StoreDownload {
-    /// Asks one monitor after another until one gives its store.
+    /// Tries each monitor in turn until one provides its store.
     /// - Parameters:
-    ///   - known: the last Paxos version of a copy to continue; nil asks for everything.
-    ///   - write: gets the transactions that make the store, in order.
+    ///   - known: the last Paxos version of a copy to continue; nil requests a full copy.
+    ///   - write: receives the transactions in order.
+    /// - Returns: nil if no monitor provides the commits after `known`.
     static func run(
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, after known: UInt64?,
-        write: (StoreTransaction) throws -> Void
+        callbacks: ClientCallbacks, write: (StoreTransaction) throws -> Void
     ) async throws -> SyncSession.Result? {
-        let session = try SyncSession(configuration, group, for: .backup)
+        let session = try SyncSession(configuration, group, for: .backup, callbacks: callbacks)
         do {
-            let result = try await ask(configuration.monitors, session, after: known, write)
+            let result = try await tryMonitors(configuration.monitors, session, after: known, write)
             await session.close()
             return result
         } catch {
@@ -25,25 +26,26 @@ enum StoreDownload {
         }
     }
 
-    private static func ask(
+    private static func tryMonitors(
         _ monitors: [EntityAddressVector], _ session: SyncSession, after known: UInt64?,
         _ write: (StoreTransaction) throws -> Void
     ) async throws -> SyncSession.Result? {
-        var refusals: [String] = []
+        var failures: [String] = []
         for monitor in monitors {
             do {
                 try await session.open(monitor)
                 if let result = try await session.copy(after: known, write: write) { return result }
-                refusals.append(
+                failures.append(
                     "\(monitor) cannot provide a copy: it is synchronizing, or has trimmed the commits since the backup"
                 )
             } catch let failure as SyncSession.Failure where !session.hasBegun {
-                refusals.append("\(monitor): \(failure)")
+                failures.append("\(monitor): \(failure)")
             }
         }
         if known != nil { return nil }
         throw SyncSession.Failure(
-            description: refusals.isEmpty ? "no monitor's address is known" : refusals.joined(separator: "; ")
+            description: "cannot copy the store: "
+                + (failures.isEmpty ? "no monitor address is configured" : failures.joined(separator: "; "))
         )
     }
 }

@@ -7,7 +7,7 @@ import Glibc
 import MonitorStore
 import SystemSupport
 
-/// Dates fetched commits, appends them to the archive in batches of bounded size, and passes them on for alerts.
+/// Timestamps fetched commits, appends them to the archive in batches of bounded size, and passes them on for alerts.
 ///
 /// While the archive cannot be written, commits still reach the alerts, and the archive catches up later.
 final class CommitRecorder {
@@ -16,6 +16,7 @@ final class CommitRecorder {
 
     private let writer: ArchiveWriter
     private let watch: ArchiveWatch?
+    private let warn: (String) -> Void
     private let start = ContinuousClock.now
     private var times: CommitTimes
     private var batch: [(version: UInt64, transaction: StoreTransaction)] = []
@@ -28,7 +29,8 @@ final class CommitRecorder {
     /// The newest commit that was passed on for alerts. It is later than the archive's only while writes fail.
     private(set) var newest: ArchiveMark?
 
-    init(_ writer: ArchiveWriter, _ watch: ArchiveWatch?) {
+    init(_ writer: ArchiveWriter, _ watch: ArchiveWatch?, warn: @escaping (String) -> Void) {
+        self.warn = warn
         (self.writer, self.watch, newest) = (writer, watch, writer.last)
         times = CommitTimes(after: writer.last?.time ?? .zero, wall: Self.wall, uptime: 0)
     }
@@ -119,16 +121,16 @@ final class CommitRecorder {
         recover()
         let missed = version - min(version, before)
         if missed > 0 {
-            AnswerOutput.note(
+            warn(
                 "the monitors no longer have the changes after Paxos version \(before): "
-                    + "\(missed) versions are missing in the archive, unless a recovery skipped them")
+                    + "\(missed) versions are missing from the archive, unless a recovery skipped them")
         }
         watch?.copied(version, at: time, missed: missed)
     }
 
-    /// Notes that the archive cannot be written.
+    /// Records a write failure and schedules a retry.
     func fail(_ reason: String) {
-        if retry == nil { AnswerOutput.note("cannot write the archive: \(reason); retrying") }
+        if retry == nil { warn("cannot write the archive: \(reason); retrying") }
         retry = .now + Self.retryInterval
         watch?.writeFailed(reason)
     }
@@ -136,14 +138,14 @@ final class CommitRecorder {
     private func recover() {
         guard retry != nil else { return }
         retry = nil
-        AnswerOutput.note("\(writer.path) is writable again")
+        warn("\(writer.path) is writable again")
         watch?.writeFailed(nil)
     }
 
     private func warnOfClock() {
         let skew = Int64(Self.wall.seconds) - Int64(now.seconds)
         if abs(skew) > 10, !hasWarnedOfClock {
-            AnswerOutput.note(
+            warn(
                 "this host's clock differs from the monitors' by \(skew) s; the archive uses the monitors' time"
             )
         }

@@ -7,24 +7,25 @@ import Monitor
 import NIOCore
 import SystemPackage
 
-/// Where answers go: their output to standard output or into a file, all else to standard error.
-final class AnswerOutput {
-    /// nil for standard output.
+/// Prints replies: their output to stdout or a file, and status messages and errors to stderr.
+final class ReplyPrinter {
+    /// The output file, or nil for stdout.
     private let file: SystemPackage.FileDescriptor?
-    /// Whose answers these are, if there are several.
+    /// The daemon name that precedes each reply when several daemons reply.
     private let daemon: String?
-    private let sum: Sum
+    private let shared: Shared
 
-    private final class Sum {
+    /// The state that a printer shares with its labeled copies.
+    private final class Shared {
         var status: Int32 = 0
     }
 
-    /// The exit status: the number of the last error.
-    var status: Int32 { sum.status }
+    /// The error number of the last failed command, or 0.
+    var exitStatus: Int32 { shared.status }
 
-    /// - Parameter path: a file that is written anew; `-` and nil stand for standard output.
+    /// - Parameter path: a file to create or truncate; `-` and nil mean stdout.
     init(path: String?) throws {
-        (daemon, sum) = (nil, Sum())
+        (daemon, shared) = (nil, Shared())
         guard let path, path != "-" else {
             file = nil
             return
@@ -34,22 +35,22 @@ final class AnswerOutput {
                 FilePath(path), .writeOnly, options: [.create, .truncate],
                 permissions: [.ownerReadWrite, .groupRead, .otherRead])
         } catch {
-            throw ValidationError("--out-file: \(path) can't be written: \(error)")
+            throw ValidationError("cannot write --out-file \(path): \(error)")
         }
     }
 
-    private init(_ other: AnswerOutput, _ daemon: String?) {
-        (file, sum, self.daemon) = (other.file, other.sum, daemon)
+    private init(_ other: ReplyPrinter, _ daemon: String?) {
+        (file, shared, self.daemon) = (other.file, other.shared, daemon)
     }
 
-    /// The same place, where each answer says whose it is.
-    func of(_ daemon: String?) -> AnswerOutput { AnswerOutput(self, daemon) }
+    /// Returns a printer with the same destination that prefixes each reply with a daemon's name.
+    func labeled(_ daemon: String?) -> ReplyPrinter { ReplyPrinter(self, daemon) }
 
-    /// A refusal may have output too.
-    func show(_ reply: MonClientReply) throws {
+    /// Prints a reply. A failed command may have output too.
+    func print(_ reply: MonClientReply) throws {
         try write(reply.output.readableBytesView)
         if reply.code != 0 {
-            refuse(CommandError(code: reply.code, status: reply.status), daemon)
+            print(CommandError(code: reply.code, status: reply.status))
         } else if !reply.status.isEmpty {
             Self.note((daemon.map { "\($0): " } ?? "") + reply.status)
         }
@@ -69,21 +70,21 @@ final class AnswerOutput {
         if Array(bytes.suffix(1)) != [UInt8(ascii: "\n")] { try output.writeAll("\n".utf8) }
     }
 
-    /// Says an error, whose number becomes the exit status.
-    func refuse(_ error: CommandError, _ daemon: String? = nil) {
+    /// Prints an error, and makes its number the exit status.
+    func print(_ error: CommandError) {
         let number = error.code == .min ? 1 : abs(error.code)
-        sum.status = number > 255 ? 1 : number
+        shared.status = number > 255 ? 1 : number
         Self.note("Error \(error.name): \(daemon.map { "\($0): " } ?? "")\(error.status)")
     }
 
-    /// One line on standard error.
+    /// Prints a line on stderr.
     static func note(_ text: String) {
         _ = try? SystemPackage.FileDescriptor.standardError.writeAll("\(text)\n".utf8)
     }
 }
 
 enum Terminal {
-    /// 80 where the output is none.
+    /// The width of the terminal, or 80 if stdout is not a terminal.
     static var columns: Int {
         var size = winsize()
         return ioctl(STDOUT_FILENO, UInt(TIOCGWINSZ), &size) == 0 && size.ws_col > 0 ? Int(size.ws_col) : 80

@@ -19,7 +19,7 @@ final class SyncSession {
         var isTimeout = false
     }
 
-    /// What a copy came to.
+    /// The last Paxos version and the size of a finished copy.
     struct Result {
         var version: UInt64
         var bytes = 0
@@ -29,24 +29,27 @@ final class SyncSession {
     private(set) var hasBegun = false
     private let configuration: MonClientConfiguration
     private let group: any EventLoopGroup
+    private let callbacks: ClientCallbacks
     private let identity: SyncIdentity
     private let replies: SyncReplies
     private var events: AsyncStream<SyncReplies.Event>.Iterator
     private var messenger: Messenger?
     private var connection: Connection?
-    /// Identifies the step that is being waited for.
-    private var number = 0
+    /// Identifies the current wait, so that the timer of an earlier wait is ignored.
+    private var waitNumber = 0
 
     init(
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup,
-        for purpose: SyncIdentity.Purpose
+        for purpose: SyncIdentity.Purpose, callbacks: ClientCallbacks
     ) throws {
         guard configuration.keyring.keys[AuthEntityName(.mon)] != nil else {
             throw Failure(
-                description: "the keyring has no key of mon.; it is in every monitor's data directory "
-                    + "(--keyring /var/lib/ceph/mon/ceph-NAME/keyring), and `ceph auth get mon.` prints it")
+                description:
+                    "the keyring has no key for mon.; pass --keyring /var/lib/ceph/mon/ceph-NAME/keyring, "
+                    + "or a file with the output of 'ceph auth get mon.'")
         }
         (self.configuration, self.group, identity) = (configuration, group, SyncIdentity(purpose))
+        self.callbacks = callbacks
         replies = SyncReplies()
         events = replies.events.makeAsyncIterator()
     }
@@ -101,27 +104,28 @@ final class SyncSession {
         return Messenger(group: group, configuration: settings, dispatcher: dispatcher)
     }
 
-    // MARK: The copy
+    // MARK: Copying
 
+    /// Fetches the entire store, or the commits after a known version.
     /// - Parameters:
-    ///   - known: the last Paxos version that is known; nil asks for a full copy.
-    ///   - write: gets the transactions that make the store, in order; after a known version, one for each commit.
+    ///   - known: the last Paxos version that the caller has; nil requests a full copy.
+    ///   - write: receives the transactions in order. After a known version, each transaction is one commit.
     ///   - pause: is called between two chunks of a full copy, which may take long. It may fetch commits itself.
     /// - Returns: nil if the monitor has trimmed the commits, or is synchronizing.
     func copy(
         after known: UInt64?, write: (StoreTransaction) throws -> Void,
         pause: () async throws -> Void = {}
     ) async throws -> Result? {
-        let stop = known == nil ? DeferredStop() : nil
+        let stop = known == nil ? callbacks.deferStop() : nil
         defer { stop?.end() }
         let request =
             known.map { MMonSync(op: .getCookieRecent, lastCommitted: $0) } ?? MMonSync(op: .getCookieFull)
-        let cookie = try await ask(request)
+        let cookie = try await send(request)
         guard cookie.op == .cookie else { return nil }
         var result = Result(version: known ?? cookie.lastCommitted)
         var later: [UInt64: ByteBuffer] = [:]
         while true {
-            let chunk = try await ask(MMonSync(op: .getChunk, cookie: cookie.cookie))
+            let chunk = try await send(MMonSync(op: .getChunk, cookie: cookie.cookie))
             guard chunk.op == .chunk || chunk.op == .lastChunk else {
                 guard known == nil, hasBegun else { return nil }
                 throw Failure(
@@ -165,10 +169,10 @@ final class SyncSession {
     /// Reads a full copy to its end. The protocol has no way to cancel: a monitor keeps its database iterator until the last
     /// chunk or a timeout, and Ceph 16.2 and 18.2 abort if they are stopped meanwhile.
     private func discardRest(of cookie: UInt64) async {
-        while (try? await ask(MMonSync(op: .getChunk, cookie: cookie)))?.op == .chunk {}
+        while (try? await send(MMonSync(op: .getChunk, cookie: cookie)))?.op == .chunk {}
     }
 
-    /// What was committed during the copy: each version with its effects, so that a reader finds a whole store after each.
+    /// Writes the commits made during the copy, each with its effects, so that the store is consistent after every one.
     private func apply(
         _ values: inout [UInt64: ByteBuffer], upTo last: UInt64, _ result: inout Result,
         _ write: (StoreTransaction) throws -> Void
@@ -183,35 +187,36 @@ final class SyncSession {
         }
     }
 
-    private func ask(_ message: MMonSync) async throws -> MMonSync {
+    private func send(_ message: MMonSync) async throws -> MMonSync {
         guard let connection else { throw Failure(description: "not connected to a monitor") }
         connection.send(MessageEnvelope(message))
         return try await next(connection, "no reply within 30 s", seconds: 30) { event in
-            if case .answer(let answer, _) = event { answer } else { nil }
+            if case .reply(let reply, _) = event { reply } else { nil }
         }
     }
 
-    /// Waits for an event, within a time.
+    /// Waits for an event that `wanted` accepts, or fails with `timeoutMessage`.
     private func next<T>(
-        _ connection: Connection, _ complaint: String, seconds: Int, _ wanted: (SyncReplies.Event) -> T?
+        _ connection: Connection, _ timeoutMessage: String, seconds: Int, _ wanted: (SyncReplies.Event) -> T?
     ) async throws -> T {
-        number += 1
-        let timer = Task { [number, queue = replies.queue] in
+        waitNumber += 1
+        let timer = Task { [waitNumber, queue = replies.queue] in
             try await Task.sleep(for: .seconds(seconds))
-            queue.yield(.late(number))
+            queue.yield(.timedOut(waitNumber))
         }
         defer { timer.cancel() }
         while let event = await events.next() {
             switch event {
-            case .late(let step) where step == number: throw Failure(description: complaint, isTimeout: true)
+            case .timedOut(let step) where step == waitNumber:
+                throw Failure(description: timeoutMessage, isTimeout: true)
             case .ended(let kind, connection):
                 throw Failure(description: Self.text(kind), isFinal: Self.isFinal(kind))
-            case .ready(connection), .answer(_, connection):
+            case .ready(connection), .reply(_, connection):
                 if let found = wanted(event) { return found }
             default: break
             }
         }
-        throw Failure(description: complaint)
+        throw Failure(description: timeoutMessage)
     }
 
     private static func isFinal(_ kind: ResetKind) -> Bool {
@@ -221,20 +226,20 @@ final class SyncSession {
     private static func text(_ kind: ResetKind) -> String {
         switch kind {
         case .refused: "connection refused"
-        case .authenticationFailed: "the monitor does not accept this key of mon."
+        case .authenticationFailed: "authentication failed: the monitor rejected the mon. key"
         case .lossy, .remote: "the connection was lost"
         }
     }
 }
 
-/// What comes from the monitor.
+/// Queues the messenger's events for a ``SyncSession``.
 final class SyncReplies: Dispatcher {
     enum Event: Sendable {
         case ready(Connection)
-        case answer(MMonSync, Connection)
+        case reply(MMonSync, Connection)
         case ended(ResetKind, Connection)
-        /// The time for the step of this number is over.
-        case late(Int)
+        /// The wait with this number has timed out.
+        case timedOut(Int)
     }
 
     let events: AsyncStream<Event>
@@ -245,7 +250,7 @@ final class SyncReplies: Dispatcher {
     func messengerReady(_ connection: Connection) { queue.yield(.ready(connection)) }
 
     func received(_ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation) {
-        if let answer = message.body as? MMonSync { queue.yield(.answer(answer, connection)) }
+        if let reply = message.body as? MMonSync { queue.yield(.reply(reply, connection)) }
     }
 
     func reset(_ connection: Connection, _ kind: ResetKind) { queue.yield(.ended(kind, connection)) }

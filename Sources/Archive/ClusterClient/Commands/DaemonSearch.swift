@@ -4,55 +4,58 @@ import FoundationEssentials
 import Messenger
 import Monitor
 
-/// A daemon that has an address.
-struct Daemon: Sendable {
-    /// `osd.0`
-    let name: String
+/// A running daemon to which commands can be sent.
+package struct Daemon: Sendable {
+    /// The entity name, such as `osd.0`.
+    package let name: String
     let type: EntityType
     let addresses: EntityAddressVector
-    /// The placement group that it is asked about.
-    var group: String?
+    /// The PG that the command is about, if this OSD was chosen as its primary.
+    package fileprivate(set) var pgid: String?
 
-    /// What systemd calls it on a host without an orchestrator.
+    /// The systemd unit on a host without an orchestrator.
     var unit: String { "ceph-\(name.replacing(".", with: "@", maxReplacements: 1))" }
 
-    /// What to do where it won't even say what it can be told.
-    func refusal(_ reply: MonClientReply) -> String {
+    /// Returns the error message for a rejected `get_command_descriptions`.
+    package func describeRejection(_ reply: MonClientReply) -> String {
         let isForbidden = [-1, -13].contains(reply.code)
-        let advice = "the key needs the capability \(type.name) 'allow *'"
-        return "\(name) does not list its commands\(isForbidden ? ": \(advice)" : "") \(reply.status)"
+        let causes = [reply.status, isForbidden ? "the key needs the capability \(type.name) 'allow *'" : ""]
+        return (["cannot list the commands of \(name)"] + causes.filter { !$0.isEmpty }).joined(
+            separator: ": ")
     }
 }
 
-/// Finds the daemons that are meant, by the cluster's maps.
-struct DaemonSearch {
-    let patience: Patience
+/// Resolves a ``TellTarget`` to daemons, using the cluster's decodedReply.
+package struct DaemonSearch {
+    private let session: CommandSession
 
-    /// - Throws: ``CommandError`` where there is none.
-    func daemons(_ target: TellTarget) async throws -> [Daemon] {
+    package init(_ session: CommandSession) { self.session = session }
+
+    /// - Throws: `CommandError` if the target does not exist or is down.
+    package func daemons(_ target: TellTarget) async throws -> [Daemon] {
         switch target {
         case .monitor(let id): try monitors(id)
         case .osd(let id): try osds(id, try await osdMap())
-        case .group(let group): [try primary(of: group, try await osdMap())]
+        case .pg(let pg): [try primary(of: pg, try await osdMap())]
         case .manager(let id): [try await manager(id)]
-        case .metadataServer(let id): try await metadataServers(id)
+        case .mds(let id): try await mdsDaemons(id)
         }
     }
 
     private func monitors(_ id: String) throws -> [Daemon] {
-        let map = patience.client.monMap ?? MonMap()
+        let map = session.client.monMap ?? MonMap()
         let all = map.ranks.compactMap { map.monitors[$0] }.map {
             Daemon(name: "mon.\($0.name)", type: .mon, addresses: $0.publicAddresses)
         }
         guard id != "*" else { return all }
-        // A rank will do, too. One may be called as another's rank.
+        // Names take precedence over ranks, because a monitor's name may be a number.
         if let found = all.first(where: { $0.name == "mon.\(id)" }) { return [found] }
         if let rank = Int(id), all.indices.contains(rank) { return [all[rank]] }
         throw missing("mon.\(id)", all.map(\.name))
     }
 
     private func osdMap() async throws -> OSDMap {
-        let reply = try await ask(#"{"prefix":"osd getmap"}"#)
+        let reply = try await query(#"{"prefix":"osd getmap"}"#)
         return try CephDecoder.decode(OSDMap.self, from: reply.output, named: "osdmap")
     }
 
@@ -66,7 +69,8 @@ struct DaemonSearch {
         }
         let down = existing.filter(map.isDown)
         if !down.isEmpty {
-            AnswerOutput.note("not asked, since they are down: \(Self.shown(down.map { "osd.\($0)" }))")
+            session.callbacks.report(
+                "skipping OSDs that are down: \(Self.abbreviated(down.map { "osd.\($0)" }))")
         }
         return try existing.filter(map.isUp).map { try osd($0, map) }
     }
@@ -79,34 +83,35 @@ struct DaemonSearch {
         return Daemon(name: "osd.\(number)", type: .osd, addresses: map.clientAddresses[Int(number)])
     }
 
-    private func primary(of group: PGID, _ map: OSDMap) throws -> Daemon {
-        guard let pool = map.pools[group.pool], group.seed < pool.pgNum else {
-            throw CommandError(.noEntry, "there is no placement group \(group)")
+    private func primary(of pg: PGID, _ map: OSDMap) throws -> Daemon {
+        guard let pool = map.pools[pg.pool], pg.seed < pool.pgNum else {
+            throw CommandError(.noEntry, "PG \(pg) does not exist")
         }
-        let number = PGMapper(map).placement(of: group).actingPrimary
+        let number = PGMapper(map).placement(of: pg).actingPrimary
         guard number >= 0 else {
             throw CommandError(
-                .noDevice, "no OSD that is up has placement group \(group): see 'monctl pg map \(group)'")
+                .noDevice, "PG \(pg) has no primary OSD; see 'monctl pg map \(pg)'")
         }
         var found = try osd(number, map)
-        found.group = "\(group)"
+        found.pgid = "\(pg)"
         return found
     }
 
     private func manager(_ id: String?) async throws -> Daemon {
-        let map = try await maps(ManagerDescription.self, #"{"prefix":"mgr dump","format":"json"}"#)
+        let map = try await decodedReply(ManagerDescription.self, #"{"prefix":"mgr dump","format":"json"}"#)
         guard !map.activeName.isEmpty, let addresses = map.activeAddrs?.vector else {
             throw CommandError(.noDevice, "no manager is active; to start one: systemctl start ceph-mgr@ID")
         }
         guard id == nil || id == map.activeName else {
             throw CommandError(
-                .noEntry, "only the active manager can be told something, and that is mgr.\(map.activeName)")
+                .noEntry, "only the active manager accepts commands; use mgr.\(map.activeName)")
         }
         return Daemon(name: "mgr.\(map.activeName)", type: .mgr, addresses: addresses)
     }
 
-    private func metadataServers(_ id: String) async throws -> [Daemon] {
-        let map = try await maps(FileSystemsDescription.self, #"{"prefix":"fs dump","format":"json"}"#)
+    private func mdsDaemons(_ id: String) async throws -> [Daemon] {
+        let map = try await decodedReply(
+            FileSystemsDescription.self, #"{"prefix":"fs dump","format":"json"}"#)
         let found = id == "*" ? map.servers : map.server(id).map { [$0] } ?? []
         guard !found.isEmpty else { throw missing("mds.\(id)", map.servers.map { "mds.\($0.name)" }) }
         return found.compactMap { server in
@@ -114,28 +119,26 @@ struct DaemonSearch {
         }
     }
 
-    // MARK: helpers
+    // MARK: Helpers
 
-    private func ask(_ json: String) async throws -> MonClientReply {
-        let reply = try await patience.answer(of: nil, json, within: Question.usualTimeout)
+    private func query(_ json: String) async throws -> MonClientReply {
+        let reply = try await session.send(json, timeout: CommandSession.defaultTimeout)
         guard reply.code == 0 else { throw CommandError(code: reply.code, status: reply.status) }
         return reply
     }
 
-    private func maps<T: Decodable>(_: T.Type, _ json: String) async throws -> T {
-        let decoder = JSONDecoder()
-        decoder.keyDecodingStrategy = .convertFromSnakeCase
-        return try decoder.decode(T.self, from: Data(try await ask(json).output.readableBytesView))
+    private func decodedReply<T: Decodable>(_: T.Type, _ json: String) async throws -> T {
+        try JSONDecoder.forReplies.decode(T.self, from: Data(try await query(json).output.readableBytesView))
     }
 
     private func missing(_ name: String, _ known: [String]) -> CommandError {
         CommandError(
             .noEntry,
-            "there is no \(name); \(known.isEmpty ? "the cluster has none" : "there are \(Self.shown(known))")"
+            "\(name) does not exist; the cluster has \(known.isEmpty ? "none" : Self.abbreviated(known))"
         )
     }
 
-    private static func shown(_ names: [String]) -> String {
+    private static func abbreviated(_ names: [String]) -> String {
         names.prefix(20).joined(separator: ", ") + (names.count > 20 ? " and \(names.count - 20) more" : "")
     }
 }
@@ -150,7 +153,7 @@ private struct AddressesDescription: Decodable {
 
     let addrvec: [Address]
 
-    /// nil without an address.
+    /// The parsed addresses, or nil if there are none.
     var vector: EntityAddressVector? {
         guard !addrvec.isEmpty else { return nil }
         return EntityAddressVector(
@@ -163,7 +166,7 @@ private struct ManagerDescription: Decodable {
     let activeAddrs: AddressesDescription?
 }
 
-/// The answer to `fs dump`.
+/// The reply to `fs dump`.
 private struct FileSystemsDescription: Decodable {
     struct Server: Decodable {
         let gid: UInt64
@@ -189,14 +192,14 @@ private struct FileSystemsDescription: Decodable {
         filesystems.flatMap { $0.mdsmap.info.values.sorted { $0.name < $1.name } } + standbys
     }
 
-    /// By rank, global id or name, in Ceph's order (`Client::resolve_mds`).
+    /// Finds an MDS by rank, global id or name, in the same order as Ceph (`Client::resolve_mds`).
     func server(_ text: String) -> Server? {
         let role = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false).map(String.init)
-        let place =
+        let filesystem =
             role.count == 1
             ? filesystems.first : filesystems.first { $0.mdsmap.fsName == role[0] || "\($0.id)" == role[0] }
         if let rank = role.last.flatMap({ Int($0) }),
-            let found = place?.mdsmap.info.values.first(where: { $0.rank == rank && rank >= 0 })
+            let found = filesystem?.mdsmap.info.values.first(where: { $0.rank == rank && rank >= 0 })
         {
             return found
         }

@@ -9,7 +9,7 @@ import NIOPosix
 import StoreAnalysis
 
 /// Fetches every commit of a cluster for an archive, from whichever monitor replies.
-final class Follower {
+package final class Follower {
     /// How often a monitor is polled.
     private static let interval = Duration.milliseconds(500)
     /// Readers replay a segment's commits on top of its full copy, so a segment covers a day at most.
@@ -25,54 +25,57 @@ final class Follower {
     private let keeping: ArchiveKeeping
     private let secret: ArchiveKeys.Secret?
     private let watch: ArchiveWatch?
-    private let care = NIOThreadPool(numberOfThreads: 1)
+    private let report: @Sendable (String) -> Void
+    private let thinningPool = NIOThreadPool(numberOfThreads: 1)
     private var monitors: [EntityAddressVector]
     /// Whether the current monitor's Paxos log is known to continue the archive. Only then may commits be appended.
     private var isContinuous = false
-    /// Since when every reachable monitor has been older than the archive.
+    /// The time since which every reachable monitor has lagged behind the archive.
     private var behindSince: ContinuousClock.Instant?
     private var nextCopy = ContinuousClock.now
     private var nextDailyCopy = ContinuousClock.now
     private var copyDelay = Follower.copyDelays.lowerBound
-    private var complaints: Set<String> = []
+    private var reportedFailures: Set<String> = []
     /// Whether the monitors' addresses were read from the archive.
-    private var hasLearnt = false
+    private var hasReadArchivedAddresses = false
 
-    init(
+    package init(
         _ writer: ArchiveWriter, _ cluster: MonClientConfiguration, _ group: any EventLoopGroup,
-        _ keeping: ArchiveKeeping, _ secret: ArchiveKeys.Secret?, _ watch: ArchiveWatch?
+        _ keeping: ArchiveKeeping, _ secret: ArchiveKeys.Secret?, _ watch: ArchiveWatch?,
+        callbacks: ClientCallbacks
     ) throws {
         self.secret = secret
         self.writer = writer
         self.keeping = keeping
         self.watch = watch
+        report = callbacks.report
         monitors = cluster.monitors
-        recorder = CommitRecorder(writer, watch)
-        session = try SyncSession(cluster, group, for: .follow)
-        care.start()
-        for warning in writer.warnings { say(warning) }
+        recorder = CommitRecorder(writer, watch, warn: callbacks.report)
+        session = try SyncSession(cluster, group, for: .follow, callbacks: callbacks)
+        thinningPool.start()
+        for warning in writer.warnings { report(warning) }
     }
 
-    func close() async {
+    package func close() async {
         await session.close()
-        try? await care.shutdownGracefully()
+        try? await thinningPool.shutdownGracefully()
     }
 
     /// Runs until the archive turns out to be another cluster's, or the key is rejected before the first copy.
-    func run() async throws {
+    package func run() async throws {
         while true {
             for monitor in monitors {
                 do {
                     try await follow(monitor)
                 } catch let error as StoreError {
                     guard error.kind == .inputOutput else { throw error }
-                    complain("\(error); retrying")
+                    reportFailure("\(error); retrying")
                 } catch {
                     if writer.last == nil, (error as? SyncSession.Failure)?.isFinal == true { throw error }
-                    complain("\(monitor): \(error)")
+                    reportFailure("\(monitor): \(error)")
                 }
             }
-            if !complaints.isEmpty { learnAddresses() }
+            if !reportedFailures.isEmpty { learnAddresses() }
             try await Task.sleep(for: .seconds(1))
         }
     }
@@ -89,8 +92,8 @@ final class Follower {
             if !isUpToDate || isCopyDue { try await copyAll(from: monitor) }
             if recorder.newest != before {
                 newest = .now
-                if !complaints.isEmpty { say("\(monitor): following again") }
-                complaints = []
+                if !reportedFailures.isEmpty { report("\(monitor): following again") }
+                reportedFailures = []
             }
             try await Task.sleep(for: Self.interval)
         }
@@ -128,7 +131,7 @@ final class Follower {
                 behindSince = nil
             }
             if checksum == last.checksum { return true }
-            complain(
+            reportFailure(
                 "the cluster does not have the archive's Paxos version \(last.version): it was recovered or restored"
             )
             return false
@@ -157,7 +160,7 @@ final class Follower {
     /// Starts a new segment. A failed copy is not retried at once, because it is the most expensive request for a monitor.
     private func copyAll(from monitor: EntityAddressVector) async throws {
         guard .now >= nextCopy else { return }
-        defer { tidy() }
+        defer { thinOut() }
         nextCopy = .now + copyDelay
         guard recorder.hasFreeSpace else {
             nextCopy = .now + Self.copyDelays.lowerBound
@@ -171,9 +174,9 @@ final class Follower {
             nextDailyCopy = .now + .seconds(Self.copyAge)
             (isContinuous, behindSince) = (true, nil)
             guard isFirst else { return }
-            say(
+            report(
                 "\(monitor): copied the store at Paxos version \(result.version) "
-                    + "(\(CephUnits.bytes(UInt64(result.bytes)))), and following")
+                    + "(\(CephUnits.bytes(UInt64(result.bytes)))); following")
         } catch let error as StoreError where error.kind == .inputOutput {
             recorder.fail("\(error)")
         }
@@ -214,20 +217,20 @@ final class Follower {
     }
 
     /// Thins out old segments on another thread, because that may take a while.
-    private func tidy() {
-        // The archive's own time, so that no clock that runs ahead of the cluster can expire anything.
+    private func thinOut() {
+        // Use the archive's time, so that a local clock that runs ahead cannot expire states early.
         guard let now = writer.last?.time else { return }
-        care.submit { [keeping, secret, path = writer.path] state in
+        thinningPool.submit { [keeping, secret, report, path = writer.path] state in
             guard state == .active else { return }
             do {
                 try keeping.apply(to: path, secret: secret, now: now)
             } catch {
-                AnswerOutput.note("cannot thin out old states in \(path): \(error)")
+                report("cannot thin out old states in \(path): \(error)")
             }
         }
     }
 
-    /// Monitors come and go, and the configuration that this was started with stays.
+    /// Takes monitor addresses from a committed monmap, because the configured addresses become outdated.
     private func learnAddresses(from commit: StoreTransaction) {
         for case .put(let key, let value) in commit.operations
         where key.prefix == "monmap" && UInt64(key.key) != nil {
@@ -237,22 +240,21 @@ final class Follower {
         }
     }
 
-    /// When nobody answers where monitors were, the archive may know where they are.
+    /// Takes monitor addresses from the archive's newest monmap, for when the configured addresses fail.
     private func learnAddresses() {
-        guard !hasLearnt, let state = try? Archive(path: writer.path, secret: secret).state(at: nil),
+        guard !hasReadArchivedAddresses,
+            let state = try? Archive(path: writer.path, secret: secret).state(at: nil),
             let version = try? state.store.version("monmap", "last_committed"),
             let value = try? state.store.value(of: StoreKey("monmap", "\(version)"))
         else { return }
-        hasLearnt = true
+        hasReadArchivedAddresses = true
         var change = StoreTransaction()
         change.put("monmap", version, value)
         learnAddresses(from: change)
     }
 
-    private func say(_ text: String) { AnswerOutput.note(text) }
-
-    /// Says each complaint once, until all is well again.
-    private func complain(_ text: String) {
-        if complaints.insert(text).inserted { say(text) }
+    /// Reports each distinct failure once, until commits arrive again.
+    private func reportFailure(_ text: String) {
+        if reportedFailures.insert(text).inserted { report(text) }
     }
 }
