@@ -152,6 +152,12 @@ let package = Package(
                 "CephMessages", "CephTypes", "SystemSupport", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Ceph/Messenger"),
         .target(
+            name: "ClusterRecovery",
+            dependencies: [
+                "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Messenger", "MonitorStore",
+                "StoreAnalysis", nio, nioPosix,
+            ], path: "Sources/Store/ClusterRecovery"),
+        .target(
             name: "MonitorDaemon",
             dependencies: [
                 "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
@@ -183,9 +189,9 @@ let package = Package(
         .executableTarget(
             name: "monstore-tool",
             dependencies: [
-                "CLinux", "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterWatch",
-                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio, nioPosix,
+                "CLinux", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterRecovery", "ClusterWatch",
+                "DatabaseReader", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
+                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio,
             ],
             path: "tools/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
@@ -243,6 +249,13 @@ let package = Package(
                 "StoreAnalysis", "DamagedStores", "MonitorStore", "CephTypes", "CephEncoding", "SeededRandom",
                 "TestSupport", nio,
             ], path: "Tests/Unit/StoreAnalysisTests"),
+        .testTarget(
+            name: "ClusterRecoveryTests",
+            dependencies: [
+                "CephEncoding", "CephTypes", "ClusterRecovery", "MonitorStore", "StoreAnalysis",
+                "TestSupport",
+            ],
+            path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(
             name: "ClusterArchiveTests",
             dependencies: [

@@ -34,8 +34,8 @@ struct CephArguments {
         }
         if let separator = words.firstIndex(of: "--") { words.remove(at: separator) }
         if let path { words.insert(path, at: 0) }
-        if let place = words.prefix(2).firstIndex(where: { Self.otherNames[$0] != nil }) {
-            words[place] = Self.otherNames[words[place]] ?? words[place]
+        if let index = words.prefix(2).firstIndex(where: { Self.otherNames[$0] != nil }) {
+            words[index] = Self.otherNames[words[index]] ?? words[index]
         }
         let commands = Set(MonstoreTool.commandNames + ["help"])
         // The engine argument is dropped, because the store's files identify the engine.
@@ -76,7 +76,7 @@ struct CephArguments {
         // This tool never fetches configuration from the monitors.
         case "no_mon_config" where given == nil: break
         case "mon_store_path": path = try value()
-        case "at": store.moment = try value()
+        case "at": store.archiveTime = try value()
         case "archive_key": store.archiveKey = try value()
         case "mon_keyvaluedb" where given != nil:
             guard let engine = StoreEngine(rawValue: try value()) else {
@@ -116,7 +116,7 @@ struct StoreSettings {
     /// The path of the store, as the user gave it.
     var path: String?
     /// `--at`: the point in time to read from an archive.
-    var moment: String?
+    var archiveTime: String?
     /// `--archive-key`: the key file for an encrypted archive.
     var archiveKey: String?
     /// `--leveldb_…`, `--rocksdb_…`

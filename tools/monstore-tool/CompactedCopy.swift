@@ -23,10 +23,10 @@ struct CompactedCopy {
         }
         // Remove the leftovers of a compaction that was killed after the exchange.
         for old in StoreExchange.kept(of: directory, reason: Self.reason) { StoreExchange.discard(old) }
-        guard try hasRoom() else { return false }
+        guard try hasFreeSpace() else { return false }
         var output = Output()
-        var copier = StoreCopier(writesFolder: false, keysPerTransaction: 128, reportsProgress: false)
-        try Interruption.heeded {
+        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
+        try Interruption.whileCatching {
             let cursor = try SnapshotStore(path: directory.database).makeCursor()
             try copier.run(from: cursor, to: exchange.newDatabase, directory.engine, output: &output)
         }
@@ -35,7 +35,7 @@ struct CompactedCopy {
         return true
     }
 
-    private func hasRoom() throws -> Bool {
+    private func hasFreeSpace() throws -> Bool {
         var status = statvfs()
         guard statvfs(directory.database, &status) == 0 else { throw ToolError.file(directory.database) }
         let free = UInt64(status.f_bavail).multipliedReportingOverflow(by: UInt64(status.f_frsize))

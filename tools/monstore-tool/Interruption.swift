@@ -7,7 +7,7 @@ enum Interruption {
 
     /// Runs `body`, which must call ``check()`` periodically. A second signal terminates the process
     /// immediately.
-    static func heeded<T>(_ body: () throws -> T) rethrows -> T {
+    static func whileCatching<T>(_ body: () throws -> T) rethrows -> T {
         for number in [SIGINT, SIGTERM] {
             signal(number) { number in
                 Interruption.isRequested.store(true, ordering: .relaxed)

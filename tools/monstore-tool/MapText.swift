@@ -28,7 +28,7 @@ struct MapText {
             case "crushmap": return try OSDMap.decode(from: value).crush
             default:
                 guard let record = try StoredValues.decode(value, prefix: name, key: "1") else {
-                    throw ToolError.damaged("cannot print \(name) as text: unknown value type")
+                    throw ToolError.corrupt("cannot print \(name) as text: unknown value type")
                 }
                 return record
             }

@@ -13,7 +13,7 @@ extension MonMap {
         }
         var options = MonitorOptions(
             identity: MonitorOptions.Identity(name: AuthEntityName(.client, "admin")), isDaemon: false)
-        for complaint in options.read(try ConfigFile(saved: bytes)) { Terminal.note("\(path): \(complaint)") }
+        for warning in options.read(try ConfigFile(saved: bytes)) { Terminal.note("\(path): \(warning)") }
         for (name, value) in StoreSettings.shared.general { try options.set(name, to: value, at: .cmdline) }
         func unusable(_ reason: String) -> ToolError {
             ToolError(status: 64, description: "\(path): \(reason)")

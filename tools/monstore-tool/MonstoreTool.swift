@@ -9,9 +9,10 @@ struct MonstoreTool: ParsableCommand {
         abstract: "Reads, copies, converts, compacts and repairs the store of a Ceph monitor.",
         usage: "monstore-tool PATH COMMAND [ARGUMENTS] [OPTIONS]",
         discussion: """
-            monstore-tool PATH check        find corruption and show how to fix it
-            monstore-tool PATH ask status   run any read-only 'ceph' command offline
+            monstore-tool PATH check          find corruption and show how to fix it
+            monstore-tool PATH ask status     run any read-only 'ceph' command offline
             monstore-tool PATH history --since 1h
+            monstore-tool recover --dry-run   plan a recovery after losing all monitors
 
             PATH is a monitor's data directory (/var/lib/ceph/mon/ceph-a) or the store.db in it, with \
             LevelDB or RocksDB. Read-only commands also accept a backup from 'monctl backup' or an \
@@ -63,11 +64,11 @@ struct MonstoreTool: ParsableCommand {
         do {
             let arguments = try CephArguments(Array(CommandLine.arguments.dropFirst()))
             StoreSettings.shared = arguments.store
-            try ArchiveMoment.validate()
+            try ArchiveOptions.validate()
             var command = try parseAsRoot(arguments.normalized)
             try command.run()
         } catch {
-            ToolExit.leave(with: error)
+            ToolExit.terminate(with: error)
         }
     }
 }

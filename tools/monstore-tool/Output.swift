@@ -89,7 +89,7 @@ struct FormatOption: ParsableArguments {
         var style: CephFormatter.Style? { CephFormatter.Style(rawValue: rawValue) }
     }
 
-    @Option(name: .shortAndLong, help: "plain, json, json-pretty, xml or xml-pretty")
+    @Option(name: .shortAndLong, help: "the output format")
     var format: Format = .plain
 
     var style: CephFormatter.Style? { format.style }
@@ -108,13 +108,15 @@ struct FormatOption: ParsableArguments {
 /// Writes progress, hints and warnings to stderr, separately from a command's output.
 enum Terminal {
     static let isInteractive = isatty(2) == 1
+    /// Whether both stdin and stderr are terminals.
+    static var canPrompt: Bool { isatty(0) == 1 && isInteractive }
     /// Whether `--quiet` suppresses progress and hints. Set once, before a command runs.
     nonisolated(unsafe) static var isQuiet = false
 
     static func note(_ text: String) { write(text + "\n") }
 
     /// Prints a hint, only on a terminal.
-    static func remark(_ text: String) { if isInteractive, !isQuiet { note(text) } }
+    static func hint(_ text: String) { if isInteractive, !isQuiet { note(text) } }
 
     /// Writes to stderr and ignores errors. `FileHandle` would abort if stderr is closed or its disk is full.
     static func write(_ text: String) {
@@ -131,9 +133,9 @@ enum Terminal {
     }
 
     /// Asks for confirmation on a terminal. Returns true if stdin or stderr is not a terminal.
-    static func confirms(_ question: String) throws -> Bool {
-        guard isatty(0) == 1, isInteractive else { return true }
-        write("\(question) [y/N] ")
+    static func confirms(_ prompt: String) throws -> Bool {
+        guard canPrompt else { return true }
+        write("\(prompt) [y/N] ")
         return ["y", "yes"].contains((readLine() ?? "").lowercased())
     }
 

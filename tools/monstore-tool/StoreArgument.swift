@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import ClusterArchive
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import MonitorStore
@@ -11,51 +12,48 @@ struct StoreArgument: ParsableArguments {
     @Argument(
         help: "a monitor's data directory, its store.db, a backup or an archive", completion: .directory)
     var path: String
-    // These two may stand anywhere, so `CephArguments` takes them, and they are here for the help.
+    // `CephArguments` parses these two options, because they may appear anywhere. They are declared here for the help.
     @Option(
         help: ArgumentHelp(
-            "the time in an archive: '2026-12-22 14:05', 'yesterday 18:00', 2h", valueName: "time"))
+            "for an archive, the point in time to read: '2026-12-22 14:05', 'yesterday 18:00', 2h",
+            valueName: "time"))
     private var at: String?
     @Option(
-        help: ArgumentHelp("the passphrase or private key of an encrypted archive", valueName: "file"),
+        help: ArgumentHelp(
+            "a file with the passphrase or private key of an encrypted archive", valueName: "file"),
         completion: .file())
     private var archiveKey: String?
 
-    /// The data folder. A backup has none.
+    /// The data directory. Throws for a backup or an archive.
     var directory: MonitorDirectory {
         get throws {
             guard !isBackup else {
                 throw ToolError(
                     status: 64,
                     description:
-                        "\(path) is \(isArchive ? "an archive" : "a backup"), which commands that read take for a "
-                        + "store; this makes a store of it: monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
+                        "this command needs a monitor store, but \(path) is \(isArchive ? "an archive" : "a backup"); to build a "
+                        + "store from it: monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
                 )
             }
             return try MonitorDirectory(path: path)
         }
     }
 
-    /// Whether this is no monitor's folder but a copy in another form, which every command that only reads takes for a store.
+    /// Whether the path is a backup or an archive. Read-only commands accept both in place of a store.
     var isBackup: Bool { BackupFile.isBackup(path) || isArchive }
 
-    /// Whether this is what `monctl follow` writes.
+    /// Whether the path is an archive of `monctl follow`.
     var isArchive: Bool { Archive.isArchive(path) }
 
-    /// The store as it is now, or an archive's state of the time that was asked for. Nothing in its folder is touched.
+    /// Opens a snapshot of the store, or the archive's state at `--at`. No file is modified.
     func openForReading() throws -> any KeyValueReader {
-        if isArchive { return try ArchiveMoment.open(path) }
-        try ArchiveMoment.refuse(for: path)
-        return try isBackup ? Self.openBackup(path) : SnapshotStore(path: directory.database)
+        if isArchive { return try ArchiveOptions.open(path) }
+        try ArchiveOptions.refuse(for: path)
+        return try isBackup
+            ? RecoveryContext.standard.openBackup(path) : SnapshotStore(path: directory.database)
     }
 
-    private static func openBackup(_ path: String) throws -> BackupStore {
-        let backup = try BackupStore(path: path)
-        if let warning = backup.warning { Terminal.note(warning) }
-        return backup
-    }
-
-    /// The release in whose forms the cluster's monitors write.
+    /// The release whose encodings the cluster's monitors write.
     var level: CephRelease {
         get throws {
             guard isBackup else { return try directory.level }
@@ -63,10 +61,10 @@ struct StoreArgument: ParsableArguments {
         }
     }
 
-    /// The store for looking at: where its files are damaged or missing, a copy of what can be read.
-    /// - Returns: also a line about the damage.
-    func openRemains(_ scratch: ScratchFolder) throws -> (
-        store: any KeyValueReader, damage: String?
+    /// Opens the store for reading. If files are corrupt or missing, opens a copy of the readable data instead.
+    /// - Returns: the store, and a warning if it is such a copy.
+    func openSalvaging(_ scratch: ScratchDirectory) throws -> (
+        store: any KeyValueReader, warning: String?
     ) {
         if isBackup { return (try openForReading(), nil) }
         let directory = try directory
@@ -78,39 +76,28 @@ struct StoreArgument: ParsableArguments {
             let copy = try SalvagedCopy(of: directory.database, at: scratch.newPath())
             return (
                 copy.store,
-                "damaged: \(error.description). This is of what can be read; `monstore-tool \(path) check` tells all, "
-                    + "`repair` fixes what can be fixed"
+                "the store is corrupt: \(error.description). Using only the readable data; run `monstore-tool \(path) check` "
+                    + "for details, and `repair` to write a repaired copy"
             )
         }
     }
 
-    /// A store that may be damaged, or a backup.
-    /// - Parameters:
-    ///   - name: what a person calls it, if not by its path.
-    ///   - scratch: a path for the readable part of a damaged one; nothing is there yet.
-    static func source(at path: String, named name: String? = nil, scratch: String) throws -> StoreSource {
-        let name = name ?? path
-        if Archive.isArchive(path) { return try StoreSource(name: name, ArchiveMoment.open(path)) }
-        if BackupFile.isFile(path) { return try StoreSource(name: name, openBackup(path)) }
-        return try StoreSource.open(name: name, MonitorDirectory(path: path), scratch: scratch)
-    }
-
-    /// Gives the room back that a monitor keeps aside on a disk that fills up, if less than `bytes` are left there.
-    func makeRoom(for bytes: UInt64) throws {
-        guard let folder = try directory.path else { return }
-        let reserve = DiskReserve(directory: folder)
+    /// Deletes the monitor's reserve file if the disk has less than `bytes` of free space.
+    func releaseReserve(for bytes: UInt64) throws {
+        guard let dataDirectory = try directory.path else { return }
+        let reserve = DiskReserve(directory: dataDirectory)
         if reserve.release(ifLeft: bytes) {
             Terminal.note("the disk is nearly full: using the space reserved in \(reserve.path)")
         }
     }
 
-    /// The store, locked for changes.
+    /// Opens and locks the store for writing.
     func openForWriting() throws -> any DatabaseStore {
-        try makeRoom(for: 128 << 20)
+        try releaseReserve(for: 128 << 20)
         return try directory.open(options: StoreSettings.shared.options)
     }
 
-    /// The database's files, or the backup.
+    /// Returns the files of the database, backup or archive.
     func filesAndSizes() throws -> [(name: String, size: UInt64)] {
         guard isBackup else { return try Self.filesAndSizes(of: directory.database) }
         if isArchive { return try Self.filesAndSizes(of: path) }
@@ -120,15 +107,15 @@ struct StoreArgument: ParsableArguments {
     /// The size of all files of the database.
     func sizeOnDisk() throws -> UInt64 { try filesAndSizes().reduce(0) { $0 + $1.size } }
 
-    static func size(of folder: String) throws -> UInt64 {
-        try filesAndSizes(of: folder).reduce(0) { $0 + $1.size }
+    static func size(of directory: String) throws -> UInt64 {
+        try filesAndSizes(of: directory).reduce(0) { $0 + $1.size }
     }
 
-    static func filesAndSizes(of folder: String) throws -> [(name: String, size: UInt64)] {
-        try FileManager.default.contentsOfDirectory(atPath: folder).sorted().compactMap { name in
+    static func filesAndSizes(of directory: String) throws -> [(name: String, size: UInt64)] {
+        try FileManager.default.contentsOfDirectory(atPath: directory).sorted().compactMap { name in
             var status = stat()
             // A running monitor removes files at any time.
-            guard stat("\(folder)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
+            guard stat("\(directory)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
                 return nil
             }
             return (name, UInt64(max(0, status.st_size)))

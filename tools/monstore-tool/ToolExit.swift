@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import Monitor
@@ -11,28 +12,31 @@ import StoreAnalysis
 enum ToolExit {
     static let notFound = ExitCode(1)
 
-    static func leave(with error: any Error) -> Never {
+    static func terminate(with error: any Error) -> Never {
         switch error {
         case let error as StoreError:
-            complain(error.description)
+            printError(error.description)
             exit(status(of: error.kind))
         case let error as CephDecodingError:
-            complain(error.description)
+            printError(error.description)
             exit(65)
         case is StoreRebuild.Failure, is CrushRewrite.Failure, is CrushTextError, is Rescue.Failure:
-            complain("\(error)")
+            printError("\(error)")
             exit(65)
         case is MonMapChange.Failure, is MonHostError, is LostThings.Failure:
-            complain("\(error)")
+            printError("\(error)")
             exit(64)
         case let error as MonitorStartError:
-            complain(error.description)
+            printError(error.description)
             exit(65)
         case let error as CommandError:
-            complain("Error \(error.name): \(error.status)")
+            printError("Error \(error.name): \(error.status)")
             exit(-error.code)
+        case let error as RecoveryError:
+            printError(error.description)
+            exit(status(of: error.kind))
         case let error as ToolError:
-            complain(error.description)
+            printError(error.description)
             exit(error.status)
         default:
             MonstoreTool.exit(withError: error)
@@ -49,8 +53,20 @@ enum ToolExit {
         }
     }
 
+    private static func status(of kind: RecoveryError.Kind) -> Int32 {
+        switch kind {
+        case .refused: 1
+        case .usage: 64
+        case .corrupt: 65
+        case .noInput: 66
+        case .unavailable: 69
+        case .inputOutput: 74
+        case .inUse: 75
+        }
+    }
+
     /// Prints an error as one line on stderr.
-    static func complain(_ message: String) {
+    static func printError(_ message: String) {
         // Library errors suggest commands with a PATH placeholder, because they do not know the path.
         let path = StoreSettings.shared.path.map(ShellWord.quoted) ?? "PATH"
         let line = message.replacing("monstore-tool PATH ", with: "monstore-tool \(path) ")
@@ -68,5 +84,5 @@ struct ToolError: Error, CustomStringConvertible {
     static func file(_ path: String, _ code: Int32 = errno) -> ToolError {
         ToolError(status: 74, description: "\(path): \(String(cString: strerror(code)))")
     }
-    static func damaged(_ what: String) -> ToolError { ToolError(status: 65, description: what) }
+    static func corrupt(_ what: String) -> ToolError { ToolError(status: 65, description: what) }
 }

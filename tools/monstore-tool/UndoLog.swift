@@ -21,10 +21,10 @@ struct UndoOption: ParsableArguments {
         )
     }
 
-    private static func freePath(in folder: String) -> String {
+    private static func freePath(in directory: String) -> String {
         var number = 1
-        while access("\(folder)/undo-\(number).trace", F_OK) == 0 { number += 1 }
-        return "\(folder)/undo-\(number).trace"
+        while access("\(directory)/undo-\(number).trace", F_OK) == 0 { number += 1 }
+        return "\(directory)/undo-\(number).trace"
     }
 }
 

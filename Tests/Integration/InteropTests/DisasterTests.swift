@@ -103,7 +103,7 @@ struct DisasterTests {
         let new = "\(folder.path)/ceph-a"
         let result = try tool(new, "rescue", "--osd-maps", maps, "--old", store)
         #expect(result.status == 0, "\(result.errorText)")
-        #expect(result.text.contains("is damaged"), "\(result.text)")
+        #expect(result.text.contains("is corrupt"), "\(result.text)")
         let monitor = try CephMonitor(dataFolder: new)
         for (question, answer) in zip(questions, before) {
             #expect(answer.status == 0)

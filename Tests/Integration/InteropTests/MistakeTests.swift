@@ -137,7 +137,7 @@ struct MistakeTests {
             Mistake(tool, folder.path, "summary", says: ["contain stores: ceph-a"], status: 66),
             Mistake(tool, store, "sumary", says: ["did you mean 'summary'?"], status: 64),
             Mistake(tool, store, "ask", "osd", "df", says: ["manager"], status: 22),
-            Mistake(tool, store, "ask", "osd", "pool", "rm", "rbd", says: ["only questions"]),
+            Mistake(tool, store, "ask", "osd", "pool", "rm", "rbd", says: ["only read-only commands"]),
             Mistake(
                 tool, store, "ask", "status", "--at-paxos-version", "999", says: ["has 1 to 59"], status: 22),
         ])

@@ -93,7 +93,7 @@ import Testing
 
         let missing = try recover("--dry-run", "--hosts", "b", "gone")
         #expect(
-            missing.status == 69 && missing.errorText.contains("nothing came from gone"),
+            missing.status == 69 && missing.errorText.contains("cannot collect from gone"),
             "\(missing.errorText)")
     }
 

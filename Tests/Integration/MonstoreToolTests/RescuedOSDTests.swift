@@ -27,7 +27,7 @@ import Testing
                 order[1])
             #expect(result.status == 0, "\(result.errorText)")
             #expect(try epoch(new) == "20", "\(result.text)")
-            #expect(result.text.hasPrefix("not sure: the maps of osd.") || !result.text.contains("not sure"))
+            #expect(result.text.hasPrefix("WARNING: the maps of osd.") || !result.text.contains("WARNING"))
         }
     }
 
@@ -54,7 +54,7 @@ import Testing
         let result = try run(
             "\(folder.path)/ceph-a", "rescue", "--dry-run", "--old", old, "--osd-maps", osds[0], osds[1])
         #expect(result.status == 0, "\(result.errorText)")
-        #expect(result.text.contains("could not read the maps of osd.0"), "\(result.text)")
+        #expect(result.text.contains("cannot read the maps of osd.0"), "\(result.text)")
     }
 
     @Test func `recover finds a host's store and OSDs, and undo restores the old store`() throws {
@@ -132,7 +132,7 @@ import Testing
         #expect(fcntl(lock, F_SETLK, &whole) == 0)
         let words = ["--root", "\(folder.path)/host", "--into", "\(folder.path)/a", "--for", "cephadm", old]
         let plain = try Program.run(Tool.path, ["recover"] + words)
-        #expect(plain.status == 75 && plain.errorText.contains("read: systemctl stop"), "\(plain.errorText)")
+        #expect(plain.status == 75 && plain.errorText.contains("run: systemctl stop"), "\(plain.errorText)")
         try "".write(toFile: "\(osd)/lockbox.keyring", atomically: true, encoding: .utf8)
         let encrypted = try Program.run(Tool.path, ["recover"] + words)
         #expect(encrypted.status == 75)

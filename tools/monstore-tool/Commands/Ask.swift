@@ -12,26 +12,25 @@ import SystemSupport
 /// `ask`
 struct Ask: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Answers a monitor's command from the store, with no monitor running.",
+        abstract: "Runs a read-only 'ceph' command against the store, without a monitor.",
         discussion: """
-            Any command that only reads: status, health detail, osd tree, osd dump, auth ls, config dump, … \
-            The answer is what the monitor of this store would have given if it had been asked now: ages and \
-            times since are counted from the present, or from --now.
+            Examples: status, health detail, osd tree, osd dump, auth ls, config dump. The output is what this store's \
+            monitor would reply now. Ages are computed from the present, or from --now.
 
-            Options, before or after the words:
-              -f, --format FORMAT     json, json-pretty, xml, xml-pretty
-              --now TIME              the time from which ages are counted, or 'last': that of the newest change
-              --at-paxos-version N    the answer of an earlier time, as far back as the Paxos log reaches
-              -n, --name NAME         the monitor that answers, where the store's own is not the first one
+            Options, before or after the command:
+              -f, --format FORMAT    json, json-pretty, xml or xml-pretty
+              --now TIME             compute ages from TIME; 'last' is the newest change
+              --at-paxos-version N   use the state at an earlier commit in the Paxos log
+              -n, --name NAME        reply as this monitor (default: the first one)
             """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(parsing: .captureForPassthrough, help: "the command, as 'ceph' takes it")
+    @Argument(parsing: .captureForPassthrough, help: "the command, as for 'ceph'")
     var command: [String] = []
 
     func run() throws {
         var request = try AskRequest(command)
-        if !request.hasTime, let time = try ArchiveMoment.time(in: store.path) {
+        if !request.hasTime, let time = try ArchiveOptions.time(in: store.path) {
             (request.now, request.hasTime) = (time, true)
         }
         let snapshot = try store.openForReading()
@@ -39,37 +38,38 @@ struct Ask: ParsableCommand {
         if let version = request.version {
             let (past, unknown) = try PastStore.make(from: snapshot, at: version)
             for key in unknown {
-                Terminal.write("\(key.prefix)/\(key.key): what it was then is not in the log any more\n")
+                Terminal.write(
+                    "\(key.prefix)/\(key.key): the value at that version is no longer in the Paxos log\n")
             }
             source = past
         }
         let now = request.isAboutLastChange ? StoreProfile(source).lastChange : nil
         let monitor = try Monitor.offline(
             store: source, name: request.monitorName, now: now ?? request.now)
-        guard !request.words.isEmpty else { throw ValidationError("ask what? For instance: ask osd tree") }
+        guard !request.words.isEmpty else { throw ValidationError("missing command, as in 'ask osd tree'") }
         var arguments = try monitor.commands.match(request.words)
         guard let known = monitor.commands[arguments.prefix], !known.changesSomething else {
             throw CommandError(
                 .operationNotPermitted,
-                "'\(arguments.prefix)' changes the cluster; only questions can be answered from a store")
+                "'\(arguments.prefix)' changes the cluster; only read-only commands can run against a store")
         }
         if let format = request.format { arguments["format"] = .string(format) }
-        if !request.hasTime, let last = StoreProfile(source).lastChange { tellAge(last, at: request.now) }
+        if !request.hasTime, let last = StoreProfile(source).lastChange { printAge(last, at: request.now) }
         guard let reply = monitor.answer(arguments) else {
             throw CommandError(
-                .again, "'\(arguments.prefix)' cannot be answered from this store: it has no such state yet")
+                .again, "cannot run '\(arguments.prefix)': the store does not have the required state yet")
         }
         try print(reply, isJSON: request.format?.hasPrefix("json") == true)
     }
 
-    /// An answer looks like that of a running cluster, so people are told how old it is.
-    private func tellAge(_ last: UTime, at now: UTime) {
+    /// Prints the age of the store, because the output looks like a running cluster's.
+    private func printAge(_ last: UTime, at now: UTime) {
         let age = Int(now.seconds) - Int(last.seconds)
         guard age > 600 else { return }
         let (count, unit) =
             age >= 172_800
             ? (age / 86400, "days") : age >= 7200 ? (age / 3600, "hours") : (age / 60, "minutes")
-        Terminal.remark("the store's newest change is of \(last.toTheSecond) UTC, \(count) \(unit) ago")
+        Terminal.hint("the store's newest change was at \(last.toTheSecond) UTC, \(count) \(unit) ago")
     }
 
     /// Prints as `ceph` does: a line break before JSON, the status on standard error.
@@ -100,7 +100,7 @@ struct AskRequest {
         now = UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
         var rest = arguments[...]
         func value(_ option: String) throws -> String {
-            guard let value = rest.popFirst() else { throw ValidationError("\(option) needs a value") }
+            guard let value = rest.popFirst() else { throw ValidationError("\(option) requires a value") }
             return value
         }
         while let word = rest.popFirst() {
@@ -110,7 +110,7 @@ struct AskRequest {
             case "--at-paxos-version":
                 let text = try value(word)
                 guard let number = UInt64(text) else {
-                    throw ValidationError("\(word) takes a number, not \(text)")
+                    throw ValidationError("invalid \(word) '\(text)': expected a number")
                 }
                 version = number
             case "--now":
@@ -120,8 +120,8 @@ struct AskRequest {
                 if isAboutLastChange { continue }
                 guard let time = TypedTime(text) else {
                     throw ValidationError(
-                        "\(word) takes 'last', or a time such as 2026-11-21T08:19:39+0100 (without an offset: UTC), "
-                            + "not '\(text)'")
+                        "invalid \(word) '\(text)': expected 'last', or a time such as 2026-11-21T08:19:39+0100 "
+                            + "(UTC without an offset)")
                 }
                 now = time.start
             case "-h", "--help": throw CleanExit.helpRequest(Ask.self)

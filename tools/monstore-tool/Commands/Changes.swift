@@ -18,8 +18,8 @@ struct SetKey: ParsableCommand {
     }
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
-    @Argument var key: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
+    @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @Argument(help: "'ver' for a version number, 'in' for a file") var kind: Kind
     @Argument(help: "the version number or the path of the file") var value: String
     @OptionGroup var undo: UndoOption
@@ -53,8 +53,8 @@ struct Remove: ParsableCommand {
     static let configuration = CommandConfiguration(commandName: "rm", abstract: "Removes a key.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
-    @Argument var key: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
+    @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @OptionGroup var undo: UndoOption
 
     func run() throws {
@@ -75,7 +75,7 @@ struct RemovePrefix: ParsableCommand {
         commandName: "rm-prefix", abstract: "Removes all keys with a prefix.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @OptionGroup var undo: UndoOption
 
     func run() throws {

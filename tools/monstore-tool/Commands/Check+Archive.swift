@@ -6,9 +6,9 @@ import StoreAnalysis
 extension CheckReport {
     /// Checks every frame of an archive, and then the state that `--at` selects.
     init(ofArchive store: StoreArgument) throws {
-        let findings = try ArchiveMoment.archive(store.path).check()
+        let findings = try ArchiveOptions.archive(store.path).check()
         do {
-            let state = try WatchedReader.watching(store.openForReading(), work: "check")
+            let state = try ProgressReader.wrapping(store.openForReading(), work: "check")
             let report = try StoreChecker.check(state, start: { try Monitor.tryStart(on: $0) }).ofBackup
             self.init(findings, with: report)
         } catch let error as StoreError where error.kind == .corruption && !findings.isEmpty {

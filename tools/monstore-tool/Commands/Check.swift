@@ -38,7 +38,7 @@ struct Check: ParsableCommand {
             try report.write(path: store.path, isBackup: store.isBackup, seconds: seconds, to: &output)
         }
         try output.finish()
-        try report.leave()
+        try report.throwExitStatus()
     }
 }
 
@@ -54,7 +54,7 @@ extension CheckReport {
             return
         }
         self = try StoreChecker.check(
-            WatchedReader.watching(store.openForReading(), work: "check"),
+            ProgressReader.wrapping(store.openForReading(), work: "check"),
             start: { try Monitor.tryStart(on: $0) }
         ).ofBackup
     }
@@ -63,7 +63,7 @@ extension CheckReport {
     init(of directory: MonitorDirectory) throws {
         do {
             self = try StoreChecker.check(
-                WatchedReader.watching(SnapshotStore(path: directory.database), work: "check"),
+                ProgressReader.wrapping(SnapshotStore(path: directory.database), work: "check"),
                 files: StoreChecker.SmallFiles(directory),
                 start: { try Monitor.tryStart(on: $0) })
         } catch let error as StoreError where directory.canBeSalvaged(after: error) {
@@ -74,10 +74,10 @@ extension CheckReport {
     /// Writes one line for each finding, and a last one with the result.
     func write(path: String, isBackup: Bool = false, seconds: Double, to output: inout Output) throws {
         for finding in findings {
-            let mend = finding.fixText(path: path, isBackup: isBackup).map { " — fix: \($0)" } ?? ""
+            let fix = finding.fixText(path: path, isBackup: isBackup).map { " — fix: \($0)" } ?? ""
             let line =
                 "\(finding.severity.rawValue.uppercased()) \(URLEscape.escape(finding.location)): "
-                + finding.sentence + mend
+                + finding.sentence + fix
             try output.line(line.split(whereSeparator: \.isNewline).joined(separator: " "))
         }
         if dropped > 0 { try output.line("\(dropped) more findings are not listed") }
@@ -85,7 +85,7 @@ extension CheckReport {
     }
 
     /// Throws the exit status for the findings, unless the store is clean.
-    func leave() throws {
+    func throwExitStatus() throws {
         guard !isClean else { return }
         throw ExitCode(count(.error) > 0 || dropped > 0 ? 65 : 1)
     }

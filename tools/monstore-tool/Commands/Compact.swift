@@ -30,7 +30,7 @@ struct CompactPrefix: ParsableCommand {
         commandName: "compact-prefix", abstract: "Compacts the keys with one prefix.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -47,9 +47,9 @@ struct CompactRange: ParsableCommand {
         commandName: "compact-range", abstract: "Compacts the keys of a prefix from START to END.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
-    @Argument var start: String
-    @Argument var end: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
+    @Argument(help: "the first key") var start: String
+    @Argument(help: "the last key") var end: String
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -78,7 +78,7 @@ struct SizeReport {
     ) throws {
         let path = try store.directory.database
         let before = try store.sizeOnDisk()
-        try store.makeRoom(for: before + before / 8 + (128 << 20))
+        try store.releaseReserve(for: before + before / 8 + (128 << 20))
         let began = ContinuousClock.now
         do {
             let progress = ProgressTicker(command: command, path: path)

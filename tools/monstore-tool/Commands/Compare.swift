@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import MonitorStore
@@ -21,13 +22,13 @@ struct Compare: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let scratch = ScratchFolder.temporary()
+        let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
         var sources: [StoreSource] = []
         var failure: StoreError?
         for path in stores {
             do {
-                sources.append(try StoreArgument.source(at: path, scratch: scratch.newPath()))
+                sources.append(try RecoveryContext.standard.openSource(at: path, scratch: scratch.newPath()))
             } catch let error as StoreError {
                 // One unreadable store must not prevent comparing the others.
                 Terminal.note("skipped: \(error)")

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import MonitorStore
@@ -18,7 +19,7 @@ struct Convert: ParsableCommand {
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: "rocksdb or leveldb") var to: String
+    @Option(help: ArgumentHelp("rocksdb or leveldb", valueName: "engine")) var to: String
     @Option(
         help: ArgumentHelp("write a new data directory and leave the store unchanged", valueName: "dir"))
     var into: String?
@@ -50,14 +51,15 @@ struct Convert: ParsableCommand {
     private func convert(
         _ directory: MonitorDirectory, into target: String, _ engine: StoreEngine, _ output: inout Output
     ) throws {
-        let isFolder = store.isDataFolder(directory)
+        let isDataDirectory = store.isDataDirectory(directory)
         try StoreAge.refuseOld(directory.database, unless: yes)
         // The copy and the verification share one snapshot, because the monitor may be running.
         let reader = try SnapshotStore(path: directory.database)
         let copier = try StoreCopy.copy(
-            directory, reader.makeCursor(), isFolder: isFolder, to: target, engine, reportsProgress: false,
+            directory, reader.makeCursor(), isDataDirectory: isDataDirectory, to: target, engine,
+            reportsProgress: false,
             output: &output)
-        try StoreComparison.run(reader, SnapshotStore(path: isFolder ? "\(target)/store.db" : target))
+        try StoreComparison.run(reader, SnapshotStore(path: isDataDirectory ? "\(target)/store.db" : target))
         try output.line("\(copier.extent) converted and verified: \(target) is a \(engine.name) store")
         try output.line(
             "warning: if the cluster keeps running, do not start this copy as its only monitor "
@@ -70,8 +72,8 @@ struct Convert: ParsableCommand {
     ) throws {
         let exchange = try StoreExchange(directory, by: engine)
         let reader = try SnapshotStore(path: directory.database)
-        var copier = StoreCopier(writesFolder: false, keysPerTransaction: 128, reportsProgress: false)
-        try Interruption.heeded {
+        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
+        try Interruption.whileCatching {
             try copier.run(from: reader.makeCursor(), to: exchange.newDatabase, engine, output: &output)
         }
         try StoreComparison.run(reader, SnapshotStore(path: exchange.newDatabase))
@@ -94,14 +96,14 @@ enum StoreComparison {
         while left.isValid, right.isValid {
             guard left.rawKey.elementsEqual(right.rawKey), isEqual(left.rawValue, right.rawValue) else {
                 let key = URLEscape.escape(String(cephBytes: left.rawKey))
-                throw ToolError.damaged(
+                throw ToolError.corrupt(
                     "verification failed: the new store differs at key \(key); the old store is unchanged")
             }
             try left.next()
             try right.next()
         }
         guard !left.isValid, !right.isValid else {
-            throw ToolError.damaged(
+            throw ToolError.corrupt(
                 "verification failed: the new store has a different number of keys; the old store is "
                     + "unchanged")
         }

@@ -43,7 +43,7 @@ struct Decode: ParsableCommand {
             for type in Self.types { try output.line(type.cephTypeName) }
             return try output.finish()
         }
-        if let corpus { return try CorpusReport(folder: corpus, format: format).run() }
+        if let corpus { return try CorpusReport(directory: corpus, format: format).run() }
         try decodeFile(type ?? "", file ?? "")
     }
 
@@ -118,7 +118,7 @@ private struct CorpusReport {
         }
     }
 
-    let folder: String
+    let directory: String
     let format: FormatOption
 
     func run() throws {
@@ -126,7 +126,7 @@ private struct CorpusReport {
         guard !rows.isEmpty else {
             throw ToolError(
                 status: 66,
-                description: "\(folder) has no VERSION/objects/TYPE directories of supported types")
+                description: "\(directory) has no VERSION/objects/TYPE directories of supported types")
         }
         var output = Output()
         if let style = format.style {
@@ -150,7 +150,7 @@ private struct CorpusReport {
 
     private func collect() throws -> [Row] {
         let files = FileManager.default
-        let root = files.fileExists(atPath: "\(folder)/archive") ? "\(folder)/archive" : folder
+        let root = files.fileExists(atPath: "\(directory)/archive") ? "\(directory)/archive" : directory
         guard let versions = try? files.contentsOfDirectory(atPath: root) else {
             throw ToolError(
                 status: 66, description: "cannot read \(root): missing, unreadable or not a directory")

@@ -23,7 +23,7 @@ struct DestructiveRepair: ParsableCommand {
         // or drop a table because of one corrupt block.
         let exchange = try StoreExchange(directory, by: directory.engine, reason: "repair")
         let salvaged = try SalvagedStore(path: directory.database)
-        var copier = StoreCopier(writesFolder: false, keysPerTransaction: 128, reportsProgress: false)
+        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
         var output = Output()
         try copier.run(
             from: salvaged.makeCursor(), to: exchange.newDatabase, directory.engine, output: &output)

@@ -8,34 +8,41 @@ import StoreAnalysis
 /// `diff`: two versions of a map, field by field.
 struct Diff: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Two versions of a map field by field.",
+        abstract: "Compares two versions of a map, field by field.",
         usage:
-            "monstore-tool PATH diff MAP OLD NEW [--format FORMAT]\n       monstore-tool ARCHIVE diff MAP --from TIME [--to TIME]",
+            "monstore-tool PATH diff MAP OLD NEW [--format FORMAT]\nmonstore-tool ARCHIVE diff MAP --from TIME [--to TIME]",
         discussion: """
-            The fields are those of Ceph's own dump of the map. 'path: old → new' is a field with another \
-            value, '+ path: value' one that came, '- path' one that went. A version that the store does not \
-            have whole is made from the last whole one before it and the changes since.
+            The fields are those of Ceph's JSON dump of the map. 'path: old → new' is a changed field, '+ path: value' an \
+            added one, and '- path' a removed one. If the store has no full map for a version, it is rebuilt from an \
+            earlier full map and the incrementals.
             """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "\(MapVersions.maps.joined(separator: ", ")); crushmap counts the osdmap's epochs")
+    @Argument(help: "\(MapVersions.maps.joined(separator: ", ")); crushmap uses osdmap epochs")
     var map: String
     @Argument(help: "the older version") var old: UInt64?
     @Argument(help: "the newer version") var new: UInt64?
-    @Option(help: "in an archive, the version of that time: 'yesterday 18:00'") var from: String?
-    @Option(help: "likewise the newer version; without it, the newest") var to: String?
+    @Option(
+        help: ArgumentHelp(
+            "for an archive, the time of the older version, such as 'yesterday 18:00'", valueName: "time"))
+    var from: String?
+    @Option(
+        help: ArgumentHelp(
+            "for an archive, the time of the newer version (default: the newest)", valueName: "time")) var to:
+        String?
     @OptionGroup var format: FormatOption
 
     func validate() throws {
         guard MapVersions.maps.contains(map) else {
-            throw ValidationError("'\(map)' is none of \(MapVersions.maps.joined(separator: ", "))")
+            throw ValidationError(
+                "invalid map '\(map)': expected one of \(MapVersions.maps.joined(separator: ", "))")
         }
         for time in [from, to].compactMap(\.self) where HistoryTime(time) == nil {
             throw ValidationError(
-                "'\(time)' is not a time such as '2026-11-21 08:50', 'yesterday 18:00' or 1h30m")
+                "invalid time '\(time)': expected one such as '2026-11-21 08:50', 'yesterday 18:00' or 1h30m")
         }
         guard from != nil ? old == nil : old != nil && new != nil && to == nil else {
-            throw ValidationError("give two versions, or --from with a time")
+            throw ValidationError("expected either two versions or --from TIME")
         }
     }
 
@@ -60,12 +67,13 @@ struct Diff: ParsableCommand {
         return try tree(new ?? 0, in: MapVersions(reader: store.openForReading()))
     }
 
-    /// The map as it was at a time; nil is now.
+    /// Returns the map at a time in the archive; nil selects the newest.
     private func tree(at time: String?) throws -> ValueTree {
         guard store.isArchive else {
-            throw ValidationError("\(store.path) is no archive, which --from needs: give two versions")
+            throw ValidationError(
+                "--from requires an archive, and \(store.path) is not one; pass two versions instead")
         }
-        let reader = try ArchiveMoment.open(store.path, at: time)
+        let reader = try ArchiveOptions.open(store.path, at: time)
         let service = map == "crushmap" ? "osdmap" : map
         return try tree(reader.version(service, "last_committed") ?? 0, in: MapVersions(reader: reader))
     }

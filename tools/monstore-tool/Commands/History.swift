@@ -12,7 +12,7 @@ struct History: ParsableCommand {
         discussion: """
             The changes come from the versions that the store still has. A time with '~' is estimated from nearby commits. \
             Keys are never shown, and config-key values only by their size. PG states (--service mgrstat) and commands \
-            (--audit) are listed on request only.
+            (--audit) are listed only on request.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -21,35 +21,41 @@ struct History: ParsableCommand {
         help: "only this service; may be repeated: \(StoreHistory.services.joined(separator: ", "))")
     var service: [String] = []
     @Option(
-        help:
-            "only from this time on: 2026-11-21, 2026-11-21T08:50:03+0100 (without an offset: UTC); or the last 30m, 1h, 2d of the store"
+        help: ArgumentHelp(
+            "start at this time (2026-11-21, 2026-11-21T08:50:03+0100; UTC without an offset), or this long before the newest change (30m, 1h, 2d)",
+            valueName: "time")
     )
     var since: String?
-    @Option(help: "only up to this time") var until: String?
-    @Option(help: "only cluster log lines of at least this level: debug, info, warn, error")
+    @Option(help: ArgumentHelp("stop at this time", valueName: "time")) var until: String?
+    @Option(help: "only cluster log lines of at least this level: debug, info, sec, warn, error")
     var level = "debug"
     @Flag(help: "include commands from the audit log") var audit = false
     @Option(help: "only changes to this pool") var pool: String?
-    @Option(help: "only commands of this entity, and changes to its key: client.nova") var who: String?
-    @Option(help: "start at this version of the selected service") var from: UInt64?
+    @Option(
+        help: ArgumentHelp(
+            "only commands from this entity, such as client.nova, and changes to its key", valueName: "entity"
+        )) var who: String?
+    @Option(help: ArgumentHelp("start at this version of the selected service", valueName: "version"))
+    var from: UInt64?
     @OptionGroup var format: FormatOption
 
     func validate() throws {
         for name in service where !StoreHistory.services.contains(name) {
             throw ValidationError(
-                "'\(name)' is not a service with a history; these are: \(StoreHistory.services.joined(separator: ", "))"
+                "invalid --service '\(name)': expected one of \(StoreHistory.services.joined(separator: ", "))"
             )
         }
         if from != nil && Set(service).count != 1 {
-            throw ValidationError("--from counts a service's versions: give one --service with it")
+            throw ValidationError(
+                "--from requires exactly one --service, because each service has its own versions")
         }
-        if since != nil && from != nil { throw ValidationError("--since and --from exclude each other") }
+        if since != nil && from != nil { throw ValidationError("--since cannot be combined with --from") }
         for time in [since, until].compactMap(\.self) where HistoryTime(time) == nil {
             throw ValidationError(
-                "'\(time)' is not a time such as 2026-11-21, 2026-11-21T08:50:03+0100 or 1h30m")
+                "invalid time '\(time)': expected one such as 2026-11-21, 2026-11-21T08:50:03+0100 or 1h30m")
         }
         if ClogType(level: level) == nil {
-            throw ValidationError("--level takes debug, info, sec, warn or error, not \(level)")
+            throw ValidationError("invalid --level '\(level)': expected debug, info, sec, warn or error")
         }
     }
 
@@ -71,22 +77,22 @@ struct History: ParsableCommand {
         try output.finish()
     }
 
-    private func forEachEvent(_ tell: (HistoryEvent) throws -> Void) throws {
+    private func forEachEvent(_ emit: (HistoryEvent) throws -> Void) throws {
         func body(_ event: HistoryEvent) throws {
             let ofPool = pool.map { event.about(pool: $0) } ?? event
-            if let wanted = who.map({ ofPool?.about(entity: $0) }) ?? ofPool { try tell(wanted) }
+            if let wanted = who.map({ ofPool?.about(entity: $0) }) ?? ofPool { try emit(wanted) }
         }
         let services = service.isEmpty ? StoreHistory.usualServices : service
         let log = LogChoice(hasAudit: audit || who != nil, level: ClogType(level: level) ?? .debug)
         let (since, until) = (since.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
         if store.isArchive {
-            let archive = try ArchiveMoment.archive(store.path)
-            let moment = try ArchiveMoment.time(in: store.path)
-            if let moment { try ArchiveMoment.warnIfAfterEnd(moment, of: archive) }
-            let range = HistoryRange(since: since, until: until, last: try moment ?? archive.lastCommit?.time)
+            let archive = try ArchiveOptions.archive(store.path)
+            let atTime = try ArchiveOptions.time(in: store.path)
+            if let atTime { try ArchiveOptions.warnIfAfterEnd(atTime, of: archive) }
+            let range = HistoryRange(since: since, until: until, last: try atTime ?? archive.lastCommit?.time)
             return try ArchiveHistory(archive, services: services, log: log)
                 .forEach(since: range.since, until: range.end, warn: Terminal.note) { event in
-                    if let moment, let time = event.time, time > moment { return }
+                    if let atTime, let time = event.time, time > atTime { return }
                     if isWanted(event, range) { try body(event) }
                 }
         }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import DatabaseReader
 import FoundationEssentials
 import Glibc
@@ -42,7 +43,8 @@ struct Monmap: ParsableCommand {
     @Flag(help: "continue even if this store is outdated and later changes are lost") var yes = false
     @Option(
         name: .customLong("for"),
-        help: "print steps for systemd, cephadm, rook or proxmox (default: from PATH)")
+        help: ArgumentHelp(
+            "the deployment to print next steps for (default: detected from PATH)", valueName: "deployment"))
     var deployment: Deployment?
     @OptionGroup var format: FormatOption
 
@@ -58,12 +60,12 @@ struct Monmap: ParsableCommand {
             return try show(StoredMonMap(in: BackupStore(path: store.path)))
         }
         let directory = try store.directory
-        if undo { return try putBack(directory) }
+        if undo { return try restore(directory) }
         let change = try makeChange()
         let stored = try StoredMonMap(in: SnapshotStore(path: directory.database))
         if change.isEmpty { return try show(stored) }
         guard !stored.hasUnfinishedSync else {
-            throw ToolError.damaged(
+            throw ToolError.corrupt(
                 "cannot edit the monmap of \(store.path): its sync from another monitor did not "
                     + "finish, so a monitor clears the store at startup; use another monitor's store")
         }
@@ -74,7 +76,7 @@ struct Monmap: ParsableCommand {
         let age = try isAlone ? reportAge(directory) : .newest
         try describe(stored.map, new)
         guard !dryRun else { return print("nothing changed (--dry-run)") }
-        try age.stop(unless: yes, asksInDoubt: true)
+        try age.requireConfirmation(unless: yes, asksIfUnknown: true)
         let kept = try write(new, over: stored, directory)
         print("monmap updated; old database kept at \(kept)")
         print("to undo: monstore-tool \(ShellWord.quoted(store.path)) monmap --undo")
@@ -110,7 +112,8 @@ struct Monmap: ParsableCommand {
         let meaning =
             switch age {
             case .newest: "No active OSD on this host has a newer osdmap"
-            case .old(let proof): "The store is OUTDATED: \(proof). OSDs will DELETE the pools created since"
+            case .old(let evidence):
+                "The store is OUTDATED: \(evidence). OSDs will DELETE the pools created since"
             case .unknown:
                 "If the cluster kept running after that, OSDs will DELETE the pools created "
                     + "since; in that case use `monstore-tool recover`"
@@ -164,11 +167,11 @@ struct Monmap: ParsableCommand {
         for name in old.ranks + new.ranks.filter({ !old.contains($0) }) {
             let (before, after) = (old.monitors[name]?.publicAddresses, new.monitors[name]?.publicAddresses)
             let what = after == nil ? "remove" : before == nil ? "add" : before == after ? "keep" : "move"
-            let places =
+            let addresses =
                 before == after || before == nil || after == nil
                 ? "\(after ?? before ?? EntityAddressVector())"
                 : "\(before ?? EntityAddressVector()) → \(after ?? EntityAddressVector())"
-            rows.append(["mon.\(name)", what, places])
+            rows.append(["mon.\(name)", what, addresses])
         }
         var output = Output()
         try TextColumns(rows: rows).write(to: &output, alignment: [])
@@ -207,14 +210,15 @@ struct Monmap: ParsableCommand {
     }
 
     private func printSteps(_ old: MonMap, _ new: MonMap, _ directory: MonitorDirectory) {
-        let folder = directory.path ?? store.path
-        let member = Deployment.member(ofFolder: folder, in: new) ?? (new.count == 1 ? new.ranks.first : nil)
+        let dataDirectory = directory.path ?? store.path
+        let member =
+            Deployment.member(ofDirectory: dataDirectory, in: new) ?? (new.count == 1 ? new.ranks.first : nil)
         let isMoved = new.ranks.contains { name in
             old.contains(name) && old.monitors[name]?.publicAddresses != new.monitors[name]?.publicAddresses
         }
         print("\nnext:")
         let others = new.ranks.filter { $0 != member && old.contains($0) }
-        var steps = (deployment ?? Deployment(dataFolder: folder))
+        var steps = (deployment ?? Deployment(dataDirectory: dataDirectory))
             .steps(startOf: member ?? "NAME", new, isMoved: isMoved)
         if !others.isEmpty {
             steps.insert(
@@ -233,7 +237,7 @@ struct Monmap: ParsableCommand {
                     + " Redeploying with an empty data directory is safe.")
         }
         if deployment == nil {
-            print("(for other deployments, pass --for cephadm, --for rook or --for proxmox)")
+            print("(for other deployments, pass --for cephadm, rook, proxmox or microceph)")
         }
     }
 
@@ -243,11 +247,11 @@ struct Monmap: ParsableCommand {
             try? SnapshotStore(path: path).version("osdmap", "last_committed")
         }
         guard let old = newest(kept), let new = newest(directory.database), old < new else { return }
-        let proof = "the monitor has since committed osdmap e\(new), and the old database ends at e\(old)"
-        try StoreAge.old(proof).stop(unless: yes, asksInDoubt: false)
+        let evidence = "the monitor has since committed osdmap e\(new), and the old database ends at e\(old)"
+        try StoreAge.old(evidence).requireConfirmation(unless: yes, asksIfUnknown: false)
     }
 
-    private func putBack(_ directory: MonitorDirectory) throws {
+    private func restore(_ directory: MonitorDirectory) throws {
         guard let kept = StoreExchange.kept(of: directory, reason: "monmap").last else {
             throw ToolError.notFound(
                 "nothing to undo: no database from before a monmap change exists next to "

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import MonitorStore
@@ -48,9 +49,9 @@ struct Rebuild: ParsableCommand {
         do {
             ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.damaged("\(keyring) is not a valid keyring: \(error)")
+            throw ToolError.corrupt("\(keyring) is not a valid keyring: \(error)")
         }
-        guard !ring.keys.isEmpty else { throw ToolError.damaged("\(keyring) has no keys") }
+        guard !ring.keys.isEmpty else { throw ToolError.corrupt("\(keyring) has no keys") }
         return ring
     }
 
@@ -62,7 +63,7 @@ struct Rebuild: ParsableCommand {
             do {
                 return try MonMap.decode(from: ByteBuffer(bytes: bytes))
             } catch {
-                throw ToolError.damaged(
+                throw ToolError.corrupt(
                     "\(monmap) is not a valid monmap: \(error); create one with `monmaptool "
                         + "--create` or `ceph mon getmap -o FILE`"
                 )
@@ -123,13 +124,13 @@ struct RewriteCrush: ParsableCommand {
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
             let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n")
             let map = try CrushMap(text: text.replacing("\r", with: "\n"))
-            guard !map.buckets.isEmpty else { throw ToolError.damaged("\(crush) has no buckets") }
+            guard !map.buckets.isEmpty else { throw ToolError.corrupt("\(crush) has no buckets") }
             return map
         }
         do {
             return try CrushMap.decode(from: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.damaged("\(crush) is not a compiled or decompiled CRUSH map: \(error)")
+            throw ToolError.corrupt("\(crush) is not a compiled or decompiled CRUSH map: \(error)")
         }
     }
 }

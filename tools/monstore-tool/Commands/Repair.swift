@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephTypes
+import ClusterRecovery
 import Glibc
 import Monitor
 import MonitorStore
@@ -33,7 +34,7 @@ struct Repair: ParsableCommand {
             try before.write(
                 path: store.path, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
             try output.finish()
-            return try before.leave()
+            return try before.throwExitStatus()
         }
         try noteSkippedFiles(of: directory, before)
         let path =
@@ -49,13 +50,13 @@ struct Repair: ParsableCommand {
         try StoreAge.refuseOld(target, unless: yes)
         try writeNextSteps(path, target, report, isIntact: lost.isEmpty && salvaged == nil, &output)
         try output.finish()
-        try report.leave()
+        try report.throwExitStatus()
     }
 
     /// A copy of `store.db` alone cannot fix the other files of the data directory.
     private func noteSkippedFiles(of directory: MonitorDirectory, _ report: CheckReport) throws {
         let names = report.findings.compactMap(\.fileRepair?.name)
-        guard let path = directory.path, !store.isDataFolder(directory), !names.isEmpty else { return }
+        guard let path = directory.path, !store.isDataDirectory(directory), !names.isEmpty else { return }
         let message =
             "cannot repair \(names.joined(separator: ", ")): not part of store.db; "
             + "run `monstore-tool \(ShellWord.quoted(path)) repair`"
@@ -73,7 +74,7 @@ struct Repair: ParsableCommand {
         let cursor = try salvaged?.makeCursor() ?? SnapshotStore(path: directory.database).makeCursor()
         let engine = StoreChecker.SmallFiles(directory).detectedEngine ?? directory.engine
         try StoreCopy.copy(
-            directory, cursor, isFolder: store.isDataFolder(directory), to: target, engine,
+            directory, cursor, isDataDirectory: store.isDataDirectory(directory), to: target, engine,
             reportsProgress: false, output: &output)
         for part in salvaged?.lostParts ?? [] { try output.line("corrupt: \(part)") }
         return salvaged
@@ -84,7 +85,7 @@ struct Repair: ParsableCommand {
     ) throws -> (CheckReport, lost: [String]) {
         let copy = try MonitorDirectory(path: target)
         let database = try copy.open(options: StoreSettings.shared.options)
-        if store.isDataFolder(original) {
+        if store.isDataDirectory(original) {
             for repair in try StoreChecker.SmallFiles(original).repairs(for: database) {
                 try output.line(repair.description)
                 try repair.apply(in: target)
@@ -151,7 +152,8 @@ extension SalvagedStore {
     /// Salvages a database that no process has open. A writer's partial changes would look like corruption.
     static func whileClosed(_ database: String) throws -> SalvagedStore {
         if let holder = try StoreHolder.find(of: database) {
-            throw StoreError(.locked, "\(database) is open in \(holder); stop it first, or work on a copy")
+            throw StoreError(
+                .locked, "\(database) is in use by \(holder); stop the monitor first, or repair a copy")
         }
         return try SalvagedStore(path: database)
     }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import ClusterWatch
 import FoundationEssentials
 import Monitor
@@ -24,31 +25,32 @@ struct Report: ParsableCommand {
     @Option(help: ArgumentHelp("the output file; - for standard output", valueName: "file"))
     var html: String?
     @Option(
-        help: ArgumentHelp("serve an archive's page, as at 127.0.0.1:9289", valueName: "host:port"))
+        help: ArgumentHelp(
+            "serve an archive's page at this address, such as 127.0.0.1:9289", valueName: "host:port"))
     var listen: String?
     @Flag(help: "with --listen: serve the page to other hosts too")
     var statusPage = false
 
     func validate() throws {
         guard (html == nil) != (listen == nil) else {
-            throw ValidationError("give --html FILE, or for an archive --listen 127.0.0.1:9289")
+            throw ValidationError("expected either --html FILE or, for an archive, --listen HOST:PORT")
         }
     }
 
     func run() throws {
         if let listen { return try serve(at: listen) }
         guard let html else { return }
-        let scratch = ScratchFolder.temporary()
+        let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let (reader, damage) = try store.openRemains(scratch)
+        let (reader, warning) = try store.openSalvaging(scratch)
         let files = try StoreFiles(store, reader)
         let report = try StoreChecker.check(reader, files: files.directory.map(StoreChecker.SmallFiles.init))
         let found = (store.isBackup ? report.ofBackup : report).findings
         let now = UTime(seconds: UInt32(Date().timeIntervalSince1970))
         let name = Deployment.member(
-            ofFolder: files.path, in: try MonMap.stored(in: reader))
+            ofDirectory: files.path, in: try MonMap.stored(in: reader))
         let monitor = try Monitor.offline(
-            store: damage == nil ? reader : mended(store.directory, scratch), name: name, now: now)
+            store: warning == nil ? reader : repairedCopy(store.directory, scratch), name: name, now: now)
         var picture = ClusterPicture(of: monitor)
         picture.isLive = false
         picture.storeBytes = files.bytes
@@ -58,38 +60,41 @@ struct Report: ParsableCommand {
                 finding.fixText(path: files.path, isBackup: store.isBackup) ?? ""
             )
         }
-        if let damage { picture.findings.insert((damage, ""), at: 0) }
+        if let warning { picture.findings.insert((warning, ""), at: 0) }
         var output = try Output(path: html)
         try output.write(StatusPage.html(showing: picture.json))
         try output.finish()
-        if let damage { Terminal.note(damage) }
+        if let warning { Terminal.note(warning) }
         if html != "-" { Terminal.write("open \(html) in a browser\n") }
     }
 
     private func serve(at text: String) throws {
-        try ArchiveMoment.refuse(with: "--listen, whose page selects the time")
+        try ArchiveOptions.refuse(with: "--listen, whose page selects the time")
         guard let address = WebAddress(text) else {
-            throw ValidationError("--listen takes HOST:PORT, such as 127.0.0.1:9289, not '\(text)'")
+            throw ValidationError("invalid --listen '\(text)': expected HOST:PORT, such as 127.0.0.1:9289")
         }
         guard store.isArchive else {
             throw ValidationError(
-                "--listen shows an archive, which 'monctl follow' writes; \(store.path) is none: give --html FILE"
+                "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html FILE"
             )
         }
-        let site = try ArchiveSite(ArchiveMoment.place(store.path), say: Terminal.note)
+        let site = try ArchiveSite(ArchiveOptions.location(store.path), say: Terminal.note)
         let server: WebServer
         do {
             server = try site.open(address, isPublic: statusPage).wait()
         } catch {
-            throw ValidationError("--listen \(text): \(error)")
+            throw ValidationError("cannot listen on \(text): \(error)")
         }
         Terminal.write(
-            "open http://\(address.host):\(server.port ?? address.port)/ in a browser; Ctrl-C ends this\n")
+            "open http://\(address.host):\(server.port ?? address.port)/ in a browser; press Ctrl-C to stop\n"
+        )
         try withExtendedLifetime(site) { try server.end.wait() }
     }
 
-    /// A monitor reads a ruin only where the most necessary of it is mended, in a copy.
-    private func mended(_ directory: MonitorDirectory, _ scratch: ScratchFolder) throws -> SnapshotStore {
+    /// Returns a repaired temporary copy, because an offline monitor cannot load a corrupt store.
+    private func repairedCopy(_ directory: MonitorDirectory, _ scratch: ScratchDirectory) throws
+        -> SnapshotStore
+    {
         let path = try scratch.newPath()
         _ = try SalvagedCopy(of: directory.database, at: path)
         let database = try StoreEngine.leveldb.open(path, options: StoreSettings.shared.options)

@@ -12,8 +12,8 @@ struct Exists: ParsableCommand {
         abstract: "Tests whether a key, or any key with a prefix, exists.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
-    @Argument var key: String = ""
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
+    @Argument(help: "the key within the prefix, such as last_committed") var key: String = ""
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -53,8 +53,8 @@ struct CRC: ParsableCommand {
     static let configuration = CommandConfiguration(abstract: "Prints the checksum of a value.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String
-    @Argument var key: String
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String
+    @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @OptionGroup var format: FormatOption
 
     func run() throws {
@@ -87,8 +87,8 @@ struct GetSize: ParsableCommand {
         abstract: "Prints the size of the database files, and optionally of one value.")
 
     @OptionGroup var store: StoreArgument
-    @Argument var prefix: String?
-    @Argument var key: String?
+    @Argument(help: "the key prefix, such as osdmap") var prefix: String?
+    @Argument(help: "the key within the prefix, such as last_committed") var key: String?
     @OptionGroup var format: FormatOption
 
     func validate() throws {

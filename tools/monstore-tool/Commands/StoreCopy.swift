@@ -31,31 +31,33 @@ struct StoreCopy: ParsableCommand {
 
     func run() throws {
         let directory = try store.directory
-        let isFolder = store.isDataFolder(directory)
+        let isDataDirectory = store.isDataDirectory(directory)
         var output = Output()
         let engine = backend.flatMap(StoreEngine.init) ?? StoreSettings.shared.engineOfNew
         let copy = try Self.copy(
-            directory, SnapshotStore(path: directory.database).makeCursor(), isFolder: isFolder, to: target,
+            directory, SnapshotStore(path: directory.database).makeCursor(), isDataDirectory: isDataDirectory,
+            to: target,
             engine ?? directory.engine, keysPerTransaction: keysPerTransaction, output: &output)
         try copy.summarize(from: store.path, to: target, output: &output)
         try output.finish()
         let before = try store.sizeOnDisk()
-        let after = try StoreArgument.size(of: isFolder ? "\(target)/store.db" : target)
+        let after = try StoreArgument.size(of: isDataDirectory ? "\(target)/store.db" : target)
         Terminal.note("\(CephUnits.bytes(before)) before, \(CephUnits.bytes(after)) after")
     }
 
     /// Copies a data directory or only a database, and syncs the copy to disk.
     @discardableResult
     static func copy(
-        _ directory: MonitorDirectory, _ cursor: any StoreCursor, isFolder: Bool, to target: String,
+        _ directory: MonitorDirectory, _ cursor: any StoreCursor, isDataDirectory: Bool, to target: String,
         _ engine: StoreEngine, keysPerTransaction: Int = 128, reportsProgress: Bool = true,
         output: inout Output
     ) throws -> StoreCopier {
         var copy = StoreCopier(
-            writesFolder: isFolder, keysPerTransaction: keysPerTransaction, reportsProgress: reportsProgress)
-        try Interruption.heeded {
-            if isFolder, let source = directory.path {
-                try copyFolder(source, cursor, to: target, engine, &copy, &output)
+            writesDataDirectory: isDataDirectory, keysPerTransaction: keysPerTransaction,
+            reportsProgress: reportsProgress)
+        try Interruption.whileCatching {
+            if isDataDirectory, let source = directory.path {
+                try copyDataDirectory(source, cursor, to: target, engine, &copy, &output)
             } else {
                 try copy.run(from: cursor, to: target, engine, output: &output)
             }
@@ -65,7 +67,7 @@ struct StoreCopy: ParsableCommand {
     }
 
     /// Copies a data directory. A failed copy is removed, because it could be mistaken for a complete store.
-    private static func copyFolder(
+    private static func copyDataDirectory(
         _ source: String, _ cursor: any StoreCursor, to target: String, _ engine: StoreEngine,
         _ copy: inout StoreCopier, _ output: inout Output
     ) throws {
@@ -103,7 +105,7 @@ struct StoreCopy: ParsableCommand {
 
 extension StoreArgument {
     /// Whether the user gave the data directory rather than the database in it.
-    func isDataFolder(_ directory: MonitorDirectory) -> Bool {
+    func isDataDirectory(_ directory: MonitorDirectory) -> Bool {
         directory.path.map { path.isSamePath(as: $0) } ?? false
     }
 }
@@ -128,7 +130,7 @@ extension StoreArgument {
 
 /// Copies keys, and reports the progress like Ceph's tools.
 struct StoreCopier {
-    let writesFolder: Bool
+    let writesDataDirectory: Bool
     let keysPerTransaction: Int
     let reportsProgress: Bool
     private var keys: UInt64 = 0
@@ -136,8 +138,8 @@ struct StoreCopier {
     private var transactions: UInt64 = 0
     private let began = ContinuousClock.now
 
-    init(writesFolder: Bool, keysPerTransaction: Int, reportsProgress: Bool) {
-        self.writesFolder = writesFolder
+    init(writesDataDirectory: Bool, keysPerTransaction: Int, reportsProgress: Bool) {
+        self.writesDataDirectory = writesDataDirectory
         self.keysPerTransaction = keysPerTransaction
         self.reportsProgress = reportsProgress
     }
@@ -172,7 +174,7 @@ struct StoreCopier {
     private func report(to output: inout Output) throws {
         guard reportsProgress else { return }
         let size = CephUnits.bytes(bytes)
-        if writesFolder {
+        if writesDataDirectory {
             try output.line("copied \(keys) keys so far (\(size))")
         } else {
             try output.line(
@@ -184,7 +186,7 @@ struct StoreCopier {
     func summarize(from source: String, to target: String, output: inout Output) throws {
         Terminal.endProgress()
         let size = CephUnits.bytes(bytes)
-        if writesFolder {
+        if writesDataDirectory {
             // Ceph reports one transaction for every key here.
             try output.line("summary: copied \(keys) keys, using \(keys) transactions, totalling \(size)")
             try output.line("from '\(source)' to '\(target)'")

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import DatabaseReader
 import MonitorStore
 import StoreAnalysis
@@ -14,13 +15,13 @@ struct Summary: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let scratch = ScratchFolder.temporary()
+        let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let (reader, damage) = try store.openRemains(scratch)
+        let (reader, warning) = try store.openSalvaging(scratch)
         let files = try StoreFiles(store, reader)
         let prefixes = try PrefixSummary.collect(from: reader)
         var output = Output()
-        if let damage { Terminal.note(damage) }
+        if let warning { Terminal.note(warning) }
         if let style = format.style {
             try FormatOption.write(style, to: &output) { formatter in
                 formatter.object("summary") { Self.dump(files, reader, prefixes, to: &$0) }
@@ -82,7 +83,7 @@ struct Summary: ParsableCommand {
 
     /// Prints the store's cluster, its monitors and the time of its last write.
     private static func writeIdentity(_ profile: StoreProfile, path: String, to output: inout Output) throws {
-        let own = profile.monMap.flatMap { Deployment.member(ofFolder: path, in: $0) }
+        let own = profile.monMap.flatMap { Deployment.member(ofDirectory: path, in: $0) }
         try output.line("store      \(path)" + (own.map { ", mon.\($0)" } ?? ""))
         if let map = profile.monMap {
             try output.line("cluster    \(map.fsid), \(map.minMonRelease.name)")

@@ -40,7 +40,7 @@ struct TraceReader: ~Copyable {
         let head = try read(6, at: offset)
         let length = Int(head.getInteger(at: 2, endianness: .little, as: UInt32.self) ?? 0)
         guard length <= size - offset - 6 else {
-            throw ToolError.damaged(
+            throw ToolError.corrupt(
                 "\(path) is truncated: the transaction at byte \(offset) needs \(length) bytes")
         }
         let bytes = try read(6 + length, at: offset)
@@ -51,7 +51,7 @@ struct TraceReader: ~Copyable {
 
     private func read(_ count: Int, at offset: Int) throws -> ByteBuffer {
         guard count <= size - offset else {
-            throw ToolError.damaged("\(path): short read at byte \(offset)")
+            throw ToolError.corrupt("\(path): short read at byte \(offset)")
         }
         var buffer = ByteBuffer()
         var failure: Int32 = 0

@@ -36,7 +36,7 @@ struct CompletionWords {
         if partial.hasPrefix("-") { return options(of: command) }
         let given = words.dropFirst(2).filter { !$0.hasPrefix("-") }
         switch command {
-        case "ask": return questions(after: given)
+        case "ask": return readOnlyCommandWords(after: given)
         case "show-versions", "diff": return given.isEmpty ? Self.maps : []
         case "blame" where given.isEmpty: return BlameSubject.Kind.allCases.map(\.rawValue)
         case "undelete" where given.isEmpty: return LostThing.Kind.allCases.map(\.rawValue)
@@ -58,7 +58,7 @@ struct CompletionWords {
     }
 
     /// Returns the possible next words of the monitor's read-only commands.
-    private func questions(after given: [String]) -> [String] {
+    private func readOnlyCommandWords(after given: [String]) -> [String] {
         let following = CommandRegistry.ofMonitor[.newest].commands.filter { !$0.changesSomething }.compactMap
         {
             command in

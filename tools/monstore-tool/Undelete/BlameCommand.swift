@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephTypes
+import ClusterRecovery
 import StoreAnalysis
 
 /// `blame`
@@ -24,17 +25,17 @@ struct BlameCommand: ParsableCommand {
     @Argument(help: "pool rbd size, config osd debug_ms, auth client.nova, …") var what: [String]
     @OptionGroup var format: FormatOption
 
-    private func blame(_ subject: BlameSubject, _ scratch: ScratchFolder) throws -> Blame {
+    private func blame(_ subject: BlameSubject, _ scratch: ScratchDirectory) throws -> Blame {
         if store.isArchive {
             // The Paxos log repeats the other prefixes, and no command causes statistics.
-            let (archive, state) = try ArchiveMoment.state(of: store.path)
+            let (archive, state) = try ArchiveOptions.state(of: store.path)
             let (reader, order) = try archive.ancestry(of: state, without: ["paxos", "mgrstat"]) {
                 Terminal.note("\($0); changes in the unreadable part are not considered")
             }
             return try Blame(subject, in: reader, order: order)
         }
-        let (reader, damage) = try store.openRemains(scratch)
-        if let damage { Terminal.note(damage) }
+        let (reader, warning) = try store.openSalvaging(scratch)
+        if let warning { Terminal.note(warning) }
         return try Blame(subject, in: reader)
     }
 
@@ -45,7 +46,7 @@ struct BlameCommand: ParsableCommand {
         } catch {
             throw ToolError(status: 64, description: error.description)
         }
-        let scratch = ScratchFolder.temporary()
+        let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
         let changes = try blame(subject, scratch).changes()
         guard !changes.isEmpty else {
@@ -56,7 +57,7 @@ struct BlameCommand: ParsableCommand {
         if let style = format.style {
             try FormatOption.write(style, to: &output) { $0.dump("blame", each: "change", changes) }
         } else {
-            // What one command did stands together.
+            // Consecutive changes by the same command share one attribution.
             for (index, change) in changes.enumerated() {
                 try output.line(change.title)
                 if index + 1 < changes.count, changes[index + 1].timeAndVersion == change.timeAndVersion,

@@ -1,14 +1,15 @@
 import CephEncoding
 import CephTypes
+import ClusterRecovery
 import FoundationEssentials
 import Glibc
 import MonitorStore
 import StoreAnalysis
 
-/// Where the files of printed commands go: those that they read, and those that they write.
+/// Formats restore commands, and writes the input files that they refer to.
 struct RestoreFiles {
-    /// Files that the commands read are written there; those that they write always go to the present folder.
-    var folder = FileManager.default.currentDirectoryPath
+    /// The directory for the commands' input files. Their output files always go to the current directory.
+    var directory = FileManager.default.currentDirectoryPath
 
     func text(of things: [LostThing]) throws -> String {
         try things.map { thing in
@@ -16,7 +17,7 @@ struct RestoreFiles {
                 + (try thing.script.text(
                     freePath: { Self.freePath($0, in: FileManager.default.currentDirectoryPath) },
                     write: { file in
-                        let path = Self.freePath(file.name, in: folder)
+                        let path = Self.freePath(file.name, in: directory)
                         var output = try Output(path: path)
                         try output.write(file.bytes.readableBytesView)
                         try output.finish()
@@ -25,40 +26,43 @@ struct RestoreFiles {
         }.joined(separator: "\n")
     }
 
-    private static func freePath(_ name: String, in folder: String) -> String {
+    private static func freePath(_ name: String, in directory: String) -> String {
         let plain = name.map { $0.isASCII && ($0.isLetter || $0.isNumber || ".-_".contains($0)) ? $0 : "_" }
-        return StoreExchange.freeName("\(folder)/\(String(plain))")
+        return StoreExchange.freeName("\(directory)/\(String(plain))")
     }
 }
 
-/// Runs printed commands.
+/// Prints restore commands and runs them.
 struct RestoreRun {
     private let things: [LostThing]
-    private let scratch: ScratchFolder
+    private let scratch: ScratchDirectory
 
-    init(_ things: [LostThing], _ scratch: ScratchFolder) { (self.things, self.scratch) = (things, scratch) }
+    init(_ things: [LostThing], _ scratch: ScratchDirectory) {
+        (self.things, self.scratch) = (things, scratch)
+    }
 
     /// - Parameter fsid: the cluster that the commands were made for.
     func run(on fsid: CephUUID?, asking: Bool) throws {
-        let folder = try scratch.newPath()
-        guard mkdir(folder, 0o700) == 0 else { throw ToolError.file(folder) }
-        let text = try RestoreFiles(folder: folder).text(of: things)
+        let directory = try scratch.newPath()
+        guard mkdir(directory, 0o700) == 0 else { throw ToolError.file(directory) }
+        let text = try RestoreFiles(directory: directory).text(of: things)
         var output = Output()
         try output.write(text)
         try output.finish()
         guard things.contains(where: \.script.hasCommands) else {
-            throw ToolError(status: 1, description: "no command can restore it")
+            throw ToolError(status: 1, description: "nothing done: no command can restore this object")
         }
         guard !asking || isatty(0) == 1 else {
-            throw ToolError(status: 1, description: "nothing done: no terminal to confirm on; pass --yes")
+            throw ToolError(
+                status: 1, description: "nothing done: stdin is not a terminal; pass --yes to continue")
         }
-        try Self.verifyCluster(is: fsid, in: folder)
+        try Self.verifyCluster(is: fsid, in: directory)
         if asking {
             guard try Terminal.confirms("Run these commands?") else {
-                throw ToolError(status: 1, description: "nothing done")
+                throw ToolError(status: 1, description: "nothing done: not confirmed")
             }
         }
-        let script = "\(folder)/commands"
+        let script = "\(directory)/commands"
         var file = try Output(path: script)
         try file.write(text)
         try file.finish()
@@ -72,13 +76,13 @@ struct RestoreRun {
     }
 
     /// `ceph` connects to whichever cluster its configuration names, which need not be the store's.
-    private static func verifyCluster(is fsid: CephUUID?, in folder: String) throws {
+    private static func verifyCluster(is fsid: CephUUID?, in directory: String) throws {
         guard let fsid else {
             throw ToolError(
                 status: 1,
                 description: "nothing done: the store has no readable fsid to compare with the cluster's")
         }
-        let path = "\(folder)/fsid"
+        let path = "\(directory)/fsid"
         let status = try ChildProcess.run(["ceph", "fsid"], input: "/dev/null", outputFile: path)
         guard status == 0, let output = FileManager.default.contents(atPath: path) else {
             let cause = status == 127 ? "'ceph' is not installed" : "'ceph fsid' failed with status \(status)"

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephTypes
+import ClusterRecovery
 import StoreAnalysis
 
 /// `undelete`
@@ -23,7 +24,7 @@ struct Undelete: ParsableCommand {
               monstore-tool ARCHIVE undelete crush --from 'yesterday 18:00'
 
             Trailing words may be omitted: 'config osd.1' selects all options of osd.1. The list shows no secrets, but the \
-            commands do. The objects of a removed pool are being deleted: the output says how to save the rest, and it is urgent.
+            commands do. If a pool was removed, act immediately: OSDs are deleting its objects, and the output explains how to save the rest.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -33,28 +34,32 @@ struct Undelete: ParsableCommand {
         completion: .file())
     var from: String
     @Flag(name: .customLong("run"), help: "run the commands after a confirmation; stop at the first failure")
-    var isToRun = false
+    var runsCommands = false
     @Flag(help: "with --run: skip the confirmation") var yes = false
     @OptionGroup var format: FormatOption
 
     func validate() throws {
-        if isToRun && what.isEmpty { throw ValidationError("--run requires WHAT, an object from the list") }
-        if isToRun && format.style != nil { throw ValidationError("--run and --format exclude each other") }
-        if yes && !isToRun { throw ValidationError("--yes requires --run") }
+        if runsCommands && what.isEmpty {
+            throw ValidationError("--run requires WHAT, an object from the list")
+        }
+        if runsCommands && format.style != nil {
+            throw ValidationError("--run cannot be combined with --format")
+        }
+        if yes && !runsCommands { throw ValidationError("--yes requires --run") }
     }
 
     func run() throws {
-        let scratch = ScratchFolder.temporary()
+        let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let (before, oldDamage) = try FormerState.open(from, of: store, scratch)
-        let (now, damage) = try store.openRemains(scratch)
+        let (before, oldWarning) = try EarlierState.open(from, of: store, scratch)
+        let (now, warning) = try store.openSalvaging(scratch)
         let lost = try LostThings(before: before, now: now)
-        for problem in [oldDamage, damage].compactMap(\.self) + lost.problems { Terminal.note(problem) }
+        for problem in [oldWarning, warning].compactMap(\.self) + lost.problems { Terminal.note(problem) }
         let chosen = lost.named(what)
-        guard !chosen.isEmpty || what.isEmpty else { throw notLost(lost) }
-        // A kind alone means its list, unless there is only one thing of the kind.
+        guard !chosen.isEmpty || what.isEmpty else { throw noMatchError(lost) }
+        // A type without a name lists its objects, unless the type has a single unnamed object, such as `crush`.
         let isList = what.count < 2 && chosen.contains { !$0.name.isEmpty }
-        if isToRun {
+        if runsCommands {
             guard !isList else {
                 throw ValidationError(
                     "'\(what.joined(separator: " "))' matches several objects; name one from the list")
@@ -70,21 +75,22 @@ struct Undelete: ParsableCommand {
                 let title = thing.title.padding(to: width)
                 try output.line("\(title)  \(thing.isChanged ? "changed" : "gone   ")  \(thing.summary)")
             }
-            if chosen.isEmpty { Terminal.remark("nothing is gone or changed") }
+            if chosen.isEmpty { Terminal.hint("nothing was deleted or changed") }
         } else {
             try output.write(try RestoreFiles().text(of: chosen))
         }
         try output.finish()
     }
 
-    private func notLost(_ lost: LostThings) -> ToolError {
+    private func noMatchError(_ lost: LostThings) -> ToolError {
         let name = what.map(ShellWord.quoted).joined(separator: " ")
         guard LostThing.Kind(rawValue: what[0]) != nil else {
             let kinds = LostThing.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            return ToolError(status: 64, description: "'\(what[0])' is none of \(kinds)")
+            return ToolError(
+                status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
         }
         let near = lost.all.map(\.title).nearest(to: name).map { "; did you mean '\($0)'?" } ?? ""
-        return .notFound("\(name) is as it was then, or was not there\(near)")
+        return .notFound("nothing to restore: \(name) is unchanged, or did not exist in \(from)\(near)")
     }
 
     private func write(

@@ -4,12 +4,12 @@ import FoundationEssentials
 import Glibc
 import NIOCore
 
-/// The data folder of a stopped OSD, which only Ceph's own tool can read.
-struct OSDFolder {
+/// An OSD's data directory. Only `ceph-objectstore-tool` can read its maps, and only while the OSD is stopped.
+struct OSDDirectory {
     let path: String
     let number: Int32
 
-    /// Nil for any other folder.
+    /// Fails if the path is not an OSD's data directory.
     init?(path: String) {
         guard let bytes = FileManager.default.contents(atPath: "\(path)/whoami"), bytes.count < 32,
             let text = String(bytes: bytes, encoding: .utf8),
@@ -18,14 +18,14 @@ struct OSDFolder {
         (self.path, self.number) = (path, number)
     }
 
-    /// The id of its cluster.
+    /// The fsid of the OSD's cluster.
     var cluster: String? {
         FileManager.default.contents(atPath: "\(path)/ceph_fsid").flatMap { bytes in
             String(bytes: bytes.prefix(64), encoding: .utf8)?.filter { !$0.isWhitespace }
         }
     }
 
-    /// Whether its process holds the lock on it.
+    /// Whether a process holds the lock on the `fsid` file.
     var isRunning: Bool {
         let file = open("\(path)/fsid", O_RDONLY | O_CLOEXEC)
         guard file >= 0 else { return false }
@@ -35,16 +35,16 @@ struct OSDFolder {
         return fcntl(file, F_GETLK, &lock) == 0 && lock.l_type != Int16(F_UNLCK)
     }
 
-    /// Whether a key opens its disk. It has a login of its own to ask the monitors for it.
+    /// Whether the OSD uses dm-crypt. Such an OSD has a lockbox keyring, with which it fetches its disk key from the monitors.
     var isEncrypted: Bool { access("\(path)/lockbox.keyring", F_OK) == 0 }
 
-    /// Its own key, and the one that opens its disk's.
+    /// The paths of the OSD's keyring and its lockbox keyring, if they exist.
     var keyrings: [String] {
         ["\(path)/keyring", "\(path)/lockbox.keyring"].filter { access($0, F_OK) == 0 }
     }
 
-    /// The last map that the OSD has seen; nil if it has none.
-    /// - Parameter file: keeps it. Nothing is there yet.
+    /// Returns the OSD's newest map, or nil if it has none.
+    /// - Parameter file: an unused path at which the map is saved.
     func newestMap(keptIn file: String) throws -> OSDMap? {
         try run("get-osdmap", "--file", writing: file)
         return try Self.map(in: file)
@@ -58,7 +58,7 @@ struct OSDFolder {
     /// Adds the maps that a store of collected maps lacks.
     func addMaps(to store: String) throws { try run("update-mon-db", "--mon-store-path", writing: store) }
 
-    /// Runs Ceph's tool: this host's, or else the one that cephadm has in a container.
+    /// Runs `ceph-objectstore-tool` on this host, or in a cephadm container if it is not installed.
     private func run(_ operation: String, _ option: String, writing target: String) throws {
         func words(_ path: String) -> [String] {
             [
@@ -71,30 +71,29 @@ struct OSDFolder {
             status = try ChildProcess.run(container + words("/var/lib/ceph/osd/ceph-\(number)"))
         }
         guard status != 0 else { return }
-        throw ToolError(
-            status: 69,
-            description:
-                "\(path): "
-                + (status == 127
-                    ? "ceph-objectstore-tool is not installed here, and only it can read an OSD. Install it (Debian, Ubuntu: "
-                        + "ceph-osd), or run it where it is, as in a Rook OSD's debug pod, and give the store: "
-                        + "ceph-objectstore-tool --no-mon-config --data-path \(path) --op update-mon-db --mon-store-path DIR"
-                    : "ceph-objectstore-tool could not read the maps of osd.\(number). If it runs, stop it; if its disk is "
-                        + "dead, go on without it"))
+        let cause =
+            status == 127
+            ? "ceph-objectstore-tool is not installed. Install it (package ceph-osd on Debian and Ubuntu). Or run this where "
+                + "it is installed, such as in a Rook debug pod, and pass DIR: "
+                + "ceph-objectstore-tool --no-mon-config --data-path \(path) --op update-mon-db --mon-store-path DIR"
+            : "ceph-objectstore-tool failed with status \(status). If the OSD is running, stop it; if its disk has failed, "
+                + "continue without it"
+        throw RecoveryError(.unavailable, "cannot read the maps of osd.\(number) in \(path): \(cause)")
     }
 
-    /// What begins a command in the OSD's container, if cephadm made the folder: `/var/lib/ceph/FSID/osd.N`.
-    /// - Parameter target: is written in there; its folder has the same path inside.
+    /// Returns the prefix that runs a command in the OSD's container, or nil unless the path is cephadm's
+    /// `/var/lib/ceph/FSID/osd.N`.
+    /// - Parameter target: the output path. Its parent directory is mounted at the same path in the container.
     private func container(with target: String) -> [String]? {
         let parts = path.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
         guard parts.count > 3, parts.last == "osd.\(number)", CephUUID(parts[parts.count - 2]) != nil else {
             return nil
         }
-        let folder = target.split(separator: "/", omittingEmptySubsequences: false).dropLast().joined(
+        let parent = target.split(separator: "/", omittingEmptySubsequences: false).dropLast().joined(
             separator: "/")
         return [
             "cephadm", "--data-dir", parts.dropLast(2).joined(separator: "/"), "shell", "--fsid",
-            parts[parts.count - 2], "--name", "osd.\(number)", "--mount", "\(folder):\(folder)", "--",
+            parts[parts.count - 2], "--name", "osd.\(number)", "--mount", "\(parent):\(parent)", "--",
         ]
     }
 }

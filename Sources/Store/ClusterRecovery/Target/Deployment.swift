@@ -1,15 +1,14 @@
-import ArgumentParser
 import CephEncoding
 import CephTypes
 import Glibc
 import StoreAnalysis
 
-/// The system that starts the monitors: it decides what a person types next.
-enum Deployment: String, ExpressibleByArgument, CaseIterable {
+/// The system that manages a cluster's daemons. It determines the commands that the operator must run.
+package enum Deployment: String, CaseIterable, Sendable {
     case systemd, cephadm, rook, proxmox, microceph
 
-    /// By the place of a monitor's or an OSD's data folder; a copy elsewhere counts as plain systemd's.
-    init(dataFolder path: String) {
+    /// Detects the deployment from the path of a monitor's or OSD's data directory. Unknown paths count as systemd.
+    package init(dataDirectory path: String) {
         let path =
             realpath(path, nil).map { pointer in
                 defer { free(pointer) }
@@ -31,22 +30,22 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
         }
     }
 
-    /// A member's name from the name of its data folder: `ceph-a`, `mon.a`, `mon-a`.
-    static func member(ofFolder path: String) -> String {
+    /// Returns a monitor's name from its data directory: `a` for `ceph-a`, `mon.a` or `mon-a`.
+    package static func member(ofDirectory path: String) -> String {
         let parts = path.split(separator: "/").filter { $0 != "store.db" && $0 != "data" && $0 != "." }
-        let folder = parts.last.map(String.init) ?? path
-        let prefix = ["ceph-", "mon.", "mon-"].first { folder.hasPrefix($0) } ?? ""
-        return String(folder.dropFirst(prefix.count))
+        let directory = parts.last.map(String.init) ?? path
+        let prefix = ["ceph-", "mon.", "mon-"].first { directory.hasPrefix($0) } ?? ""
+        return String(directory.dropFirst(prefix.count))
     }
 
-    /// The same where the cluster has a member of this name.
-    static func member(ofFolder path: String, in map: MonMap) -> String? {
-        let name = member(ofFolder: path)
+    /// Returns a monitor's name from its data directory, or nil if the monmap has no such monitor.
+    package static func member(ofDirectory path: String, in map: MonMap) -> String? {
+        let name = member(ofDirectory: path)
         return map.contains(name) ? name : nil
     }
 
-    /// Starts a monitor on this host; nil where that takes a cluster's tools.
-    func start(of name: String, in map: MonMap) -> String? {
+    /// Returns the command that starts a monitor on this host, or nil if that requires Kubernetes.
+    func startCommand(of name: String, in map: MonMap) -> String? {
         switch self {
         case .systemd, .proxmox: "systemctl reset-failed ceph-mon@\(name); systemctl start ceph-mon@\(name)"
         case .cephadm:
@@ -56,14 +55,15 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
         }
     }
 
-    /// Comes before a stop of OSDs with encrypted disks. cephadm closes these, and only monitors have their keys.
-    var keepsDisksOpen: String {
+    /// The command to run before encrypted OSDs are stopped. cephadm would close their disks, whose keys only the monitors
+    /// have.
+    var keepDisksOpenCommand: String {
         guard self == .cephadm else { return "" }
         return "for f in /var/lib/ceph/*/osd.*/unit.poststop; do mv $f $f.kept; done; "
     }
 
-    /// Stops all OSDs of a host.
-    var stopOfOSDs: String {
+    /// The command that stops all OSDs on a host.
+    var stopOSDsCommand: String {
         switch self {
         case .systemd, .proxmox: "systemctl stop ceph-osd.target"
         case .cephadm: "systemctl stop 'ceph-*@osd.*'"
@@ -74,8 +74,8 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
         }
     }
 
-    /// Starts all OSDs of a host.
-    func startOfOSDs(in map: MonMap) -> String {
+    /// Returns the command that starts all OSDs on a host.
+    func startOSDsCommand(in map: MonMap) -> String {
         switch self {
         case .systemd, .proxmox: "systemctl start ceph-osd.target"
         case .cephadm: "systemctl start ceph-\(map.fsid).target"
@@ -84,8 +84,8 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
         }
     }
 
-    /// Keeps monitors from starting at a reboot: on their old stores they would be a second cluster.
-    func retire(_ names: [String], of map: MonMap) -> String {
+    /// Returns the command that disables monitors. After a reboot, they could form a second quorum on their old stores.
+    func disableCommand(_ names: [String], of map: MonMap) -> String {
         func all(_ prefix: String) -> String { names.map { prefix + $0 }.joined(separator: " ") }
         return switch self {
         case .systemd, .proxmox: "systemctl disable --now \(all("ceph-mon@"))"
@@ -95,68 +95,68 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
         }
     }
 
-    /// What comes before and after the start of a rescued monitor.
-    func rescueSteps(_ rescue: Rescue, startOf name: String) -> [String] {
+    /// Returns the operator's steps for bringing a cluster up on a recovered store.
+    package func rescueSteps(_ rescue: Rescue, startOf name: String) -> [String] {
         var steps = steps(startOf: name, rescue.monMap, isMoved: rescue.hasNewAddress)
         let former = rescue.formerMonitors
         if !former.isEmpty {
             let hosts =
                 self == .rook ? "" : "on the hosts of \(former.map { "mon.\($0)" }.joined(separator: ", ")): "
-            // Rook's operator would make them again.
-            steps.insert(hosts + retire(former, of: rescue.monMap), at: self == .rook ? 1 : 0)
+            // Rook's operator would recreate the deployments, so it is stopped first.
+            steps.insert(hosts + disableCommand(former, of: rescue.monMap), at: self == .rook ? 1 : 0)
         }
         if self == .cephadm {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
             steps.insert(
-                "on every host, to start managers and OSDs: \(startOfOSDs(in: rescue.monMap))",
+                "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))",
                 at: steps.count - 1)
         } else {
             steps.append(
-                "\(self == .rook ? "" : "on every host with OSDs: ")\(startOfOSDs(in: rescue.monMap))")
+                "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
         }
         return steps
     }
 
-    /// The commands that start a monitor on its changed store, and what its cluster needs to know.
+    /// Returns the operator's steps for starting a monitor with a changed monmap and updating the cluster's configuration.
     /// - Parameters:
     ///   - name: the monitor's name.
     ///   - map: the new members.
     ///   - isMoved: whether any member has a new address.
-    func steps(startOf name: String, _ map: MonMap, isMoved: Bool) -> [String] {
+    package func steps(startOf name: String, _ map: MonMap, isMoved: Bool) -> [String] {
         let hosts = map.ranks.compactMap { map.monitors[$0]?.publicAddresses.withoutNonces }
         let monHost = "mon_host = \(hosts.joined(separator: ","))"
         let clients =
             isMoved
-            ? "with this line, restart the OSDs, managers and MDSs: running ones look for the old addresses"
+            ? "restart all OSDs, managers and MDSs after changing mon_host: running daemons still use the old addresses"
             : nil
         switch self {
         case .systemd:
             return [
-                "in /etc/ceph/ceph.conf of every host: \(monHost)",
+                "set in /etc/ceph/ceph.conf on every host: \(monHost)",
                 "systemctl reset-failed ceph-mon@\(name); systemctl start ceph-mon@\(name)", "ceph -s",
                 clients,
             ].compactMap { $0 }
         case .proxmox:
             return [
-                "in /etc/pve/ceph.conf (if it is read-only, Proxmox has no quorum either: pvecm expected 1): \(monHost)",
-                "there, remove the sections [mon.…] of monitors that are gone"
+                "set in /etc/pve/ceph.conf (if it is read-only, Proxmox has lost quorum too; run 'pvecm expected 1'): \(monHost)",
+                "in that file, remove the [mon.…] sections of the lost monitors"
                     + (isMoved ? ", and change public_addr in the others" : ""),
                 "systemctl reset-failed ceph-mon@\(name); systemctl start ceph-mon@\(name)", "ceph -s",
                 clients,
-                "new monitors, on their hosts: pveceph mon create",
+                "to add monitors, run on each new monitor's host: pveceph mon create",
             ].compactMap { $0 }
         case .cephadm:
             let unit = "ceph-\(map.fsid)@mon.\(name)"
             return [
-                "in /etc/ceph/ceph.conf and /var/lib/ceph/\(map.fsid)/*/config of every host: \(monHost)",
+                "set in /etc/ceph/ceph.conf and /var/lib/ceph/\(map.fsid)/*/config on every host: \(monHost)",
                 "systemctl reset-failed \(unit); systemctl start \(unit)",
                 "cephadm shell --fsid \(map.fsid) -- ceph -s", clients,
-                "as soon as a manager is active: ceph orch apply mon --unmanaged; for each monitor that is gone: "
-                    + "ceph orch daemon rm mon.NAME --force; for new ones: ceph orch apply mon HOST,HOST,HOST",
+                "once a manager is active: ceph orch apply mon --unmanaged; for each lost monitor: "
+                    + "ceph orch daemon rm mon.NAME --force; to add monitors: ceph orch apply mon HOST,HOST,HOST",
             ].compactMap { $0 }
         case .microceph:
             return [
-                "in /var/snap/microceph/current/conf/ceph.conf of every host: \(monHost)",
+                "set in /var/snap/microceph/current/conf/ceph.conf on every host: \(monHost)",
                 "snap start microceph.mon", "microceph.ceph -s", clients,
             ].compactMap { $0 }
         case .rook:
@@ -180,13 +180,13 @@ enum Deployment: String, ExpressibleByArgument, CaseIterable {
             "kubectl -n rook-ceph scale deployment rook-ceph-mon-\(name) --replicas=1; "
                 + "kubectl -n rook-ceph rollout restart deployment rook-ceph-mon-\(name)",
             "kubectl -n rook-ceph exec deploy/rook-ceph-tools -- ceph -s",
-            "kubectl -n rook-ceph scale deployment rook-ceph-operator --replicas=1   # it makes the missing monitors",
+            "kubectl -n rook-ceph scale deployment rook-ceph-operator --replicas=1   # the operator recreates the missing monitors",
         ]
     }
 }
 
 extension EntityAddressVector {
-    /// As `mon_host` has them: `[v2:10.0.0.7:3300,v1:10.0.0.7:6789]`.
+    /// The addresses in the syntax of `mon_host`: `[v2:10.0.0.7:3300,v1:10.0.0.7:6789]`.
     var withoutNonces: String { "[" + addresses.map(\.withoutNonce).joined(separator: ",") + "]" }
 }
 

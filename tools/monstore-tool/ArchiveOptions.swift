@@ -7,29 +7,29 @@ import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
 
-/// `--at TIME`: the moment of an archive that a command is about, whichever command it is.
-enum ArchiveMoment {
-    /// What was typed.
-    private static var typed: String? { StoreSettings.shared.moment }
+/// Opens archives according to the global options `--at` and `--archive-key`.
+enum ArchiveOptions {
+    /// The value of `--at`.
+    private static var typed: String? { StoreSettings.shared.archiveTime }
 
-    /// - Throws: `ValidationError` for a text that is no time.
+    /// - Throws: `ValidationError` if the value of `--at` is not a time.
     static func validate() throws {
         guard let typed, HistoryTime(typed) == nil else { return }
         throw ValidationError(
-            "--at takes a time such as '2026-12-22 14:05', 'yesterday 18:00' (in UTC, or with an offset: +0100) or 2h, "
-                + "not '\(typed)'")
+            "invalid --at '\(typed)': expected a time such as '2026-12-22 14:05' or 'yesterday 18:00' (UTC, unless it has an "
+                + "offset such as +0100), or an age such as 2h")
     }
 
-    /// An archive, with what `--archive-key` has to open it.
+    /// Opens an archive with the key from `--archive-key`.
     static func archive(_ path: String) throws -> Archive {
-        // Each part of an archive takes many megabytes for a moment. To get them from the kernel every time takes longer than to
-        // read the part.
+        // Each frame briefly needs many megabytes. malloc must keep that memory, because mapping it again takes longer than
+        // reading the frame.
         for setting in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { _ = mallopt(setting, 1 << 30) }
         return try Archive(path: path, secret: secret)
     }
 
-    /// The same for several threads.
-    static func place(_ path: String) throws -> ArchivePlace { ArchivePlace(path, try secret) }
+    /// Returns the path and key of an archive, with which several threads can open it.
+    static func location(_ path: String) throws -> ArchivePlace { ArchivePlace(path, try secret) }
 
     private static var secret: ArchiveKeys.Secret? {
         get throws {
@@ -53,7 +53,7 @@ enum ArchiveMoment {
         let time = try (text ?? typed).flatMap(HistoryTime.init)?.moment(beforeLast: archive.lastCommit?.time)
         let state = try archive.state(at: time)
         if let time {
-            Terminal.remark("as of \(state.mark.time.toTheSecond) UTC, Paxos version \(state.mark.version)")
+            Terminal.hint("as of \(state.mark.time.toTheSecond) UTC, Paxos version \(state.mark.version)")
             try warnIfAfterEnd(time, of: archive)
         }
         if let doubt = state.doubt { Terminal.note("\(path): \(doubt)") }
@@ -72,13 +72,13 @@ enum ArchiveMoment {
         if typed != nil { throw ValidationError("--at cannot be combined with \(option)") }
     }
 
-    /// The time itself, from which ages are counted then; nil if there is none.
+    /// Returns the time that `--at` selects, or nil if the option is absent or the path is not an archive.
     static func time(in path: String) throws -> UTime? {
         guard let typed, Archive.isArchive(path) else { return nil }
         return try HistoryTime(typed)?.moment(beforeLast: archive(path).lastCommit?.time)
     }
 
-    /// A store has one moment only.
+    /// Rejects `--at` for a store or a backup, which has only one state.
     static func refuse(for path: String) throws {
         guard typed != nil else { return }
         throw ValidationError(

@@ -4,31 +4,30 @@ import Glibc
 import MonitorStore
 import StoreAnalysis
 
-/// Everything on a host that helps to recover a cluster, wherever plain packages, cephadm, Rook, Proxmox and MicroCeph put
-/// it.
+/// The recovery sources on a host, found in the standard locations of packages, cephadm, Rook, Proxmox and MicroCeph.
 struct HostSearch {
-    /// Folders of monitors, also where their store is gone.
+    /// Monitor data directories, including those that have lost their store.
     private(set) var monitors: [String] = []
-    /// Data folders with a store, and backups.
+    /// Data directories that have a store, backups and archives.
     private(set) var stores: [String] = []
-    private(set) var osds: [OSDFolder] = []
+    private(set) var osds: [OSDDirectory] = []
     private(set) var keyrings: [String] = []
 
-    /// Where `gather` puts what it takes out of OSDs: a store for each cluster.
+    /// The directory in a ``HostBundle`` that has the maps extracted from OSDs, as one store per cluster.
     static let collectedMaps = "osd-maps"
 
     /// - Parameter root: `/`, the disk of another host, or a copy of its `/var/lib/ceph`.
     init(root: String) {
         let root = root.hasSuffix("/") ? String(root.dropLast()) : root
-        for folder in ["\(root)/var/lib/ceph", "\(root)/var/snap/microceph/common/data", root] {
-            // The top folder itself is looked into only where somebody named it.
-            if folder.isEmpty { continue }
-            add(stores: ["\(folder)/mon/*", "\(folder)/*-*-*-*-*/mon.*"])
-            add(osds: ["\(folder)/osd/*", "\(folder)/*-*-*-*-*/osd.*"])
-            stores += Self.glob(["\(folder)/\(Self.collectedMaps)/*"]).filter(Self.isStore)
+        for base in ["\(root)/var/lib/ceph", "\(root)/var/snap/microceph/common/data", root] {
+            // The root itself is searched only if it is not `/`.
+            if base.isEmpty { continue }
+            add(stores: ["\(base)/mon/*", "\(base)/*-*-*-*-*/mon.*"])
+            add(osds: ["\(base)/osd/*", "\(base)/*-*-*-*-*/osd.*"])
+            stores += Self.glob(["\(base)/\(Self.collectedMaps)/*"]).filter(Self.isStore)
             keyrings += Self.glob([
-                "\(folder)/*/*/keyring", "\(folder)/*/*/lockbox.keyring", "\(folder)/*/*.keyring",
-                "\(folder)/*.keyring",
+                "\(base)/*/*/keyring", "\(base)/*/*/lockbox.keyring", "\(base)/*/*.keyring",
+                "\(base)/*.keyring",
             ])
         }
         add(stores: ["\(root)/var/lib/rook/mon-*/data", "\(root)/var/lib/rook/*/mon-*/data"])
@@ -38,44 +37,44 @@ struct HostSearch {
             "\(root)/var/snap/microceph/current/conf/*.keyring", "\(root)/var/lib/rook/*/*.keyring",
         ])
         let files = Self.glob(["\(root)/root/*backup*", "\(root)/var/backups/*", "\(root)/backup/*"])
-        stores += files.filter(Self.isCopy)
+        stores += files.filter(Self.hasStoreData)
         stores += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
             Archive.isArchive)
     }
 
-    /// Where the systemd unit and the documented commands and containers put an archive.
+    /// The archive locations of the systemd unit, the containers and the documentation.
     private static let archives = [
         "var/lib/ceph-archive", "var/lib/cluster-archive", "var/lib/docker/volumes/ceph-archive/_data",
         "var/lib/containers/storage/volumes/ceph-archive/_data",
     ]
 
-    /// Leaves out archives that are empty, corrupt or locked by a key, so that they do not block a recovery without them.
-    mutating func dropUnreadableArchives() {
+    /// Drops archives that are empty, corrupt or encrypted with a missing key, so that they do not block the recovery.
+    mutating func dropUnreadableArchives(_ context: RecoveryContext) {
         stores.removeAll { path in
             guard Archive.isArchive(path) else { return false }
             do {
-                _ = try ArchiveMoment.archive(path).state(at: nil)
+                _ = try context.openArchive(path).state(at: nil)
                 return false
             } catch {
-                Terminal.note("not using the archive \(path): \(error)")
+                context.report("skipping the archive \(path): \(error)")
                 return true
             }
         }
     }
 
-    /// A path that somebody gave: what it is, or else what lies below it.
+    /// Classifies a path that the operator gave. A path that is not itself a source is searched.
     init(given path: String) {
         if path.hasSuffix("keyring"), BackupFile.isFile(path) {
             keyrings = [path]
-        } else if BackupFile.isFile(path) || Self.isCopy(path) {
+        } else if BackupFile.isFile(path) || Self.hasStoreData(path) {
             stores = [path]
-        } else if let osd = OSDFolder(path: path) {
+        } else if let osd = OSDDirectory(path: path) {
             osds = [osd]
         } else {
             self = HostSearch(root: path)
-            // Or a folder with copies side by side.
+            // The directory may also hold several copies directly.
             let inside = Self.glob(["\(path)/*"])
-            stores += inside.filter { Self.isCopy($0) && !stores.contains($0) }
+            stores += inside.filter { Self.hasStoreData($0) && !stores.contains($0) }
             add(osds: ["\(path)/*"])
         }
     }
@@ -89,7 +88,7 @@ struct HostSearch {
     }
 
     private mutating func add(stores patterns: [String]) {
-        for path in Self.glob(patterns) where Self.isFolder(path) {
+        for path in Self.glob(patterns) where Self.isDirectory(path) {
             if !monitors.contains(path) { monitors.append(path) }
             if Self.isStore(path), !stores.contains(path) { stores.append(path) }
         }
@@ -97,11 +96,11 @@ struct HostSearch {
 
     private mutating func add(osds patterns: [String]) {
         for path in Self.glob(patterns) where !osds.contains(where: { $0.path == path }) {
-            if let osd = OSDFolder(path: path) { osds.append(osd) }
+            if let osd = OSDDirectory(path: path) { osds.append(osd) }
         }
     }
 
-    /// Leaves out what cephadm keeps of other clusters.
+    /// Drops the sources whose cephadm path has another fsid than the monitor's.
     mutating func keepCluster(of monitor: String) {
         func cluster(_ path: String) -> Substring? {
             path.split(separator: "/").last { word in
@@ -115,25 +114,25 @@ struct HostSearch {
         keyrings.removeAll(where: isOther)
     }
 
-    /// Fails if OSDs run here: only stopped ones show their newest maps.
-    func refuseRunningOSDs(_ kind: Deployment) throws {
+    /// Fails if any of the OSDs is running, because maps can be read only from a stopped OSD.
+    func requireStoppedOSDs(_ deployment: Deployment) throws {
         let running = osds.filter(\.isRunning)
         guard !running.isEmpty else { return }
         let names = running.map { "osd.\($0.number)" }.joined(separator: ", ")
-        throw ToolError(
-            status: 75,
-            description:
-                "\(names) must be stopped, so that the newest maps can be read: "
-                + "\(running.contains(where: \.isEncrypted) ? kind.keepsDisksOpen : "")\(kind.stopOfOSDs)")
+        throw RecoveryError(
+            .inUse,
+            "\(names) must be stopped so that the newest osdmaps can be read; run: "
+                + "\(running.contains(where: \.isEncrypted) ? deployment.keepDisksOpenCommand : "")\(deployment.stopOSDsCommand)"
+        )
     }
 
-    private static func isFolder(_ path: String) -> Bool {
+    private static func isDirectory(_ path: String) -> Bool {
         var status = stat()
         return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
     }
 
-    /// Whether a path that nobody has named is a backup or a store, among whatever else people keep.
-    private static func isCopy(_ path: String) -> Bool {
+    /// Whether a path is a backup, an archive or a store, judged by its contents.
+    private static func hasStoreData(_ path: String) -> Bool {
         BackupFile.isBackup(path) || Archive.isArchive(path) || isStore(path)
     }
 
@@ -142,7 +141,7 @@ struct HostSearch {
         return names.contains("store.db") || names.contains("CURRENT")
     }
 
-    /// The paths that match patterns of the shell, in order.
+    /// Returns the paths that match the shell patterns, in order.
     static func glob(_ patterns: [String]) -> [String] {
         patterns.flatMap { pattern -> [String] in
             var found = glob_t()

@@ -3,7 +3,7 @@ import MonitorStore
 import NIOCore
 
 /// A reader that shows on the terminal how many values have been read.
-final class WatchedReader: KeyValueReader {
+final class ProgressReader: KeyValueReader {
     private let store: any KeyValueReader
     private let work: String
     private var count = 0
@@ -15,8 +15,8 @@ final class WatchedReader: KeyValueReader {
     }
 
     /// Wraps the store if progress is shown; otherwise returns the store itself.
-    static func watching(_ store: any KeyValueReader, work: String) -> any KeyValueReader {
-        Terminal.isInteractive && !Terminal.isQuiet ? WatchedReader(store, work: work) : store
+    static func wrapping(_ store: any KeyValueReader, work: String) -> any KeyValueReader {
+        Terminal.isInteractive && !Terminal.isQuiet ? ProgressReader(store, work: work) : store
     }
 
     fileprivate func tick() {
@@ -37,9 +37,9 @@ final class WatchedReader: KeyValueReader {
 
     private final class Cursor: StoreCursor {
         private let cursor: any StoreCursor
-        private let owner: WatchedReader
+        private let owner: ProgressReader
 
-        init(_ cursor: any StoreCursor, _ owner: WatchedReader) {
+        init(_ cursor: any StoreCursor, _ owner: ProgressReader) {
             self.cursor = cursor
             self.owner = owner
         }

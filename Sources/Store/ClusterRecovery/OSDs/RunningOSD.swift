@@ -1,11 +1,11 @@
 import FoundationEssentials
 import Glibc
 
-/// What an OSD on this host says of itself at its admin socket.
+/// The status of a running OSD on this host, read from its admin socket.
 struct RunningOSD: Decodable {
     let cluster: String
     let state: String
-    /// The newest epoch that it has seen.
+    /// The epoch of the OSD's newest map.
     let newestMap: UInt64
 
     private enum CodingKeys: String, CodingKey {
@@ -18,20 +18,21 @@ struct RunningOSD: Decodable {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         cluster = try fields.decode(String.self, forKey: .cluster)
         state = try fields.decode(String.self, forKey: .state)
-        // A text since 20.2.
+        // Ceph 20.2 and later send the epoch as a string.
         newestMap =
             try (try? fields.decode(UInt64.self, forKey: .newestMap))
             ?? UInt64(fields.decode(String.self, forKey: .newestMap)) ?? 0
     }
 
-    /// Nil if nobody answers there within a few seconds.
+    /// Fails if the socket does not reply within a few seconds.
     init?(socket path: String) {
-        guard let answer = Self.ask(path), let found = try? JSONDecoder().decode(Self.self, from: answer)
+        guard let reply = Self.queryStatus(path),
+            let found = try? JSONDecoder().decode(Self.self, from: reply)
         else { return nil }
         self = found
     }
 
-    /// The places of admin sockets: of packages, cephadm and MicroCeph.
+    /// Returns an OSD's admin sockets in the locations of packages, cephadm and MicroCeph.
     static func sockets(of osd: Int32) -> [String] {
         HostSearch.glob([
             "/var/run/ceph/*-osd.\(osd).asok", "/var/run/ceph/*-*-*-*-*/*-osd.\(osd).asok",
@@ -39,7 +40,7 @@ struct RunningOSD: Decodable {
         ])
     }
 
-    private static func ask(_ path: String) -> Data? {
+    private static func queryStatus(_ path: String) -> Data? {
         let descriptor = socket(AF_UNIX, Int32(SOCK_STREAM.rawValue), 0)
         guard descriptor >= 0 else { return nil }
         defer { close(descriptor) }
@@ -57,17 +58,17 @@ struct RunningOSD: Decodable {
                 connect(descriptor, $0, socklen_t(MemoryLayout<sockaddr_un>.size))
             }
         }
-        let question = Array(#"{"prefix": "status", "format": "json"}"#.utf8) + [0]
-        guard status == 0, send(descriptor, question, question.count, Int32(MSG_NOSIGNAL)) > 0
+        let request = Array(#"{"prefix": "status", "format": "json"}"#.utf8) + [0]
+        guard status == 0, send(descriptor, request, request.count, Int32(MSG_NOSIGNAL)) > 0
         else { return nil }
-        // The length comes first, then that much text.
-        var answer: [UInt8] = []
+        // The reply is a 4-byte length followed by JSON.
+        var reply: [UInt8] = []
         var piece = [UInt8](repeating: 0, count: 4096)
-        while answer.count < 1 << 20 {
+        while reply.count < 1 << 20 {
             let count = recv(descriptor, &piece, piece.count, 0)
             guard count > 0 else { break }
-            answer += piece.prefix(count)
+            reply += piece.prefix(count)
         }
-        return answer.count > 4 ? Data(answer.dropFirst(4)) : nil
+        return reply.count > 4 ? Data(reply.dropFirst(4)) : nil
     }
 }

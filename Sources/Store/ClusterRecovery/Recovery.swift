@@ -1,0 +1,153 @@
+import CephEncoding
+import CephTypes
+import Glibc
+import MonitorStore
+import StoreAnalysis
+
+/// Recovers a cluster that has lost all its monitors, by giving one monitor on this host a new store.
+///
+/// Call ``collect(from:hosts:)``, ``makePlan()`` and ``apply(_:)`` in this order. Only the last one changes the monitor's
+/// data directory. Plans read from temporary copies that are removed when this object is released.
+package final class Recovery {
+    /// The operator's choices.
+    package struct Settings {
+        /// This host's root directory, if the host was booted from another disk.
+        package var root = "/"
+        /// The data directory to recover into. Nil selects the local monitor with the newest store.
+        package var dataDirectory: String?
+        /// The new monitors, as `NAME` or `NAME=ADDRESS`. Empty means the data directory's monitor alone.
+        package var members: [String] = []
+        /// Nil detects the deployment from the path of the data directory.
+        package var deployment: Deployment?
+        /// The shell command that runs a command on another host.
+        package var ssh = "ssh"
+        /// The shell command that starts the monitor. Nil uses the deployment's command.
+        package var startCommand: String?
+        package var startsMonitor = true
+        /// Whether to continue although local OSDs are running, which makes their maps unreadable.
+        package var allowsRunningOSDs = false
+
+        package init() {}
+    }
+
+    /// The result that a recovery would have, for the operator to review.
+    package struct Plan {
+        package let contents: RescuePlan
+        package let monitor: RecoveredMonitor
+        /// The other hosts that have OSDs whose maps are missing, and that have not been searched.
+        package let unsearchedHosts: [String]
+    }
+
+    package let target: RecoveryTarget
+    private let settings: Settings
+    private let context: RecoveryContext
+    private let scratch: ScratchDirectory
+    private var found: HostSearch
+    private var remote: RemoteHosts
+    private var searchedHosts: [String] = []
+
+    /// Searches this host and chooses the monitor to recover.
+    package init(_ settings: Settings, context: RecoveryContext) throws {
+        (self.settings, self.context) = (settings, context)
+        var found = HostSearch(root: settings.root)
+        target = RecoveryTarget(
+            path: try settings.dataDirectory ?? Self.newestMonitor(of: found.monitors, context))
+        found.keepCluster(of: target.path)
+        self.found = found
+        scratch = ScratchDirectory("\(target.path).recover")
+        remote = RemoteHosts(scratch, report: context.report)
+    }
+
+    private var deployment: Deployment { settings.deployment ?? Deployment(dataDirectory: target.path) }
+
+    /// Returns the data directory with the newest store.
+    private static func newestMonitor(of directories: [String], _ context: RecoveryContext) throws -> String {
+        if directories.count == 1 { return directories[0] }
+        let scratch = ScratchDirectory.temporary()
+        defer { withExtendedLifetime(scratch) {} }
+        let sources = directories.compactMap { try? context.openSource(at: $0, scratch: scratch.newPath()) }
+        // Copies such as ceph-a.old are skipped, because their names match no monitor in the monmap.
+        let newest = StoreRanking(sources).entries.first { entry in
+            entry.profile.monMap.map { Deployment.member(ofDirectory: entry.source.name, in: $0) != nil }
+                ?? false
+        }
+        guard let newest else {
+            throw RecoveryError(
+                .usage,
+                "cannot choose the monitor to recover: no usable monitor data directory was found on this host; pass "
+                    + "--into /var/lib/ceph/mon/ceph-NAME, and --members NAME=ADDRESS if the address is new")
+        }
+        return newest.source.name
+    }
+
+    /// Adds the given files and hosts to the sources, and verifies that the local daemons are stopped.
+    /// - Parameter paths: bundles from ``HostBundle``, backups, archives, keyrings and directories.
+    package func collect(from paths: [String], hosts: [String]) throws {
+        found.dropUnreadableArchives(context)
+        for path in paths { found.add(try search(path)) }
+        try requireStoppedDaemons()
+        try search(hosts: hosts)
+    }
+
+    /// Adds the sources on other hosts, over ssh.
+    package func search(hosts: [String]) throws {
+        searchedHosts += hosts
+        for directory in try remote.fetch(hosts, by: settings.ssh) {
+            var more = HostSearch(root: directory)
+            more.keepCluster(of: target.path)
+            more.dropUnreadableArchives(context)
+            found.add(more)
+        }
+    }
+
+    private func search(_ path: String) throws -> HostSearch {
+        let isBundle = RemoteHosts.isTarFile(path)
+        var more = HostSearch(given: isBundle ? try remote.unpack(path, from: path) : path)
+        if isBundle { more.dropUnreadableArchives(context) }
+        guard more.isEmpty else { return more }
+        throw RecoveryError(
+            .noInput,
+            "cannot use \(path): found no monitor store, backup, archive, OSD or keyring there; check the path"
+        )
+    }
+
+    private func requireStoppedDaemons() throws {
+        if let directory = try? MonitorDirectory(path: target.path),
+            let holder = try StoreHolder.find(of: directory.database)
+        {
+            throw RecoveryError(
+                .inUse,
+                "cannot recover \(target.path): in use by \(holder). If `ceph -s` works, no recovery is needed; "
+                    + "otherwise stop the monitor first")
+        }
+        if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }
+    }
+
+    /// Reads all sources that were collected so far, and plans the new store.
+    package func makePlan() throws -> Plan {
+        let sources = try RecoverySources(
+            osdMaps: found.osds.map(\.path), old: found.stores + target.earlierStores,
+            keyrings: found.keyrings,
+            scratch: scratch, context: context, name: remote.displayName)
+        let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)
+        let monitor = RecoveredMonitor(
+            contents.rescue, in: target.path, of: deployment, startCommand: settings.startCommand,
+            canStart: settings.startsMonitor && (settings.root == "/" || settings.startCommand != nil))
+        let known = searchedHosts + [Self.hostname]
+        return Plan(
+            contents: contents, monitor: monitor,
+            unsearchedHosts: contents.rescue.hostsOfUnreadOSDs.filter { !known.contains($0) })
+    }
+
+    /// Writes the new store. Does not start the monitor.
+    /// - Returns: the path at which the old store is kept, or nil if there was none.
+    package func apply(_ plan: Plan) throws -> String? {
+        try target.install(NewDataDirectory(plan.contents, context: context), engine: context.newEngine)
+    }
+
+    private static var hostname: String {
+        var system = utsname()
+        uname(&system)
+        return withUnsafeBytes(of: &system.nodename) { String(cephBytes: Array($0.prefix { $0 != 0 })) }
+    }
+}

@@ -1,0 +1,40 @@
+import ClusterArchive
+import MonitorStore
+import StoreAnalysis
+
+/// The settings and callbacks that the program provides to every recovery step.
+package struct RecoveryContext {
+    /// Receives progress messages and warnings.
+    let report: (String) -> Void
+    /// The database options for new stores.
+    package var storeOptions = StoreOptions()
+    /// The engine of new stores. Nil keeps the engine of the replaced store, or else selects RocksDB.
+    package var newEngine: StoreEngine?
+    /// Opens an archive, with its key if it is encrypted.
+    package var openArchive: (String) throws -> Archive = { try Archive(path: $0, secret: nil) }
+    /// Returns the state of an archive to recover from.
+    package var archivedState: (String) throws -> ArchivedStore = {
+        try Archive(path: $0, secret: nil).state(at: nil).store
+    }
+
+    package init(report: @escaping (String) -> Void) { self.report = report }
+
+    /// Opens a store, a backup or an archive. Of a corrupt store, it opens a copy of the readable data.
+    /// - Parameters:
+    ///   - name: the name to show in place of the path.
+    ///   - scratch: an unused path for that copy.
+    package func openSource(at path: String, named name: String? = nil, scratch: String) throws -> StoreSource
+    {
+        let name = name ?? path
+        if Archive.isArchive(path) { return try StoreSource(name: name, archivedState(path)) }
+        if BackupFile.isFile(path) { return try StoreSource(name: name, openBackup(path)) }
+        return try StoreSource.open(name: name, MonitorDirectory(path: path), scratch: scratch)
+    }
+
+    /// Opens a backup, and reports any part of it that cannot be read.
+    package func openBackup(_ path: String) throws -> BackupStore {
+        let backup = try BackupStore(path: path)
+        if let warning = backup.warning { report(warning) }
+        return backup
+    }
+}

@@ -1,0 +1,55 @@
+import CephEncoding
+import CephTypes
+import FoundationEssentials
+import StoreAnalysis
+
+/// The contents of a new store, chosen from all sources, and the keys for its data directory.
+package struct RescuePlan {
+    package let sources: RecoverySources
+    package let rescue: Rescue
+    /// Whether no source had the key of `client.admin`, so that a new key was generated.
+    package let hasNewAdminKey: Bool
+    /// The key of `mon.`: from the sources, or else a new one.
+    let monitorKey: CryptoKey
+
+    /// - Parameters:
+    ///   - members: the new monitors, as `NAME` or `NAME=ADDRESS`. An element may be a comma-separated list.
+    ///   - dataDirectory: names the only monitor if `members` is empty.
+    package init(_ sources: RecoverySources, members: [String], dataDirectory: String) throws {
+        var inputs = sources.inputs
+        inputs.members =
+            members.isEmpty ? [(Deployment.member(ofDirectory: dataDirectory), nil)] : Self.parse(members)
+        var rescue = try Rescue(inputs)
+        hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
+        monitorKey = sources.monitorKey ?? Self.newKey(rescue.kindOfNewKeys)
+        (self.sources, self.rescue) = (sources, rescue)
+    }
+
+    private static func parse(_ members: [String]) -> [(name: String, address: String?)] {
+        members.flatMap { $0.hasPrefix("[") ? [$0] : splitAtCommas($0) }.map { word in
+            let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
+            return (parts.first ?? "", parts.count > 1 ? parts[1] : nil)
+        }
+    }
+
+    private static func newKey(_ kind: CryptoKey.Kind) -> CryptoKey {
+        var random = SystemRandomNumberGenerator()
+        let now = UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970)))
+        return .generate(kind, now: now, using: &random)
+    }
+
+    /// Splits a list at its commas, except for those inside an address vector in brackets.
+    private static func splitAtCommas(_ text: String) -> [String] {
+        var (words, depth) = ([""], 0)
+        for character in text {
+            if character == "[" { depth += 1 }
+            if character == "]" { depth -= 1 }
+            if character == ",", depth == 0 {
+                words.append("")
+            } else {
+                words[words.count - 1].append(character)
+            }
+        }
+        return words.filter { !$0.isEmpty }
+    }
+}

@@ -1,0 +1,78 @@
+import CephAuth
+import CephEncoding
+import CephTypes
+import FoundationEssentials
+import Glibc
+import MonitorStore
+import NIOCore
+import StoreAnalysis
+
+/// The opened inputs of a recovery: stores, backups, archives, keyrings, and the maps extracted from OSDs.
+package struct RecoverySources {
+    package private(set) var inputs = Rescue.Inputs()
+    /// Problems with single inputs, which did not stop the recovery.
+    package private(set) var warnings: [String] = []
+    /// The key of `mon.`, from an old data directory or a keyring.
+    private(set) var monitorKey: CryptoKey?
+    /// Holds the extracted maps and the salvaged copies that `inputs` reads from.
+    private let scratch: ScratchDirectory
+
+    /// - Parameters:
+    ///   - osdMaps: data directories of stopped OSDs, or stores with extracted maps.
+    ///   - old: monitor stores, backups and archives.
+    ///   - name: returns the name to show for a path.
+    package init(
+        osdMaps: [String], old: [String], keyrings: [String], scratch: ScratchDirectory,
+        context: RecoveryContext,
+        name: (String) -> String = { $0 }
+    ) throws {
+        self.scratch = scratch
+        func open(_ path: String, named name: String) throws -> StoreSource {
+            try context.openSource(at: path, named: name, scratch: scratch.newPath())
+        }
+        for path in keyrings { try readKeyrings(path) }
+        for path in old {
+            let source = try open(path, named: name(path))
+            // A store of maps extracted from OSDs has no Paxos log, and only the OSDs' keys.
+            if source.isCollected { try add(source, path) } else { inputs.old.append(source) }
+            readKeyring("\(path)/keyring")
+        }
+        let osds = osdMaps.compactMap(OSDDirectory.init)
+        for path in osdMaps where !osds.contains(where: { $0.path == path }) {
+            try add(open(path, named: name(path)), path)
+        }
+        guard !osds.isEmpty else { return }
+        // All local OSDs add their maps to one store, which is opened after the last of them.
+        let collected = try CollectedMaps(of: osds, in: scratch.newPath(), report: context.report)
+        warnings += collected.warnings
+        try add(open(collected.store, named: "local OSDs"), collected.store)
+        for osd in osds { for keyring in osd.keyrings { readKeyring(keyring) } }
+    }
+
+    private mutating func add(_ maps: StoreSource, _ path: String) throws {
+        inputs.maps.append(maps)
+        inputs.seen += try CollectedMaps.seen(in: path)
+    }
+
+    // MARK: Keyrings
+
+    private mutating func readKeyrings(_ path: String) throws {
+        guard access(path, R_OK) == 0 else { throw RecoveryError.file(path) }
+        if BackupFile.isFile(path) { return readKeyring(path) }
+        guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
+            return readKeyring(path)
+        }
+        for name in names.sorted() where name.hasSuffix("keyring") { readKeyring("\(path)/\(name)") }
+    }
+
+    private mutating func readKeyring(_ path: String) {
+        guard let bytes = FileManager.default.contents(atPath: path), bytes.count < 16 << 20 else { return }
+        do {
+            let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
+            monitorKey = monitorKey ?? ring.keys[AuthEntityName(.mon)]?.key
+            inputs.keyrings.append(ring)
+        } catch {
+            warnings.append("skipping \(path): not a valid keyring: \(error)")
+        }
+    }
+}

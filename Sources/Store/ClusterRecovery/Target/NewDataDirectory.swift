@@ -1,0 +1,96 @@
+import CephEncoding
+import CephTypes
+import FoundationEssentials
+import Glibc
+import MonitorStore
+import StoreAnalysis
+
+/// Writes the store and the other files of a recovered monitor's data directory.
+package struct NewDataDirectory {
+    private let plan: RescuePlan
+    private let options: StoreOptions
+
+    package init(_ plan: RescuePlan, context: RecoveryContext) {
+        (self.plan, options) = (plan, context.storeOptions)
+    }
+
+    private var rescue: Rescue { plan.rescue }
+
+    /// Creates a data directory. It is built under another name, and renamed to `path` once it is complete.
+    package func create(at path: String, engine: StoreEngine) throws {
+        let unfinished = "\(path).unfinished"
+        guard access(unfinished, F_OK) != 0 else {
+            throw RecoveryError(
+                .usage,
+                "cannot create \(path): \(unfinished) exists, probably from an interrupted recovery; remove it"
+            )
+        }
+        do {
+            let directory = try MonitorDirectory.create(path: unfinished, engine: engine)
+            try writeDatabase(at: directory.database, engine: engine)
+            try writeFiles(to: unfinished)
+            try MonitorDirectory.sync(path: unfinished)
+            try adoptOwner(unfinished)
+            rmdir(path)
+            guard rename(unfinished, path) == 0 else { throw RecoveryError.file(path) }
+        } catch {
+            try? FileManager.default.removeItem(atPath: unfinished)
+            throw error
+        }
+    }
+
+    func writeDatabase(at path: String, engine: StoreEngine) throws {
+        var options = options
+        options.createIfMissing = true
+        let database = try engine.open(path, options: options)
+        try rescue.write { try database.apply($0, sync: false) }
+        try database.compactAll()
+        // One synced write makes all earlier writes durable.
+        try database.apply(StoreTransaction(), sync: true)
+    }
+
+    /// Writes the keyring and the other small files. A new `client.admin` key is saved too, because it exists nowhere else.
+    /// - Parameter keepingKeyring: whether an existing `keyring` file is left unchanged.
+    func writeFiles(to directory: String, keepingKeyring: Bool = false) throws {
+        let ring = KeyRing([
+            AuthEntityName(.mon): EntityAuth(key: plan.monitorKey, capTexts: [("mon", "allow *")])
+        ])
+        if !keepingKeyring || access("\(directory)/keyring", F_OK) != 0 {
+            try Self.write(ring.plain, to: "\(directory)/keyring")
+        }
+        if rescue.monMap.minMonRelease >= .pacific {
+            try Self.write("\(rescue.monMap.minMonRelease.name)\n", to: "\(directory)/min_mon_release")
+        }
+        let admin = AuthEntityName(.client, "admin")
+        if plan.hasNewAdminKey, let auth = rescue.logins.state.keys.secrets[admin] {
+            try Self.write(KeyRing([admin: auth]).plain, to: "\(directory)/ceph.client.admin.keyring")
+        }
+    }
+
+    private static func write(_ text: String, to path: String) throws {
+        let file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
+        guard file >= 0 else { throw RecoveryError.file(path) }
+        // The file gets the directory's owner, because the monitor may run as another user.
+        var parent = stat()
+        if stat(String(path.prefix(upTo: path.lastIndex(of: "/") ?? path.endIndex)), &parent) == 0 {
+            _ = fchown(file, parent.st_uid, parent.st_gid)
+        }
+        let bytes = Array(text.utf8)
+        let count = Glibc.write(file, bytes, bytes.count)
+        let code = count < 0 ? errno : ENOSPC
+        guard fsync(file) == 0, close(file) == 0, count == bytes.count else {
+            throw RecoveryError.file(path, code)
+        }
+    }
+
+    /// Gives a directory tree the owner of its parent, which is the user that the monitor runs as (`ceph`).
+    private func adoptOwner(_ directory: String) throws {
+        var parent = stat()
+        guard stat("\(directory)/..", &parent) == 0, parent.st_uid != geteuid() else { return }
+        let names = try FileManager.default.subpathsOfDirectory(atPath: directory)
+        for name in [directory] + names.map({ "\(directory)/\($0)" })
+        where chown(name, parent.st_uid, parent.st_gid) != 0 {
+            throw RecoveryError.file(name)
+        }
+    }
+}

@@ -1,0 +1,60 @@
+import CephEncoding
+import CephTypes
+import StoreAnalysis
+
+/// The monitor that will run on a recovered store: the command that starts it, and the operator's steps after that.
+package struct RecoveredMonitor {
+    package let name: String
+    /// The shell command that starts the monitor, or nil if the operator must start it.
+    package private(set) var startCommand: String?
+    /// The operator's remaining steps. They include starting the monitor if there is no ``startCommand``.
+    package private(set) var steps: [String]
+    private let dataDirectory: String
+    private let probe: StartupProbe
+
+    /// - Parameters:
+    ///   - given: the operator's start command, which overrides the deployment's.
+    ///   - canStart: whether this process may start the monitor.
+    init(
+        _ rescue: Rescue, in dataDirectory: String, of deployment: Deployment, startCommand given: String?,
+        canStart: Bool
+    ) {
+        let map = rescue.monMap
+        self.dataDirectory = dataDirectory
+        probe = StartupProbe(from: rescue)
+        name = Deployment.member(ofDirectory: dataDirectory, in: map) ?? map.ranks.first ?? "NAME"
+        steps = deployment.rescueSteps(rescue, startOf: name)
+        guard canStart else { return }
+        let standard = deployment.startCommand(of: name, in: map)
+        startCommand = given ?? standard
+        if startCommand == nil, deployment == .rook, Self.kubectlReaches(map.fsid) {
+            let first = steps.prefix { !$0.hasSuffix("ceph -s") }
+            startCommand = (["set -e"] + first).joined(separator: "\n")
+            steps.removeFirst(first.count)
+        }
+        if let startCommand {
+            steps.removeAll { $0 == startCommand || $0 == standard || $0.hasSuffix("ceph -s") }
+        }
+    }
+
+    /// Whether `kubectl` works on this host and is configured for the Rook cluster with this fsid.
+    private static func kubectlReaches(_ fsid: CephUUID) -> Bool {
+        let query =
+            "kubectl --request-timeout=10s -n rook-ceph get secret rook-ceph-mon -o 'jsonpath={.data.fsid}' 2> /dev/null"
+        return (try? ChildProcess.run(["/bin/sh", "-c", "[ \"$(\(query) | base64 -d)\" = \(fsid) ]"])) == 0
+    }
+
+    /// Starts the monitor and waits until it replies.
+    /// - Returns: the output of `ceph -s`, or nil if there is no ``startCommand``.
+    package func start() throws -> String? {
+        guard let startCommand else { return nil }
+        let status = try ChildProcess.run(["/bin/sh", "-c", startCommand])
+        guard status == 0 else {
+            throw RecoveryError(
+                .unavailable,
+                "cannot start mon.\(name): the start command failed with status \(status); see the monitor's log. To "
+                    + "restore the old store: monstore-tool recover --undo --into \(dataDirectory)")
+        }
+        return try probe.wait(seconds: 120)
+    }
+}

@@ -1,0 +1,81 @@
+import FoundationEssentials
+import Glibc
+import MonitorStore
+import StoreAnalysis
+
+/// The data directory in which a recovered monitor will run. Its keyring and any orchestrator files are kept.
+package struct RecoveryTarget {
+    package let path: String
+    /// Nil if the path has no store.
+    private let directory: MonitorDirectory?
+
+    package init(path: String) {
+        self.path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
+        directory = try? MonitorDirectory(path: self.path)
+    }
+
+    /// The stores that earlier recoveries replaced. They may have data that the current store lacks.
+    var earlierStores: [String] { directory.map { StoreExchange.kept(of: $0, reason: "recovery") } ?? [] }
+
+    /// Writes the new store, and exchanges it for the old one.
+    /// - Parameter engine: nil keeps the engine of the old store, or else selects RocksDB.
+    /// - Returns: the path at which the old store is kept, or nil if there was none.
+    func install(_ new: NewDataDirectory, engine: StoreEngine?) throws -> String? {
+        guard let directory else {
+            try create(new, engine: engine ?? .rocksdb)
+            return nil
+        }
+        let engine = engine ?? directory.engine
+        let exchange = try StoreExchange(directory, by: engine, reason: "recovery")
+        do {
+            try new.writeDatabase(at: exchange.newDatabase, engine: engine)
+        } catch {
+            StoreExchange.discard(exchange.newDatabase)
+            throw error
+        }
+        try exchange.run()
+        try new.writeFiles(to: path, keepingKeyring: true)
+        return exchange.oldDatabase
+    }
+
+    /// Creates the data directory, or completes one that has lost its store but still has other files.
+    private func create(_ new: NewDataDirectory, engine: StoreEngine) throws {
+        let existing = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
+        guard !existing.isEmpty else { return try new.create(at: path, engine: engine) }
+        let staging = "\(path).recovered"
+        try? FileManager.default.removeItem(atPath: staging)
+        try new.create(at: staging, engine: engine)
+        // store.db moves last, because the directory counts as a store once it has a database.
+        let names = try FileManager.default.contentsOfDirectory(atPath: staging).sorted {
+            ($0 == "store.db" ? 1 : 0, $0) < ($1 == "store.db" ? 1 : 0, $1)
+        }
+        for name in names where name != "keyring" || !existing.contains(name) {
+            guard rename("\(staging)/\(name)", "\(path)/\(name)") == 0 else {
+                throw RecoveryError.file("\(path)/\(name)")
+            }
+        }
+        try? FileManager.default.removeItem(atPath: staging)
+        try MonitorDirectory.sync(path: path)
+    }
+
+    /// Restores the store from before the last recovery, provided that the new monitor has committed nothing.
+    /// - Returns: the path of the restored database.
+    package func undo() throws -> String {
+        guard let directory, let kept = earlierStores.last else {
+            throw RecoveryError(.refused, "nothing to undo: \(path) has no store from before a recovery")
+        }
+        if let holder = try StoreHolder.find(of: directory.database) {
+            throw RecoveryError(
+                .inUse, "cannot undo the recovery of \(path): in use by \(holder); stop the monitor first")
+        }
+        let store = try SnapshotStore(path: directory.database)
+        guard try store.version("paxos", "first_committed") == store.version("paxos", "last_committed") else {
+            throw RecoveryError(
+                .refused,
+                "cannot undo the recovery of \(path): the new monitor has committed changes that OSDs may have received. "
+                    + "To start over, run `monstore-tool recover` again, which reads both stores")
+        }
+        StoreExchange.discard(try StoreExchange.putBack(kept, in: directory))
+        return directory.database
+    }
+}

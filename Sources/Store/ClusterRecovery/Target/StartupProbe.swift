@@ -1,0 +1,41 @@
+import CephAuth
+import CephEncoding
+import CephTypes
+import Messenger
+import NIOCore
+import NIOPosix
+import StoreAnalysis
+
+/// Waits until a newly started monitor replies to `status`, authenticated as `client.admin`.
+struct StartupProbe {
+    private let cluster: MonClientConfiguration
+
+    init(from rescue: Rescue) {
+        let admin = AuthEntityName(.client, "admin")
+        var keyring = KeyRing([:])
+        keyring.keys[admin] = rescue.logins.state.keys.secrets[admin]
+        cluster = MonClientConfiguration(
+            monitors: rescue.monMap.ranks.compactMap { rescue.monMap.monitors[$0]?.publicAddresses },
+            name: admin, keyring: keyring)
+    }
+
+    /// - Returns: the output of `ceph -s`.
+    func wait(seconds: Int64) throws -> String {
+        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        defer { group.shutdownGracefully { _ in } }
+        let client = MonClient(group: group, configuration: cluster)
+        let reply = group.next().makeFutureWithTask { try await client.command(#"{"prefix": "status"}"#) }
+        let timeout = group.next().scheduleTask(in: .seconds(seconds)) {
+            _ = group.next().makeFutureWithTask { await client.shutdown() }
+        }
+        defer { timeout.cancel() }
+        do {
+            return String(buffer: try reply.wait().output)
+        } catch {
+            throw RecoveryError(
+                .unavailable,
+                "the monitor was started, but did not reply within \(seconds) s (\(error)); see its log"
+            )
+        }
+    }
+}

@@ -1,0 +1,143 @@
+import CephEncoding
+import CephTypes
+import Foundation
+import MonitorStore
+import StoreAnalysis
+import TestSupport
+import Testing
+
+@testable import ClusterRecovery
+
+/// Recoveries on a host whose root is a temporary directory. The fixture store has mon.a, and ends at Paxos version 59.
+@Suite struct RecoveryTests {
+    private static let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
+    private let host: TemporaryFolder
+    private var settings = Recovery.Settings()
+
+    init() throws {
+        host = try TemporaryFolder()
+        settings.root = host.path
+    }
+
+    /// Copies the fixture store to a path below `/var/lib`.
+    @discardableResult
+    private func addStore(_ path: String, lastCommitted: UInt64? = nil) throws -> String {
+        try FileManager.default.createDirectory(
+            at: URL(fileURLWithPath: "\(host.path)/var/lib/\(path)").deletingLastPathComponent(),
+            withIntermediateDirectories: true)
+        let copy = try host.copy(of: "\(Fixtures.folder)/stores/small", as: "var/lib/\(path)")
+        if let lastCommitted { try setLastCommitted(lastCommitted, in: copy) }
+        return copy
+    }
+
+    private func setLastCommitted(_ version: UInt64, in path: String) throws {
+        var transaction = StoreTransaction()
+        transaction.put("paxos", "last_committed", version: version)
+        try MonitorDirectory(path: path).open(options: StoreOptions()).apply(transaction)
+    }
+
+    private func lastCommitted(in path: String) throws -> UInt64 {
+        try #require(try SnapshotStore(path: "\(path)/store.db").version("paxos", "last_committed"))
+    }
+
+    private func makeRecovery() throws -> Recovery {
+        let recovery = try Recovery(
+            settings, context: RecoveryContext { Issue.record("unexpected message: \($0)") })
+        try recovery.collect(from: [], hosts: [])
+        return recovery
+    }
+
+    @Test(arguments: [0, 1])
+    func `The monitor with the newest store is recovered`(_ newest: Int) throws {
+        let stores = try ["ceph/mon/ceph-a", "rook/mon-a/data"].enumerated().map { index, path in
+            try addStore(path, lastCommitted: index == newest ? 59 : 58)
+        }
+        #expect(try makeRecovery().target.path == stores[newest])
+    }
+
+    @Test func `A copy that is named after no monitor is never the target`() throws {
+        let store = try addStore("ceph/mon/ceph-a", lastCommitted: 58)
+        try addStore("ceph/mon/ceph-a.old")
+        #expect(try makeRecovery().target.path == store)
+    }
+
+    @Test func `A host without monitors needs an explicit data directory`() {
+        let error = #expect(throws: RecoveryError.self) { try makeRecovery() }
+        #expect(error?.kind == .usage && error?.description.contains("--into") == true)
+    }
+
+    @Test func `Stores of another cephadm cluster are not used`() throws {
+        let own = try addStore("ceph/\(Self.fsid)/mon.a")
+        try addStore("ceph/11111111-2222-3333-4444-555555555555/mon.a")
+        var found = HostSearch(root: host.path)
+        #expect(found.stores.count == 2)
+        found.keepCluster(of: own)
+        #expect(found.stores == [own])
+    }
+
+    @Test mutating func `A plan has the requested monitors, and changes nothing`() throws {
+        let store = try addStore("ceph/mon/ceph-a")
+        let before = try FileState.all(below: store).map(\.bytes)
+        settings.members = ["a,b=[v2:10.0.0.2:3300,v1:10.0.0.2:6789]"]
+        let plan = try makeRecovery().makePlan()
+        #expect(Set(plan.contents.rescue.monMap.ranks) == ["a", "b"])
+        #expect(plan.contents.rescue.osdEpochs == 1...20)
+        #expect(plan.monitor.name == "a" && !plan.contents.hasNewAdminKey)
+        #expect(try FileState.all(below: store).map(\.bytes) == before)
+    }
+
+    @Test mutating func `A monitor under another root is started only by an explicit command`() throws {
+        try addStore("ceph/mon/ceph-a")
+        let manual = try makeRecovery().makePlan().monitor
+        #expect(manual.startCommand == nil && manual.steps.contains { $0.hasSuffix("start ceph-mon@a") })
+        settings.startCommand = "start-monitor"
+        let automatic = try makeRecovery().makePlan().monitor
+        #expect(automatic.startCommand == "start-monitor")
+        #expect(!automatic.steps.contains { $0.hasSuffix("start ceph-mon@a") })
+        settings.startsMonitor = false
+        #expect(try makeRecovery().makePlan().monitor.startCommand == nil)
+    }
+
+    @Test func `A recovery keeps the old store, and undo restores it`() throws {
+        let store = try addStore("ceph/mon/ceph-a")
+        let recovery = try makeRecovery()
+        #expect(try recovery.apply(recovery.makePlan()) != nil)
+        #expect(try lastCommitted(in: store) > 59)
+        _ = try RecoveryTarget(path: store).undo()
+        #expect(try lastCommitted(in: store) == 59)
+    }
+
+    @Test func `Undo is refused once the new monitor has committed`() throws {
+        let store = try addStore("ceph/mon/ceph-a")
+        let recovery = try makeRecovery()
+        _ = try recovery.apply(recovery.makePlan())
+        let committed = try lastCommitted(in: store) + 1
+        try setLastCommitted(committed, in: store)
+        let error = #expect(throws: RecoveryError.self) { try RecoveryTarget(path: store).undo() }
+        #expect(error?.kind == .refused)
+        #expect(try lastCommitted(in: store) == committed)
+    }
+
+    @Test func `A data directory that has lost its store gets a new one and keeps its other files`() throws {
+        let store = try addStore("ceph/mon/ceph-a")
+        try addStore("copy")
+        try FileManager.default.removeItem(atPath: "\(store)/store.db")
+        try "kept".write(toFile: "\(store)/unit.run", atomically: true, encoding: .utf8)
+        let recovery = try Recovery(settings, context: RecoveryContext { _ in })
+        try recovery.collect(from: ["\(host.path)/var/lib/copy"], hosts: [])
+        #expect(try recovery.apply(recovery.makePlan()) == nil)
+        #expect(try lastCommitted(in: store) > 59)
+        #expect(try String(contentsOfFile: "\(store)/unit.run", encoding: .utf8) == "kept")
+    }
+
+    @Test(arguments: [
+        ("/var/lib/ceph/\(fsid)/mon.a", Deployment.cephadm), ("/var/lib/rook/mon-a/data", .rook),
+        ("/var/snap/microceph/common/data/mon/ceph-a", .microceph), ("/mnt/disk/ceph-a/store.db", .systemd),
+    ])
+    func `The path of a data directory gives the deployment and the monitor's name`(
+        _ path: String, _ expected: Deployment
+    ) {
+        #expect(Deployment(dataDirectory: path) == expected)
+        #expect(Deployment.member(ofDirectory: path) == "a")
+    }
+}

@@ -1,0 +1,153 @@
+import ArgumentParser
+import CephEncoding
+import CephTypes
+import ClusterRecovery
+import Glibc
+import StoreAnalysis
+
+/// `recover`
+struct Recover: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract:
+            "Recovers from the loss of all monitors, using the remaining stores, backups and OSDs.",
+        usage: "monstore-tool recover [FILE …] [--hosts HOST …] [--dry-run] [--yes]",
+        discussion: """
+            Finds monitor stores, backups, archives, OSDs and keyrings on this host, in the standard locations of packages, \
+            cephadm, Rook, Proxmox and MicroCeph. --hosts searches other hosts over ssh. You can also pass files of \
+            'monstore-tool gather', mounted disks, copies of /var/lib/ceph, and backups. OSDs must be stopped, so that \
+            their maps can be read.
+
+            It shows what will be recovered and what is lost, and asks for confirmation. It then replaces the store, keeps \
+            the old one, starts the monitor, and waits until it replies.
+            """)
+
+    @Argument(help: "files of 'gather', backups, archives, keyrings or directories", completion: .directory)
+    var material: [String] = []
+    @Option(
+        parsing: .upToNextOption,
+        help: ArgumentHelp("other hosts to search, as root or with sudo", valueName: "host"))
+    var hosts: [String] = []
+    @Option(help: ArgumentHelp("the ssh command, such as 'ssh -p 2222 -l admin'", valueName: "command"))
+    var ssh = "ssh"
+    @Option(
+        help: ArgumentHelp(
+            "the data directory to recover into (default: the local monitor with the newest store)",
+            valueName: "dir"))
+    var into: String?
+    @Option(
+        parsing: .upToNextOption,
+        help: "the new monitors, as NAME or NAME=ADDRESS (default: the recovered monitor alone)")
+    var members: [String] = []
+    @Option(
+        help: ArgumentHelp(
+            "this host's root directory, if it was booted from another disk", valueName: "dir"))
+    var root = "/"
+    @Flag(help: "only show the plan") var dryRun = false
+    @Flag(help: "skip the confirmation") var yes = false
+    @Flag(
+        help:
+            "continue although the maps of some OSDs are missing; pools that only they know are deleted"
+    )
+    var withoutNewerMaps = false
+    @Option(
+        help: ArgumentHelp(
+            "the command that starts the monitor (default: the deployment's command)", valueName: "command"))
+    var start: String?
+    @Flag(help: "write the store, but do not start the monitor") var noStart = false
+    @Flag(help: "restore the old store, unless the new monitor has committed changes") var undo = false
+    @Option(
+        name: .customLong("for"),
+        help: ArgumentHelp(
+            "the deployment (default: detected from the data directory)", valueName: "deployment"))
+    var deployment: Deployment?
+
+    private var settings: Recovery.Settings {
+        var settings = Recovery.Settings()
+        settings.root = root
+        settings.dataDirectory = into
+        settings.members = members
+        settings.deployment = deployment
+        settings.ssh = ssh
+        settings.startCommand = start
+        settings.startsMonitor = !noStart
+        settings.allowsRunningOSDs = withoutNewerMaps
+        return settings
+    }
+
+    func run() throws {
+        let recovery = try Recovery(settings, context: .standard)
+        defer { withExtendedLifetime(recovery) {} }
+        if undo { return print("restored \(try recovery.target.undo()) to its state before the recovery") }
+        try recovery.collect(from: material, hosts: hosts)
+        var plan = try showPlan(of: recovery)
+        let unsearched = plan.unsearchedHosts
+        if !dryRun, !yes, !unsearched.isEmpty, Terminal.canPrompt,
+            try Terminal.confirms("Search \(unsearched.joined(separator: ", ")) over ssh?")
+        {
+            try recovery.search(hosts: unsearched)
+            plan = try showPlan(of: recovery)
+        }
+        guard !dryRun else { return print("nothing changed (--dry-run)") }
+        try confirm(plan.contents.rescue)
+        try apply(plan, of: recovery)
+        showNextSteps(plan)
+    }
+
+    private func showPlan(of recovery: Recovery) throws -> Recovery.Plan {
+        let plan = try recovery.makePlan()
+        let rescue = plan.contents.rescue
+        var output = Output()
+        try plan.contents.write(to: &output)
+        let names = rescue.monMap.ranks.map { "mon.\($0)" }.joined(separator: ", ")
+        try output.line(
+            "plan: write a new store in \(recovery.target.path), with \(names) as the only "
+                + "\(rescue.monMap.count == 1 ? "monitor" : "monitors") of cluster \(rescue.osdMap.fsid). Any old store is kept"
+        )
+        if let command = plan.monitor.startCommand {
+            try output.line("then start the monitor with:\n\(command)")
+        }
+        if !plan.unsearchedHosts.isEmpty {
+            try output.line(
+                "OSDs whose maps are missing are on other hosts; to include them, pass --hosts "
+                    + plan.unsearchedHosts.joined(separator: " "))
+        }
+        try output.finish()
+        return plan
+    }
+
+    private func confirm(_ rescue: Rescue) throws {
+        func cancelled(_ cause: String) -> ToolError {
+            ToolError(status: 1, description: "nothing written: \(cause)")
+        }
+        if yes {
+            guard rescue.mayLosePools, !withoutNewerMaps else { return }
+            throw cancelled(
+                "OSDs whose maps are missing may have newer pools, which would be deleted; include those OSDs with --hosts or "
+                    + "'gather', or pass --without-newer-maps to accept the loss")
+        }
+        guard isatty(0) == 1 else { throw cancelled("stdin is not a terminal; pass --yes to continue") }
+        guard
+            try Terminal.confirms(
+                "After this, the other monitors must never start on their old stores. Continue?")
+        else { throw cancelled("not confirmed") }
+    }
+
+    private func apply(_ plan: Recovery.Plan, of recovery: Recovery) throws {
+        let path = recovery.target.path
+        let kept = try recovery.apply(plan)
+        print("wrote a new store in \(path)" + (kept.map { "; the old store is kept at \($0)" } ?? ""))
+        if plan.contents.hasNewAdminKey { print(RescuePlan.newAdminKeyNotice(in: path)) }
+        if plan.monitor.startCommand != nil { print("starting mon.\(plan.monitor.name)") }
+        if let status = try plan.monitor.start() { print(status) }
+    }
+
+    private func showNextSteps(_ plan: Recovery.Plan) {
+        var steps = plan.monitor.steps
+        if !plan.contents.rescue.losses.isEmpty {
+            steps.append("work through the list 'missing or changed' above")
+        }
+        steps.append("add monitors until there are three, each with an empty data directory")
+        print("\nnext:")
+        for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
+    }
+}

@@ -1,0 +1,16 @@
+import ArgumentParser
+import ClusterRecovery
+
+extension RecoveryContext {
+    /// The context that the global options select. It prints messages on stderr.
+    static var standard: RecoveryContext {
+        var context = RecoveryContext(report: Terminal.note)
+        context.storeOptions = StoreSettings.shared.options
+        context.newEngine = StoreSettings.shared.engineOfNew
+        context.openArchive = ArchiveOptions.archive
+        context.archivedState = { try ArchiveOptions.open($0) }
+        return context
+    }
+}
+
+extension Deployment: ExpressibleByArgument {}

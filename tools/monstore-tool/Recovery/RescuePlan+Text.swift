@@ -1,0 +1,46 @@
+import CephTypes
+import ClusterRecovery
+import StoreAnalysis
+
+extension RescuePlan {
+    /// Prints the warnings, the data that will be recovered, and the data that is lost.
+    func write(to output: inout Output) throws {
+        try writeWarnings(to: &output)
+        try output.line("found:")
+        try TextColumns(rows: rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })
+            .write(to: &output, alignment: [])
+        let losses = rescue.losses
+        try output.line(losses.isEmpty ? "missing: nothing" : "missing or changed:")
+        for loss in losses {
+            try output.line("  - \(loss.what): \(loss.meaning)")
+            for command in loss.commands { try output.line("      \(command)") }
+        }
+    }
+
+    static func newAdminKeyNotice(in dataDirectory: String) -> String {
+        "no keyring had client.admin, so it has a new key: \(dataDirectory)/ceph.client.admin.keyring"
+    }
+
+    private func writeWarnings(to output: inout Output) throws {
+        let newest = "e\(rescue.osdMap.epoch) (\(rescue.osdMap.modified.toTheSecond) UTC)"
+        let unread = rescue.unreadOSDs
+        if !unread.isEmpty {
+            let names = unread.prefix(10).map { "osd.\($0)" } + (unread.count > 10 ? ["…"] : [])
+            try output.line(
+                "WARNING: the maps of \(names.joined(separator: ", ")) were not read. "
+                    + "\(unread.count == 1 ? "This OSD was" : "These OSDs were") up in the newest osdmap found, \(newest), "
+                    + "and may have newer maps. Any pool created since will be DELETED")
+        }
+        if rescue.mayLackMaps {
+            try output.line(
+                "WARNING: osdmaps after \(newest) may be in corrupt parts of a store, and not all OSDs were read. "
+                    + "Any pool created since will be DELETED")
+        }
+        for source in sources.inputs.old + sources.inputs.maps where source.isDamaged {
+            let count = source.gaps.count
+            try output.line("\(source.name) is corrupt: \(count) part\(count == 1 ? "" : "s") cannot be read")
+            for gap in source.gaps.prefix(5) { try output.line("  \(gap.place): \(gap.reason)") }
+        }
+        for warning in sources.warnings { try output.line(warning) }
+    }
+}

@@ -1,0 +1,36 @@
+import CephTypes
+import ClusterRecovery
+import MonitorStore
+import StoreAnalysis
+
+extension StoreAge {
+    /// Fails if the store is outdated, unless the operator confirms on a terminal or has passed `--yes`.
+    /// - Parameter asksIfUnknown: whether to ask on a terminal even without evidence, because the store will certainly run
+    ///   alone. Scripts continue in that case.
+    func requireConfirmation(unless yes: Bool, asksIfUnknown: Bool) throws {
+        let prompt: String
+        switch self {
+        case .newest: return
+        case .unknown:
+            guard asksIfUnknown, Terminal.canPrompt else { return }
+            prompt = "Is this the newest store of the cluster?"
+        case .old(let evidence):
+            Terminal.note("\(evidence): OSDs will DELETE the pools created since")
+            prompt = "Continue and lose those pools?"
+        }
+        guard !yes else { return }
+        if Terminal.canPrompt, try Terminal.confirms(prompt) { return }
+        throw ToolError.notFound(
+            "stopped: the store may be outdated; use `monstore-tool recover`, which imports the OSDs' newer maps, or pass "
+                + "--yes to continue without them")
+    }
+
+    /// Requires confirmation if a store is outdated and has no other monitor to sync from.
+    /// - Parameter path: a database or a data directory.
+    static func refuseOld(_ path: String, unless yes: Bool, isAlone: Bool = false) throws {
+        guard let store = try? SnapshotStore(path: MonitorDirectory(path: path).database) else { return }
+        let profile = StoreProfile(store)
+        guard isAlone || profile.monMap?.count == 1 else { return }
+        try StoreAge(of: profile.osdMap).requireConfirmation(unless: yes, asksIfUnknown: false)
+    }
+}
