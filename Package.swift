@@ -130,7 +130,7 @@ let package = Package(
             name: "ClusterClient",
             dependencies: [
                 "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
-                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", nio, nioPosix, system,
+                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix, system,
             ], path: "Sources/Archive/ClusterClient"),
         .target(
             name: "MonitorSimulation",
@@ -155,7 +155,7 @@ let package = Package(
             name: "ClusterRecovery",
             dependencies: [
                 "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Messenger", "MonitorStore",
-                "StoreAnalysis", nio, nioPosix,
+                "StoreAnalysis", "SystemSupport", nio, nioPosix,
             ], path: "Sources/Store/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",

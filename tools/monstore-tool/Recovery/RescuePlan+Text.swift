@@ -36,10 +36,10 @@ extension RescuePlan {
                 "WARNING: osdmaps after \(newest) may be in corrupt parts of a store, and not all OSDs were read. "
                     + "Any pool created since will be DELETED")
         }
-        for source in sources.inputs.old + sources.inputs.maps where source.isDamaged {
+        for source in sources.inputs.old + sources.inputs.maps where source.isCorrupt {
             let count = source.gaps.count
             try output.line("\(source.name) is corrupt: \(count) part\(count == 1 ? "" : "s") cannot be read")
-            for gap in source.gaps.prefix(5) { try output.line("  \(gap.place): \(gap.reason)") }
+            for gap in source.gaps.prefix(5) { try output.line("  \(gap.location): \(gap.reason)") }
         }
         for warning in sources.warnings { try output.line(warning) }
     }

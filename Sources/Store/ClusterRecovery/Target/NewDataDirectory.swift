@@ -62,7 +62,7 @@ package struct NewDataDirectory {
             try Self.write("\(rescue.monMap.minMonRelease.name)\n", to: "\(directory)/min_mon_release")
         }
         let admin = AuthEntityName(.client, "admin")
-        if plan.hasNewAdminKey, let auth = rescue.logins.state.keys.secrets[admin] {
+        if plan.hasNewAdminKey, let auth = rescue.authKeys.state.keys.secrets[admin] {
             try Self.write(KeyRing([admin: auth]).plain, to: "\(directory)/ceph.client.admin.keyring")
         }
     }

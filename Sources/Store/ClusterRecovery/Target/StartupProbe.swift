@@ -13,7 +13,7 @@ struct StartupProbe {
     init(from rescue: Rescue) {
         let admin = AuthEntityName(.client, "admin")
         var keyring = KeyRing([:])
-        keyring.keys[admin] = rescue.logins.state.keys.secrets[admin]
+        keyring.keys[admin] = rescue.authKeys.state.keys.secrets[admin]
         cluster = MonClientConfiguration(
             monitors: rescue.monMap.ranks.compactMap { rescue.monMap.monitors[$0]?.publicAddresses },
             name: admin, keyring: keyring)
