@@ -9,7 +9,7 @@ import Testing
 
 /// Tests peers that claim a false identity.
 struct IdentityTests {
-    /// Over msgr v1 only monitors authenticate in the handshake. Other peers are checked later, in `MAuth` messages.
+    /// Over msgr v1 only monitors authenticate in the handshake. Other peers use `MAuth` messages later.
     @Test(arguments: [(false, EntityType.mon), (false, .osd), (false, .mds), (false, .mgr), (true, .mon)])
     func `a client's key cannot authenticate a monitor or a daemon`(isV1: Bool, type: EntityType) throws {
         let keys = TestKeys(modes: [.crc])

@@ -147,8 +147,8 @@ extension CrushMap {
 
     /// Removes an item from every bucket.
     /// - Parameter unlinkOnly: whether to keep the item in the map, without a parent.
-    /// - Throws:
-    ///   ``CrushEditError/Code/notEmpty`` for a bucket that has items, `busy` for a bucket that a rule starts from, or `notFound`.
+    /// - Throws: ``CrushEditError/Code/notEmpty`` for a bucket that has items, `busy` for a bucket that a
+    ///   rule starts from, or `notFound`.
     public mutating func removeItem(_ item: Int32, unlinkOnly: Bool = false) throws {
         try checkRemovable(item, unlinkOnly: unlinkOnly)
         if item < 0, !unlinkOnly, isInUse(item) { throw CrushEditError(.busy, "bucket \(item) is in use") }
