@@ -3,7 +3,7 @@ import Testing
 @Suite("Tidy") struct TidyTests {
     static let rules: [@Sendable (SourceTree) -> [Untidy]] = [
         Rules.longFiles, Rules.docCommentsOnNothing, Rules.unexplainedTodos, Rules.misleadingMessages,
-        Rules.unusedNames, Rules.undeclaredImports,
+        Rules.unusedNames, Rules.undeclaredImports, Rules.largeClasses,
     ]
 
     @Test("The package keeps its own rules") func package() throws {
@@ -20,6 +20,13 @@ import Testing
     @Test("A file over 400 lines is found") func longFile() {
         #expect(Rules.longFiles(tree(String(repeating: "\n", count: 400))).isEmpty)
         #expect(Rules.longFiles(tree(String(repeating: "\n", count: 401))).map(\.line) == [401])
+    }
+
+    @Test("A class over 1,500 lines with its extensions is found") func largeClass() {
+        let body = String(repeating: "    let key = 1\n", count: 748)
+        let text = "public final class Store: Sendable {\n\(body)}\nextension Store {\n\(body)}\n"
+        #expect(Rules.largeClasses(tree(text + "extension Store.Key {\n}\n")).isEmpty)
+        #expect(Rules.largeClasses(tree(text + "extension Store: Reader {}\n")).map(\.line) == [1])
     }
 
     @Test("A doc comment on nothing is found") func docComment() {
