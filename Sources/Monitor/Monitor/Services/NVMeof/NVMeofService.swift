@@ -65,8 +65,7 @@ public final class NVMeofService: ServiceState, PaxosService {
         }
     }
 
-    /// The leader does not decode this service's proposals before it commits them.
-    public func read(_ proposal: StoreTransaction) throws {}
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(NVMeofMap.self, in: proposal) }
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
         for key in pending.groups.keys where pending.groupEpochs[key] == nil {
