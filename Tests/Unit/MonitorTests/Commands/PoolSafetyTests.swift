@@ -43,7 +43,8 @@ import Testing
 
     @Test func `a cluster of 16 refuses a profile with which a pool could not be read`() throws {
         #expect(
-            try setProfile(["k=2", "m=2"], ["force": .bool(true)]).hasPrefix("-16 ec, ecow could not be read")
+            try setProfile(["k=2", "m=2"], ["force": .bool(true)]).hasPrefix(
+                "-16 ec, ecow would become unreadable")
         )
         #expect(map.erasureCodeProfiles["k2"]?["m"] == "1")
         // A change of only the placement settings is allowed.
