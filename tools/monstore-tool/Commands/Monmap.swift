@@ -57,7 +57,7 @@ struct Monmap: ParsableCommand {
 
     func run() throws {
         if try store.isBackup && !undo && makeChange().isEmpty {
-            return try show(StoredMonMap(in: BackupStore(path: store.path)))
+            return try show(StoredMonMap(in: store.openForReading()))
         }
         let directory = try store.directory
         if undo { return try restore(directory) }

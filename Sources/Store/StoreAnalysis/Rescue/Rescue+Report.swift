@@ -244,7 +244,7 @@ extension Rescue {
                 RescueLoss(
                     what: "the keys of \(names)",
                     meaning:
-                        "these OSDs cannot authenticate: pass their data directories with --keyrings, or import each key",
+                        "these OSDs cannot authenticate: pass their data directories too (to rescue, with --keyrings), or import each key",
                     commands: ["ceph auth import -i /var/lib/ceph/osd/ceph-N/keyring"]))
         }
         if authKeys.source == nil {
