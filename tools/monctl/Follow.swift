@@ -66,7 +66,7 @@ struct Follow: AsyncParsableCommand {
                 "--listen and --webhook must read the archive, which only its recipients can; remove --recipient"
             )
         }
-        var settings = ArchiveWatch.Settings(archive: ArchivePlace(archive, secret))
+        var settings = ArchiveWatch.Settings(archive: ArchiveLocation(archive, secret))
         settings.isPublic = statusPage
         settings.address = try listen.map { text in
             guard let address = WebAddress(text) else {
@@ -80,7 +80,7 @@ struct Follow: AsyncParsableCommand {
         } catch {
             throw ValidationError("--webhook \(error)")
         }
-        let watch = ArchiveWatch(settings, say: ReplyPrinter.note)
+        let watch = ArchiveWatch(settings, log: ReplyPrinter.note)
         do {
             if let port = try await watch.start() {
                 ReplyPrinter.note("serving the web page on port \(port)")
@@ -92,7 +92,7 @@ struct Follow: AsyncParsableCommand {
     }
 
     /// The retention periods from the `--keep` options.
-    private var keeping: ArchiveKeeping {
+    private var keeping: RetentionPolicy {
         get throws {
             func seconds(_ name: String, _ text: String) throws -> UInt32 {
                 guard let span = TypedSpan.seconds(text) else {
@@ -101,7 +101,7 @@ struct Follow: AsyncParsableCommand {
                 }
                 return span
             }
-            var keeping = ArchiveKeeping()
+            var keeping = RetentionPolicy()
             keeping.all = try seconds("--keep", keep)
             keeping.hourly = try seconds("--keep-hourly", keepHourly)
             keeping.daily = try seconds("--keep-daily", keepDaily)

@@ -29,7 +29,7 @@ enum ArchiveOptions {
     }
 
     /// Returns the path and key of an archive, with which several threads can open it.
-    static func location(_ path: String) throws -> ArchivePlace { ArchivePlace(path, try secret) }
+    static func location(_ path: String) throws -> ArchiveLocation { ArchiveLocation(path, try secret) }
 
     private static var secret: ArchiveKeys.Secret? {
         get throws {
@@ -56,7 +56,7 @@ enum ArchiveOptions {
             Terminal.hint("as of \(state.mark.time.toTheSecond) UTC, Paxos version \(state.mark.version)")
             try warnIfAfterEnd(time, of: archive)
         }
-        if let doubt = state.doubt { Terminal.note("\(path): \(doubt)") }
+        if let warning = state.warning { Terminal.note("\(path): \(warning)") }
         return (archive, state)
     }
 

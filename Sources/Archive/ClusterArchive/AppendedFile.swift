@@ -29,10 +29,10 @@ final class AppendedFile {
                 pwrite(file, bytes.baseAddress.map { $0 + done }, bytes.count - done, off_t(size + done))
             }
             if count < 0, errno == EINTR { continue }
-            guard count > 0 else { throw takeBack() }
+            guard count > 0 else { throw rollBack() }
             done += count
         }
-        guard fdatasync(file) == 0 else { throw takeBack() }
+        guard fdatasync(file) == 0 else { throw rollBack() }
         size += bytes.readableBytes
     }
 
@@ -42,7 +42,7 @@ final class AppendedFile {
         path = newPath
     }
 
-    private func takeBack() -> StoreError {
+    private func rollBack() -> StoreError {
         let error = ArchiveError.system(path)
         ftruncate(file, off_t(size))
         return error

@@ -8,46 +8,46 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// Every state that a cluster's monitors have had since `monctl follow` began: a folder of segments.
+/// A directory of segments, which hold every state of a cluster's monitors since `monctl follow` started.
 package final class Archive {
     package let path: String
-    /// In order of time.
+    /// The segments that still have states, oldest first.
     package private(set) var segments: [SegmentName]
-    /// With those of which only the events are left.
-    private(set) var everySegment: [SegmentName]
+    /// All segments, including expired ones of which only the events file is left.
+    private(set) var allSegments: [SegmentName]
     let keys: ArchiveKeys
-    /// What was read last: moments that are asked for one after the other share it.
+    /// The segment that was read last. Consecutive queries usually share it.
     private var recent: Segment?
-    /// Of segments that are complete.
+    /// The first and last states of complete segments, by segment number.
     private var ends: [Int: (first: ArchiveMark, last: ArchiveMark)] = [:]
 
-    /// The file by which an archive is known, with the cluster's fsid.
-    private static let mark = "archive"
-    private static let form = "swift-ceph-mon archive 1"
+    /// The name of the file that identifies an archive. It holds the format and the cluster's fsid.
+    private static let markerFile = "archive"
+    private static let format = "swift-ceph-mon archive 1"
 
     package static func isArchive(_ path: String) -> Bool {
-        (try? text(of: "\(path)/\(mark)"))?.hasPrefix("swift-ceph-mon archive ") ?? false
+        (try? text(of: "\(path)/\(markerFile)"))?.hasPrefix("swift-ceph-mon archive ") ?? false
     }
 
-    /// - Parameter secret: opens an encrypted one.
-    /// - Throws: ``StoreError`` for a folder that is none, and for one that a newer program has written.
+    /// - Parameter secret: the key of an encrypted archive.
+    /// - Throws: ``StoreError`` if the directory is not an archive, or has a newer format.
     package init(path: String, secret: ArchiveKeys.Secret? = nil) throws {
         self.path = path
         keys = ArchiveKeys(path, secret)
-        guard let text = try? Self.text(of: "\(path)/\(Self.mark)") else {
+        guard let text = try? Self.text(of: "\(path)/\(Self.markerFile)") else {
             throw StoreError(.notAStore, "\(path) is not an archive")
         }
-        guard text.split(separator: "\n").first.map(String.init) == Self.form else {
+        guard text.split(separator: "\n").first.map(String.init) == Self.format else {
             throw StoreError(
                 .unsupported, "\(path) has an unknown archive format; use a newer monstore-tool")
         }
-        (segments, everySegment) = try Self.segments(in: path)
+        (segments, allSegments) = try Self.segments(in: path)
     }
 
-    /// Sees what was written since.
+    /// Lists the segments again, to see new commits and segments.
     package func refresh() throws {
         if let recent, recent.name == segments.last { self.recent = nil }
-        (segments, everySegment) = try Self.segments(in: path)
+        (segments, allSegments) = try Self.segments(in: path)
     }
 
     /// The first and the last state of a segment.
@@ -77,25 +77,26 @@ package final class Archive {
         return segment
     }
 
-    private static func segments(in path: String) throws -> (whole: [SegmentName], every: [SegmentName]) {
-        guard let folder = opendir(path) else { throw ArchiveError.system(path) }
-        defer { closedir(folder) }
-        var (found, told): ([SegmentName], [SegmentName]) = ([], [])
-        while let entry = readdir(folder) {
+    private static func segments(in path: String) throws -> (withStates: [SegmentName], all: [SegmentName]) {
+        guard let directory = opendir(path) else { throw ArchiveError.system(path) }
+        defer { closedir(directory) }
+        var (found, withEvents): ([SegmentName], [SegmentName]) = ([], [])
+        while let entry = readdir(directory) {
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
             }
             // A tail without its segment file is listed too, so that readers report the loss.
-            if let segment = SegmentName(folder: path, file: name, ending: SegmentName.ending)
-                ?? SegmentName(folder: path, file: name, ending: SegmentName.tailEnding)
+            if let segment = SegmentName(directory: path, file: name, suffix: SegmentName.suffix)
+                ?? SegmentName(directory: path, file: name, suffix: SegmentName.tailSuffix)
             {
                 if !found.contains(segment) { found.append(segment) }
-            } else if let segment = SegmentName(folder: path, file: name, ending: SegmentName.eventsEnding) {
-                told.append(segment)
+            } else if let segment = SegmentName(directory: path, file: name, suffix: SegmentName.eventsSuffix)
+            {
+                withEvents.append(segment)
             }
         }
-        let every = found + told.filter { !found.contains($0) }
-        return (found.sorted { $0.number < $1.number }, every.sorted { $0.number < $1.number })
+        let all = found + withEvents.filter { !found.contains($0) }
+        return (found.sorted { $0.number < $1.number }, all.sorted { $0.number < $1.number })
     }
 
     private static func text(of path: String) throws -> String {
@@ -105,27 +106,27 @@ package final class Archive {
         return String(decoding: bytes[..<fread(&bytes, 1, bytes.count, file)], as: UTF8.self)
     }
 
-    /// Makes a folder an archive.
-    /// - Parameter path: absent or empty.
+    /// Creates an empty archive.
+    /// - Parameter path: a directory that is empty or does not exist.
     static func create(_ path: String) throws {
         guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw ArchiveError.system(path) }
-        guard let folder = opendir(path) else { throw ArchiveError.system(path) }
-        defer { closedir(folder) }
-        while let entry = readdir(folder) {
+        guard let directory = opendir(path) else { throw ArchiveError.system(path) }
+        defer { closedir(directory) }
+        while let entry = readdir(directory) {
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
             }
-            guard name.hasPrefix(".") || ["lost+found", "\(mark).part"].contains(name) else {
+            guard name.hasPrefix(".") || ["lost+found", "\(markerFile).part"].contains(name) else {
                 throw StoreError(.notAStore, "\(path) is not empty and not an archive; use a new directory")
             }
         }
-        try write("\(form)\n", path)
+        try write("\(format)\n", path)
     }
 
-    /// Writes down whose archive this is, or makes sure that it is that cluster's.
-    static func note(cluster fsid: String, in path: String) throws {
-        let lines = try text(of: "\(path)/\(mark)").split(separator: "\n").map(String.init)
-        guard lines.count > 1 else { return try write("\(form)\nfsid \(fsid)\n", path) }
+    /// Records the cluster's fsid, or verifies it if the archive already has one.
+    static func recordOrVerify(cluster fsid: String, in path: String) throws {
+        let lines = try text(of: "\(path)/\(markerFile)").split(separator: "\n").map(String.init)
+        guard lines.count > 1 else { return try write("\(format)\nfsid \(fsid)\n", path) }
         guard lines[1] == "fsid \(fsid)" else {
             throw StoreError(
                 .notAStore,
@@ -135,28 +136,28 @@ package final class Archive {
     }
 
     private static func write(_ text: String, _ path: String) throws {
-        let file = try AppendedFile("\(path)/\(mark).part", isTemporary: true)
+        let file = try AppendedFile("\(path)/\(markerFile).part", isTemporary: true)
         try file.append(ByteBuffer(string: text))
-        guard rename(file.path, "\(path)/\(mark)") == 0 else { throw ArchiveError.system(path) }
+        guard rename(file.path, "\(path)/\(markerFile)") == 0 else { throw ArchiveError.system(path) }
     }
 }
 
-// MARK: Any moment
+// MARK: Past states
 
 extension Archive {
-    /// A state of the cluster, and what must be said about it.
+    /// The cluster's store at some time, with a warning if it may be inexact.
     package struct State {
         package let store: ArchivedStore
-        /// The commit that made it.
+        /// The last commit that the state includes.
         package let mark: ArchiveMark
-        /// The segment that holds it.
+        /// The segment that holds the state.
         let segment: SegmentName
         /// Why the cluster may have been in a different state at the requested time; nil if this state is exact.
-        package let doubt: String?
+        package let warning: String?
     }
 
     /// The state at a time, or the newest one. If corruption hides that state, the result is the last intact state before
-    /// it, with a ``State/doubt``.
+    /// it, with a ``State/warning``.
     package func state(at time: UTime?) throws -> State {
         var next: ArchiveMark?
         var skipped: String?
@@ -192,20 +193,20 @@ extension Archive {
         var following: ArchiveMark?
         if let time {
             mark = segment.first
-            try segment.notes { note in
-                let found = ArchiveMark(of: note)
-                if note.time <= time { mark = found } else { following = following ?? found }
+            try segment.forEachCommit { entry in
+                let found = ArchiveMark(of: entry)
+                if entry.time <= time { mark = found } else { following = following ?? found }
             }
         }
-        var doubt = time.flatMap { Self.doubt(mark, following ?? next, at: $0) }
+        var warning = time.flatMap { Self.gapWarning(mark, following ?? next, at: $0) }
         if let loss, following == nil {
             let end = next.map { "\($0.time.toTheSecond) UTC" } ?? "the end of the archive"
-            doubt =
+            warning =
                 "changes between \(mark.time.toTheSecond) UTC and \(end) cannot be read (\(loss)); "
                 + "using the last intact state"
         }
         let store = try segment.store(upTo: { $0.version <= mark.version })
-        return State(store: store, mark: mark, segment: segment.name, doubt: doubt)
+        return State(store: store, mark: mark, segment: segment.name, warning: warning)
     }
 
     /// The last commit of the newest readable segment; nil if there is none.
@@ -222,8 +223,8 @@ extension Archive {
     package func commits() throws -> [ArchiveMark] {
         var commits: [ArchiveMark] = []
         for name in segments {
-            try segment(name).notes { note in
-                if note.version > commits.last?.version ?? 0 { commits.append(ArchiveMark(of: note)) }
+            try segment(name).forEachCommit { entry in
+                if entry.version > commits.last?.version ?? 0 { commits.append(ArchiveMark(of: entry)) }
             }
         }
         return commits
@@ -233,8 +234,8 @@ extension Archive {
         try Segment(name, keys, verifying: verifying)
     }
 
-    /// - Parameter next: the state that the archive has after this one.
-    private static func doubt(_ mark: ArchiveMark, _ next: ArchiveMark?, at time: UTime) -> String? {
+    /// - Parameter next: the archive's next state after `mark`.
+    private static func gapWarning(_ mark: ArchiveMark, _ next: ArchiveMark?, at time: UTime) -> String? {
         guard let next, time > mark.time else { return nil }
         let isSame = next.version == mark.version && next.checksum == mark.checksum
         guard !isSame, next.version != mark.version &+ 1 else { return nil }

@@ -20,7 +20,7 @@ extension Archive {
             losses = []
         }
         var number: Int?
-        for name in everySegment {
+        for name in allSegments {
             if let number, name.number > number + 1 {
                 losses.append(
                     ("segment-\(number + 1)", "segments \(number + 1) to \(name.number - 1) are missing"))
@@ -35,8 +35,8 @@ extension Archive {
             before = segment.last
             if let loss = segment.loss {
                 losses.append((name.text, loss))
-            } else if let damage = segment.parts.first?.file.damage {
-                findings.append(Finding(.info, name.text, "\(damage); the tail continues from there"))
+            } else if let corruption = segment.parts.first?.file.corruption {
+                findings.append(Finding(.info, name.text, "\(corruption); the tail continues from there"))
             }
         }
         reportLosses(until: nil)
@@ -57,8 +57,8 @@ extension Archive {
         let advice =
             segments.contains(name)
             ? "move the file away; 'monctl follow' extracts the events again" : Self.restoreAdvice
-        _ = try unlessCorrupt(ToldEvents(name, keys)) {
-            findings.append(Finding(.error, name.text + SegmentName.eventsEnding, $0, fix: .advice(advice)))
+        _ = try unlessCorrupt(EventsFile(name, keys)) {
+            findings.append(Finding(.error, name.text + SegmentName.eventsSuffix, $0, fix: .advice(advice)))
         }
         return findings
     }
@@ -66,7 +66,7 @@ extension Archive {
     private static func gap(from last: ArchiveMark, to segment: Segment) -> [Finding] {
         let first = segment.first
         // Between thinned segments such gaps are intended.
-        guard first.version > last.version, segment.parts.last?.head.kind == .commits else { return [] }
+        guard first.version > last.version, segment.parts.last?.header.kind == .commits else { return [] }
         let sentence =
             "no states between \(last.time.toTheSecond) and \(first.time.toTheSecond) UTC: "
             + "\(first.version - last.version) Paxos versions were not recorded"

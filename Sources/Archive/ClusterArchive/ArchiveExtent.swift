@@ -7,15 +7,15 @@ import MonitorStore
 #endif
 
 extension Archive {
-    /// A time of which an archive has no commits.
+    /// A time range for which an archive has no commits.
     package struct Gap: Equatable, Sendable {
         package var from: UTime
         package var to: UTime
-        /// How many commits are missing.
+        /// The number of missing commits.
         package var versions: UInt64
     }
 
-    /// What is missing between the first copy and the newest commit.
+    /// The gaps between the first copy and the newest commit.
     package func gaps() throws -> [Gap] {
         var gaps: [Gap] = []
         var before: ArchiveMark?
@@ -29,7 +29,7 @@ extension Archive {
         return gaps
     }
 
-    /// That of the first state; nil for an empty archive.
+    /// The time of the first state; nil for an empty archive.
     package var firstTime: UTime? {
         get throws {
             for name in segments {
@@ -39,12 +39,12 @@ extension Archive {
         }
     }
 
-    /// Bytes of an archive's files.
+    /// The total size of an archive's files in bytes.
     package static func size(of path: String) -> UInt64 {
-        guard let folder = opendir(path) else { return 0 }
-        defer { closedir(folder) }
+        guard let directory = opendir(path) else { return 0 }
+        defer { closedir(directory) }
         var total: UInt64 = 0
-        while let entry = readdir(folder) {
+        while let entry = readdir(directory) {
             var status = stat()
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
                 $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }

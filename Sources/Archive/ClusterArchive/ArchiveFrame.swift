@@ -3,20 +3,20 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A frame of an archive's file: a head that tells what it has, and the records, compressed.
+/// The header of a frame. An archive's files consist of frames, each with a header and compressed records.
 ///
-/// The head is a skippable frame of Zstandard. So `zstd -d` makes a backup of a segment, which every version of the tools
-/// reads.
-struct FrameHead: Equatable {
-    /// What the records of a frame are.
+/// The header is a skippable Zstandard frame. `zstd -d` therefore turns a segment into a backup, which every
+/// version of the tools can read.
+struct FrameHeader: Equatable {
+    /// The type of a frame's records.
     enum Kind: UInt8 {
-        /// Parts of a whole copy.
+        /// Chunks of a full copy.
         case copy = 0
-        /// Commits, each a record.
+        /// Commits, one per record.
         case commits = 1
-        /// What several commits together came to.
-        case sums = 2
-        /// What happened, as text.
+        /// Merged commits, which have the net effect of up to an hour.
+        case merged = 2
+        /// History events as lines of text.
         case events = 3
     }
 
@@ -24,29 +24,30 @@ struct FrameHead: Equatable {
     /// The first and the last Paxos version of the records; 0 for parts of a copy.
     var versions: ClosedRange<UInt64>
     var times: ClosedRange<UTime>
-    /// Checksum of the last version's value, by which a cluster that went another way is known.
+    /// The checksum of the last Paxos value. It reveals a cluster whose history has diverged.
     var lastChecksum: UInt32
-    /// Bytes of all records.
+    /// The uncompressed size of the records.
     var contentSize: UInt64
-    /// Bytes after the head.
+    /// The size of the body, which follows the header.
     var bodySize: UInt64
     var bodyChecksum: UInt32
-    /// The number of the key that body and notes are sealed with; 0 where they are not.
+    /// The number of the key that encrypts the body and the index; 0 if they are not encrypted.
     var key: UInt32
-    /// ``RecordNote``s, compressed.
-    var notes: ByteBuffer
-    var notesSize: UInt64
+    /// The compressed index: a ``RecordIndexEntry`` for each record.
+    var entries: ByteBuffer
+    var indexSize: UInt64
 
-    /// Of a skippable frame (RFC 8878), with a last digit of our own.
+    /// One of the 16 magic numbers that RFC 8878 reserves for skippable frames.
     static let magic: UInt32 = 0x184d_2a5b
-    /// Magic number and length.
+    /// The size of the magic number and the length field.
     static let prefixSize = 8
-    /// A head of more is damaged: it has no values.
+    /// A larger header is corrupt, because the index contains no values.
     static let largest = 1 << 28
 
-    /// The size at which a writer starts a new frame. Readers and writers hold whole frames, so this bounds their memory.
+    /// The size at which a writer starts a new frame. Readers and writers hold entire frames in memory, so
+    /// this bounds their memory use.
     static let contentLimit = 32 << 20
-    /// The length of the versioned envelope at the start of a head.
+    /// The length of the versioned envelope at the start of a header.
     static let envelopeSize = 6
 
     /// Whether the length in a prefix matches the length in the envelope that follows it.
@@ -55,7 +56,7 @@ struct FrameHead: Equatable {
             .map { Int($0) + envelopeSize + 4 == size } ?? true
     }
 
-    /// The head with its prefix and checksum.
+    /// The header with its prefix and checksum.
     func encoded() -> ByteBuffer {
         var encoder = CephEncoder()
         encoder.encode(self)
@@ -68,7 +69,7 @@ struct FrameHead: Equatable {
         return bytes
     }
 
-    /// How many bytes follow a prefix; nil for anything else than the prefix of a head.
+    /// The number of header bytes after a prefix; nil if the prefix is invalid.
     static func size(afterPrefix prefix: ByteBuffer) -> Int? {
         guard prefix.getInteger(at: prefix.readerIndex, endianness: .little, as: UInt32.self) == magic,
             let size = prefix.getInteger(at: prefix.readerIndex + 4, endianness: .little, as: UInt32.self),
@@ -77,21 +78,21 @@ struct FrameHead: Equatable {
         return Int(size)
     }
 
-    /// - Parameter bytes: what follows the prefix.
-    /// - Returns: nil where the checksum is wrong.
-    static func decode(_ bytes: ByteBuffer, named name: String) throws -> FrameHead? {
+    /// - Parameter bytes: the header after its prefix.
+    /// - Returns: nil if the checksum does not match.
+    static func decode(_ bytes: ByteBuffer, named name: String) throws -> FrameHeader? {
         let end = bytes.readerIndex + bytes.readableBytes - 4
         guard bytes.readableBytes > 4,
             let content = bytes.getSlice(at: bytes.readerIndex, length: bytes.readableBytes - 4),
             bytes.getInteger(at: end, endianness: .little, as: UInt32.self)
                 == CRC32C.checksum(content, seed: magic)
         else { return nil }
-        return try CephDecoder.decode(FrameHead.self, from: content, named: name)
+        return try CephDecoder.decode(FrameHeader.self, from: content, named: name)
     }
 
-    func readNotes(_ keys: ArchiveKeys) throws -> [RecordNote] {
-        let bytes = try Zstandard.expand(keys.open(notes, key), size: Int(clamping: notesSize))
-        let records = try CephDecoder.decode([RecordNote].self, from: bytes, named: "notes")
+    func readIndex(_ keys: ArchiveKeys) throws -> [RecordIndexEntry] {
+        let bytes = try Zstandard.expand(keys.open(entries, key), size: Int(clamping: indexSize))
+        let records = try CephDecoder.decode([RecordIndexEntry].self, from: bytes, named: "index")
         guard records.reduce(0, { $0 + UInt64($1.size) }) == contentSize else {
             throw StoreError(.corruption, "the index of a frame does not match its records")
         }
@@ -99,21 +100,21 @@ struct FrameHead: Equatable {
     }
 }
 
-extension FrameHead: CephCodable {
+extension FrameHeader: CephCodable {
     init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1, named: "frame") { _, body in
             let code = try body.decode("kind", as: UInt8.self)
             guard let kind = Kind(rawValue: code) else {
-                throw body.failure("a frame of kind \(code), which a newer monctl has written")
+                throw body.failure("unknown frame kind \(code); a newer monctl wrote this archive")
             }
             let versions = try body.range("versions", of: UInt64.self)
             let times = try body.range("times", of: UTime.self)
-            return FrameHead(
+            return FrameHeader(
                 kind: kind, versions: versions, times: times, lastChecksum: try body.decode("lastChecksum"),
                 contentSize: try body.decode("contentSize"), bodySize: try body.decode("bodySize"),
                 bodyChecksum: try body.decode("bodyChecksum"), key: try body.decode("key"),
-                notes: try body.decode("notes"),
-                notesSize: try body.decode("notesSize"))
+                entries: try body.decode("index"),
+                indexSize: try body.decode("indexSize"))
         }
     }
 
@@ -129,8 +130,8 @@ extension FrameHead: CephCodable {
             body.integer(bodySize)
             body.integer(bodyChecksum)
             body.integer(key)
-            body.encode(notes)
-            body.integer(notesSize)
+            body.encode(entries)
+            body.integer(indexSize)
         }
     }
 }
@@ -140,46 +141,47 @@ extension CephDecoder {
         _ name: StaticString, of type: T.Type
     ) throws -> ClosedRange<T> {
         let (first, last) = (try decode(name, as: type), try decode(name, as: type))
-        guard first <= last else { throw failure("\(name) that end before they begin") }
+        guard first <= last else { throw failure("the range of \(name) ends before it begins") }
         return first...last
     }
 }
 
-/// A frame on its way into a file.
+/// An encoded frame that is ready to be written.
 struct NewFrame {
-    let head: FrameHead
-    /// Head and body.
+    let header: FrameHeader
+    /// The header and the body.
     let bytes: ByteBuffer
 
     /// - Parameters:
     ///   - records: at least one, in order.
-    ///   - level: of the compression.
-    ///   - key: the number of the key to seal it with.
+    ///   - level: the Zstandard compression level.
+    ///   - key: the number of the encryption key; 0 for none.
     init(
-        _ kind: FrameHead.Kind, _ records: [ArchivedRecord], level: Int32, _ keys: ArchiveKeys, _ key: UInt32
+        _ kind: FrameHeader.Kind, _ records: [ArchivedRecord], level: Int32, _ keys: ArchiveKeys,
+        _ key: UInt32
     ) throws {
         var content = ByteBuffer()
         content.reserveCapacity(records.reduce(0) { $0 + $1.bytes.readableBytes })
         for record in records { content.writeImmutableBuffer(record.bytes) }
-        try self.init(kind, content, notes: records.map(\.note), level: level, keys, key)
+        try self.init(kind, content, entries: records.map(\.entry), level: level, keys, key)
     }
 
     init(
-        _ kind: FrameHead.Kind, _ content: ByteBuffer, notes: [RecordNote] = [], level: Int32,
+        _ kind: FrameHeader.Kind, _ content: ByteBuffer, entries: [RecordIndexEntry] = [], level: Int32,
         _ keys: ArchiveKeys, _ key: UInt32
     ) throws {
-        let encodedNotes = CephEncoder.encode(notes)
+        let encodedIndex = CephEncoder.encode(entries)
         let body = try keys.seal(Zstandard.compress(content, level: level), key)
-        let versions = notes.map(\.version)
-        let times = notes.map(\.time)
-        head = FrameHead(
+        let versions = entries.map(\.version)
+        let times = entries.map(\.time)
+        header = FrameHeader(
             kind: kind, versions: (versions.min() ?? 0)...(versions.max() ?? 0),
             times: (times.min() ?? .zero)...(times.max() ?? .zero),
-            lastChecksum: notes.last?.checksum ?? 0, contentSize: UInt64(content.readableBytes),
+            lastChecksum: entries.last?.checksum ?? 0, contentSize: UInt64(content.readableBytes),
             bodySize: UInt64(body.readableBytes), bodyChecksum: CRC32C.checksum(body, seed: 0), key: key,
-            notes: try keys.seal(Zstandard.compress(encodedNotes, level: level), key),
-            notesSize: UInt64(encodedNotes.readableBytes))
-        var bytes = head.encoded()
+            entries: try keys.seal(Zstandard.compress(encodedIndex, level: level), key),
+            indexSize: UInt64(encodedIndex.readableBytes))
+        var bytes = header.encoded()
         bytes.writeImmutableBuffer(body)
         self.bytes = bytes
     }

@@ -3,13 +3,13 @@ import CephTypes
 import MonitorStore
 import StoreAnalysis
 
-/// What happened in a cluster since its archive began, in order of time.
+/// The events of a cluster since its archive began, oldest first.
 package struct ArchiveHistory {
     private let archive: Archive
     private let services: [String]
     private let log: LogChoice
 
-    /// - Parameter services: of `StoreHistory.services`.
+    /// - Parameter services: a subset of `StoreHistory.services`.
     package init(_ archive: Archive, services: [String], log: LogChoice) {
         (self.archive, self.services, self.log) = (archive, services, log)
     }
@@ -27,10 +27,10 @@ package struct ArchiveHistory {
         for name in names(since: since) {
             let hasStates = archive.segments.contains(name)
             if !hasStates || !services.contains("mgrstat"),
-                let told = try archive.unlessCorrupt(ToldEvents(name, archive.keys), report: warnOfLoss)
+                let file = try archive.unlessCorrupt(EventsFile(name, archive.keys), report: warnOfLoss)
                     ?? nil
             {
-                for event in told.events where services.contains(event.service) && log.includes(event) {
+                for event in file.events where services.contains(event.service) && log.includes(event) {
                     try report(event)
                 }
             } else if hasStates,
@@ -44,9 +44,9 @@ package struct ArchiveHistory {
         }
     }
 
-    /// The segments that can have events from a time on.
+    /// The segments that can have events at or after a time.
     private func names(since: UTime?) -> ArraySlice<SegmentName> {
-        let names = archive.everySegment
+        let names = archive.allSegments
         guard let since else { return names[...] }
         let first = names.lastIndex { name in
             // An unreadable segment may still have an events file.

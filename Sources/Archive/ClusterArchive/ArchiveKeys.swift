@@ -5,15 +5,15 @@ import NIOCore
     import Glibc
 #endif
 
-/// Who can read an archive, and who reads it now.
+/// The encryption keys of an archive.
 ///
-/// Frames are sealed with a key of 32 random bytes. It stands in the archive itself, in `key-N`, where only the passphrase or a
-/// recipient's private key opens it.
+/// Frames are encrypted with a key of 32 random bytes. The key is stored in the archive as `key-N`, encrypted
+/// with the passphrase or for the recipients.
 package final class ArchiveKeys {
-    /// What people give to open an archive.
+    /// The operator's secret, which decrypts the keys.
     package enum Secret: Sendable {
         case passphrase([UInt8])
-        /// In PEM form.
+        /// A private key in PEM format.
         case privateKey([UInt8])
         /// A binary file, used in full.
         case keyFile([UInt8])
@@ -39,13 +39,13 @@ package final class ArchiveKeys {
             case .passphrase(let text): return try SealedBytes.open(sealed, .passphrase(text))
             case .privateKey(let text): return try SealedBytes.open(sealed, .privateKey(text))
             case .keyFile(let bytes):
-                // Older archives were sealed with the first line of a binary key only.
+                // Older archives were encrypted with only the first line of a binary key.
                 return try (try? SealedBytes.open(sealed, .passphrase(bytes)))
                     ?? SealedBytes.open(sealed, .passphrase(Self.firstLine(of: bytes)))
             }
         }
 
-        /// The lock for a new key.
+        /// The way in which a new key is encrypted.
         fileprivate func lock() throws -> SealedBytes.Lock {
             switch self {
             case .passphrase(let bytes) where bytes.isEmpty:
@@ -61,24 +61,24 @@ package final class ArchiveKeys {
         }
     }
 
-    private let folder: String
+    private let directory: String
     private let secret: Secret?
     private var known: [UInt32: [UInt8]] = [:]
 
-    package init(_ folder: String, _ secret: Secret?) {
-        (self.folder, self.secret) = (folder, secret)
+    package init(_ directory: String, _ secret: Secret?) {
+        (self.directory, self.secret) = (directory, secret)
     }
 
-    private func path(_ number: UInt32) -> String { "\(folder)/key-\(number)" }
+    private func path(_ number: UInt32) -> String { "\(directory)/key-\(number)" }
 
-    /// The newest key's number; 0 where nothing is encrypted.
+    /// The newest key's number; 0 if the archive is not encrypted.
     package var newest: UInt32 {
         var number: UInt32 = 0
         while access(path(number + 1), F_OK) == 0 { number += 1 }
         return number
     }
 
-    /// Whether this process can read what is sealed with a key.
+    /// Whether this process can decrypt the key with this number.
     package func canOpen(_ number: UInt32) -> Bool { number == 0 || (try? key(number)) != nil }
 
     private func key(_ number: UInt32) throws -> [UInt8] {
@@ -86,7 +86,7 @@ package final class ArchiveKeys {
         guard let secret else {
             throw StoreError(
                 .unsupported,
-                "\(folder) is encrypted; pass the file with its passphrase or private key with --archive-key"
+                "\(directory) is encrypted; pass the file with its passphrase or private key with --archive-key"
             )
         }
         let sealed = ByteBuffer(bytes: try FileBytes.read(path(number)))
@@ -95,8 +95,8 @@ package final class ArchiveKeys {
         return Array(key.readableBytesView)
     }
 
-    /// Makes a new key, which is known here until the process ends.
-    /// - Parameter recipients: certificates in PEM form; none takes the passphrase.
+    /// Creates a key. This object keeps it in memory, even if only the recipients can decrypt its file.
+    /// - Parameter recipients: certificates in PEM format. Without any, the passphrase is used.
     package func make(for recipients: [[UInt8]]) throws -> UInt32 {
         let key = try SealedBytes.newKey()
         let lock: SealedBytes.Lock
@@ -124,7 +124,7 @@ package final class ArchiveKeys {
     }
 }
 
-/// Small files, whole.
+/// Reads small files, such as keys and certificates, of up to 1 MiB.
 package enum FileBytes {
     private static let largest = 1 << 20
 

@@ -8,7 +8,7 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// The one writer of an archive.
+/// Appends to an archive. A lock on the directory excludes other writers.
 package final class ArchiveWriter {
     package let path: String
     /// The newest commit that is durable; nil for a new archive.
@@ -20,16 +20,16 @@ package final class ArchiveWriter {
     private var segment: SegmentWriter?
     private var number: Int
     private let keys: ArchiveKeys
-    /// The number of the key that new frames are sealed with; 0 for none.
+    /// The number of the key that encrypts new frames; 0 for none.
     private let key: UInt32
-    /// The folder, locked.
+    /// The descriptor that holds the lock on the directory.
     private let lock: Int32
 
-    /// Opens an archive to go on with it, or makes a new one.
+    /// Opens an archive to continue it, or creates one.
     /// - Parameters:
-    ///   - secret: opens an encrypted archive, and makes a new one encrypted.
-    ///   - recipients: certificates of those for whom a new one is encrypted. Without a secret, this writer can't read what
-    ///     stands there already, and takes a key of its own.
+    ///   - secret: decrypts an existing archive, or encrypts a new one.
+    ///   - recipients: the certificates for which a new archive is encrypted. Without a secret, this writer
+    ///     cannot read existing frames, and creates a new key.
     package init(path: String, secret: ArchiveKeys.Secret? = nil, recipients: [[UInt8]] = []) throws {
         self.path = path
         if !Archive.isArchive(path) { try Archive.create(path) }
@@ -42,8 +42,8 @@ package final class ArchiveWriter {
         let archive = try Archive(path: path)
         keys = ArchiveKeys(path, secret)
         key = try Self.key(keys, of: archive, secret, recipients)
-        number = archive.everySegment.last?.number ?? 0
-        guard let name = archive.everySegment.last else { return }
+        number = archive.allSegments.last?.number ?? 0
+        guard let name = archive.allSegments.last else { return }
         do {
             guard archive.segments.last == name else {
                 throw StoreError(.corruption, "\(name.path) is missing")
@@ -59,13 +59,13 @@ package final class ArchiveWriter {
     /// Whether the newest segment is missing or corrupt, so that a full copy is due.
     package var needsCopy: Bool { segment?.isIntact != true }
 
-    /// The key for what is written from now on.
+    /// Chooses or creates the key for new frames.
     private static func key(
         _ keys: ArchiveKeys, of archive: Archive, _ secret: ArchiveKeys.Secret?, _ recipients: [[UInt8]]
     ) throws -> UInt32 {
         let newest = keys.newest
         let used = archive.segments.reversed().lazy.compactMap {
-            (try? archive.segment($0, verifying: false))?.parts.last?.head.key
+            (try? archive.segment($0, verifying: false))?.parts.last?.header.key
         }.first
         // Continuing would write plaintext, or reuse the number of the lost key.
         if let used, used > newest {
@@ -94,28 +94,29 @@ package final class ArchiveWriter {
     deinit { close(lock) }
 
     /// Returns once the commits are durable.
-    /// - Parameter commits: those that follow ``last``, in order, each with its Paxos value first.
+    /// - Parameter commits: the commits after ``last``, in order. Each begins with its Paxos value.
     package func append(_ commits: [(version: UInt64, time: UTime, transaction: StoreTransaction)]) throws {
         guard !commits.isEmpty else { return }
         guard let segment else { throw StoreError(.inputOutput, "\(path) has no open segment") }
         let records = commits.map { ArchivedRecord($0.transaction, version: $0.version, time: $0.time) }
         try segment.append(records)
-        if let note = records.last?.note {
-            last = ArchiveMark(of: note)
+        if let entry = records.last?.entry {
+            last = ArchiveMark(of: entry)
         }
     }
 
-    /// A new segment, which begins with a copy of the whole store.
+    /// Starts a new segment, which begins with a full copy of the store.
     package func beginCopy(at time: UTime) throws -> SegmentBuilder {
-        try SegmentBuilder(SegmentName(folder: path, number: number + 1, time: time), time: time, keys, key)
+        try SegmentBuilder(
+            SegmentName(directory: path, number: number + 1, time: time), time: time, keys, key)
     }
 
-    /// Goes on in the new segment from here.
-    /// - Throws: ``StoreError`` also for a copy of another cluster.
+    /// Completes a copy. Further commits are appended to its segment.
+    /// - Throws: ``StoreError`` if a write fails, or if the copy is of another cluster.
     package func finish(_ copy: SegmentBuilder, version: UInt64, time: UTime) throws {
-        if let cluster = try copy.cluster { try Archive.note(cluster: cluster, in: path) }
+        if let cluster = try copy.cluster { try Archive.recordOrVerify(cluster: cluster, in: path) }
         // A tail that cannot be compressed stays readable, and must not block the new segment.
-        try? segment?.gather()
+        try? segment?.compressTail()
         last = try copy.finish(version: version, time: time)
         copied = time
         number += 1

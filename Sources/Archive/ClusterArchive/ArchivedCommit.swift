@@ -2,15 +2,15 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 
-/// How a commit stands in an archive, and in a backup: its Paxos value, and then what the value does.
+/// The format of a commit in archives and backups: its Paxos value, followed by that value's operations.
 package enum ArchivedCommit {
-    /// - Parameter value: of that Paxos version.
+    /// - Parameter value: the Paxos value of `version`.
     package static func transaction(_ version: UInt64, _ value: ByteBuffer) throws -> StoreTransaction {
         var transaction = StoreTransaction()
         transaction.put("paxos", version, value)
         let change = try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(version)")
         transaction.append(change)
-        // Each monitor notes by itself which full OSD map is the newest, so the value doesn't say it.
+        // Each monitor writes full_latest locally, so the Paxos value does not contain it.
         for case .put(let key, _) in change.operations where key.prefix == "osdmap" {
             guard key.key.hasPrefix("full_"), let epoch = UInt64(key.key.dropFirst(5)) else { continue }
             transaction.put("osdmap", "full_latest", version: epoch)

@@ -4,15 +4,15 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-/// What an archive knows of a record without reading it: enough to find the newest value of every key at any time.
-package struct RecordNote: Equatable, Sendable {
-    /// The Paxos version that the record brings; 0 for a part of a copy.
+/// A record's entry in the index of its frame. The index is enough to find any key's value at any time.
+package struct RecordIndexEntry: Equatable, Sendable {
+    /// The record's Paxos version; 0 for a chunk of a full copy.
     package var version: UInt64
-    /// When it was committed, as closely as this is known.
+    /// The estimated time of the commit.
     package var time: UTime
-    /// Of the version's Paxos value; 0 for a part of a copy. A cluster that went another way has others.
+    /// The checksum of the Paxos value, which reveals a diverged history; 0 for a chunk of a full copy.
     package var checksum: UInt32
-    /// Bytes of the record.
+    /// The size of the record in bytes.
     var size: UInt32
     /// The record's operations, without values.
     package var operations: [StoreTransaction.Operation]
@@ -31,7 +31,7 @@ package struct RecordNote: Equatable, Sendable {
     }
 }
 
-extension RecordNote: CephCodable {
+extension RecordIndexEntry: CephCodable {
     package init(from decoder: inout CephDecoder) throws {
         version = try decoder.decode("version")
         time = try decoder.decode("time")
@@ -49,22 +49,22 @@ extension RecordNote: CephCodable {
     }
 }
 
-/// A record on its way into an archive.
+/// An encoded record with its index entry.
 struct ArchivedRecord {
-    var note: RecordNote
-    /// As a backup has it (``BackupFile``).
+    var entry: RecordIndexEntry
+    /// The record in the format of ``BackupFile``.
     var bytes: ByteBuffer
 
     /// - Parameters:
-    ///   - transaction: for a commit its Paxos value, and then that value's operations.
-    ///   - version: 0 for a part of a copy.
+    ///   - transaction: a chunk of a full copy, or a commit in the format of ``ArchivedCommit``.
+    ///   - version: 0 for a chunk of a full copy.
     init(_ transaction: StoreTransaction, version: UInt64, time: UTime) {
         bytes = BackupFile.encode(transaction)
-        note = RecordNote(version: version, time: time, size: bytes.readableBytes, transaction)
+        entry = RecordIndexEntry(version: version, time: time, size: bytes.readableBytes, transaction)
     }
 
-    init(note: RecordNote, bytes: ByteBuffer) {
-        self.note = note
+    init(entry: RecordIndexEntry, bytes: ByteBuffer) {
+        self.entry = entry
         self.bytes = bytes
     }
 }

@@ -102,7 +102,7 @@ package struct CommitTimes {
         return uptime - since < Self.longestWait
     }
 
-    /// The latest timestamp in a commit that a monitor's clock has made.
+    /// The latest timestamp in a commit that comes from a monitor's clock.
     private static func monitorStamp(in commit: StoreTransaction) -> UTime? {
         var maps = StoreTransaction()
         var stamps: [UTime] = []

@@ -1,4 +1,4 @@
-/// Ranges of keys that were erased. Those of a trimmed service touch each other, so few remain.
+/// A set of erased key ranges. Adjacent ranges are merged, so repeated trimming leaves only a few.
 struct ErasedRanges {
     private var ranges: [(start: [UInt8], end: [UInt8])] = []
 
@@ -15,7 +15,7 @@ struct ErasedRanges {
         ranges.append((start, end))
     }
 
-    /// The end is not part of a range.
+    /// Whether a key is in any range. Ranges exclude their end.
     func contains(_ key: [UInt8]) -> Bool {
         ranges.contains { !key.lexicographicallyPrecedes($0.start) && key.lexicographicallyPrecedes($0.end) }
     }

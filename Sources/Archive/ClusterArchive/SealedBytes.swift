@@ -2,29 +2,29 @@ import COpenSSLCMS
 import MonitorStore
 import NIOCore
 
-/// Encryption in the form of RFC 5652 (CMS), by OpenSSL: `openssl cms -decrypt -inform DER` opens it too.
+/// Encryption in the CMS format (RFC 5652), which `openssl cms -decrypt -inform DER` can also decrypt.
 enum SealedBytes {
-    /// Who can open something.
+    /// The means of encryption.
     enum Lock {
-        /// 32 bytes.
+        /// A key of 32 bytes.
         case key([UInt8])
         case passphrase([UInt8])
-        /// Certificates in PEM form: each holder of a private key alone.
+        /// Certificates in PEM format. The private key of any one of them can decrypt.
         case recipients([[UInt8]])
     }
 
-    /// What opens it.
+    /// The means of decryption.
     enum Secret {
         case key([UInt8])
         case passphrase([UInt8])
-        /// In PEM form.
+        /// A private key in PEM format.
         case privateKey([UInt8])
     }
 
     private static let flags = UInt32(CMS_BINARY)
-    /// How often a passphrase is hashed: as OWASP advises for PBKDF2.
+    /// The number of PBKDF2 iterations, as OWASP recommends.
     private static let rounds: Int32 = 600_000
-    /// Names the one key that an archive's frames are sealed with.
+    /// The CMS identifier of the key that encrypts an archive's frames.
     private static let keyName = Array("archive".utf8)
 
     static func seal(_ content: ByteBuffer, _ lock: Lock) throws -> ByteBuffer {
@@ -71,23 +71,24 @@ enum SealedBytes {
 
     static func open(_ sealed: ByteBuffer, _ secret: Secret) throws -> ByteBuffer {
         try withBuffer(sealed) { input in
-            guard let message = d2i_CMS_bio(input, nil) else { throw failure("reading what was encrypted") }
+            guard let message = d2i_CMS_bio(input, nil) else { throw failure("parsing the encrypted data") }
             defer { CMS_ContentInfo_free(message) }
             switch secret {
             case .key(var key):
                 var name = keyName
                 guard CMS_decrypt_set1_key(message, &key, key.count, &name, name.count) == 1 else {
-                    throw failure("opening with the archive's key")
+                    throw failure("decrypting with the archive's key")
                 }
                 return try written { CMS_decrypt(message, nil, nil, nil, $0, flags) == 1 }
             case .passphrase(var text):
                 guard CMS_decrypt_set1_password(message, &text, text.count) == 1 else {
-                    throw failure("opening with this passphrase")
+                    throw failure("decrypting with this passphrase")
                 }
                 return try written { CMS_decrypt(message, nil, nil, nil, $0, flags) == 1 }
             case .privateKey(let text):
                 return try withBuffer(ByteBuffer(bytes: text)) { pem in
-                    // A key with a passphrase of its own is refused, rather than asked for on some terminal.
+                    // The callback refuses a password-protected key. Without it, OpenSSL would prompt on the
+                    // terminal.
                     guard let key = PEM_read_bio_PrivateKey(pem, nil, { _, _, _, _ in -1 }, nil) else {
                         throw failure("reading the private key")
                     }
@@ -100,7 +101,7 @@ enum SealedBytes {
 
     static func newKey() throws -> [UInt8] {
         var key = [UInt8](repeating: 0, count: 32)
-        guard RAND_bytes(&key, 32) == 1 else { throw failure("making a key") }
+        guard RAND_bytes(&key, 32) == 1 else { throw failure("generating a key") }
         return key
     }
 
@@ -108,7 +109,7 @@ enum SealedBytes {
 
     /// A copy that OpenSSL frees.
     private static func owned(_ bytes: [UInt8]) throws -> UnsafeMutablePointer<UInt8> {
-        guard let copy = CRYPTO_malloc(max(1, bytes.count), "", 0) else { throw failure("memory") }
+        guard let copy = CRYPTO_malloc(max(1, bytes.count), "", 0) else { throw failure("allocating memory") }
         let pointer = copy.bindMemory(to: UInt8.self, capacity: max(1, bytes.count))
         pointer.update(from: bytes, count: bytes.count)
         return pointer
@@ -118,15 +119,15 @@ enum SealedBytes {
         try bytes.withUnsafeReadableBytes { view in
             guard let count = Int32(exactly: view.count),
                 let buffer = BIO_new_mem_buf(view.baseAddress, count)
-            else { throw failure("memory") }
+            else { throw failure("allocating memory") }
             defer { BIO_free(buffer) }
             return try body(buffer)
         }
     }
 
-    /// What `body` writes.
+    /// The bytes that `body` writes to an OpenSSL buffer.
     private static func written(_ body: (OpaquePointer) -> Bool) throws -> ByteBuffer {
-        guard let buffer = BIO_new(BIO_s_mem()) else { throw failure("memory") }
+        guard let buffer = BIO_new(BIO_s_mem()) else { throw failure("allocating memory") }
         defer { BIO_free(buffer) }
         guard body(buffer) else { throw failure("encryption or decryption") }
         var start: UnsafeMutablePointer<CChar>?

@@ -3,28 +3,28 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
-/// A commit by which an archive knows where it is.
+/// Identifies a commit in an archive.
 package struct ArchiveMark: Equatable, Sendable {
     package var version: UInt64
     package var time: UTime
-    /// Of the version's Paxos value.
+    /// The checksum of the Paxos value.
     package var checksum: UInt32
 }
 
-/// A copy of the whole store, and the commits after it.
+/// A full copy of the store, and the commits after it.
 package final class Segment {
     struct Part {
         let file: SegmentFile
         let frame: SegmentFile.Frame
-        var head: FrameHead { frame.head }
-        var notes: [RecordNote] { get throws { try file.notes(of: frame) } }
+        var header: FrameHeader { frame.header }
+        var entries: [RecordIndexEntry] { get throws { try file.entries(of: frame) } }
     }
 
     package let name: SegmentName
-    /// The parts of the copy, and then commits, in order.
+    /// The frames of the copy, followed by the frames of commits.
     var parts: [Part] { contents.parts }
     let contents: PartContents
-    /// The copy.
+    /// The state of the full copy.
     package let first: ArchiveMark
     package let last: ArchiveMark
     /// Why commits after ``last`` may be missing; nil if both files are intact.
@@ -41,34 +41,34 @@ package final class Segment {
             throw StoreError(tail == nil ? .inputOutput : .corruption, "\(name.path) is missing")
         }
         var parts = segment.frames.map { Part(file: segment, frame: $0) }
-        guard let copy = parts.last(where: { $0.head.kind == .copy }), copy.head.versions.upperBound > 0
+        guard let copy = parts.last(where: { $0.header.kind == .copy }), copy.header.versions.upperBound > 0
         else {
             throw StoreError(
-                .corruption, segment.damage?.description ?? "\(name.path) ends within its full copy")
+                .corruption, segment.corruption?.description ?? "\(name.path) ends within its full copy")
         }
-        var loss = segment.damage?.description
+        var loss = segment.corruption?.description
         if let tail {
-            let (frames, gap) = tail.frames(after: (parts.last ?? copy).head.versions.upperBound)
+            let (frames, gap) = tail.frames(after: (parts.last ?? copy).header.versions.upperBound)
             parts += frames.map { Part(file: tail, frame: $0) }
             // A write to the segment that was interrupted loses nothing: the tail still has its commits.
             loss = frames.isEmpty ? loss ?? gap : gap
         }
         self.loss = loss
         contents = PartContents(parts)
-        first = ArchiveMark(of: copy.head)
-        last = ArchiveMark(of: (parts.last ?? copy).head)
+        first = ArchiveMark(of: copy.header)
+        last = ArchiveMark(of: (parts.last ?? copy).header)
     }
 
-    /// Whether this process has all its keys.
+    /// Whether this process can decrypt every frame.
     var isReadable: Bool { parts.allSatisfy { $0.file.canRead($0.frame) } }
 
-    /// When each version was committed.
-    func notes(_ body: (RecordNote) throws -> Void) throws {
+    /// Calls `body` with the index entry of each commit after the copy, in order.
+    func forEachCommit(_ body: (RecordIndexEntry) throws -> Void) throws {
         var last: UInt64 = 0
-        for part in parts where part.head.kind != .copy {
-            for note in try part.notes where note.version > last {
-                try body(note)
-                last = note.version
+        for part in parts where part.header.kind != .copy {
+            for entry in try part.entries where entry.version > last {
+                try body(entry)
+                last = entry.version
             }
         }
     }
@@ -79,8 +79,8 @@ extension SegmentFile {
     func frames(after version: UInt64) -> (frames: [Frame], loss: String?) {
         var usable: [Frame] = []
         var last = version
-        for frame in frames where frame.head.versions.upperBound > version {
-            let first = frame.head.versions.lowerBound
+        for frame in frames where frame.header.versions.upperBound > version {
+            let first = frame.header.versions.lowerBound
             guard first == last &+ 1 else {
                 return (
                     usable,
@@ -88,23 +88,24 @@ extension SegmentFile {
                 )
             }
             usable.append(frame)
-            last = frame.head.versions.upperBound
+            last = frame.header.versions.upperBound
         }
-        return (usable, damage?.description)
+        return (usable, corruption?.description)
     }
 }
 
 extension ArchiveMark {
     /// - Parameter commit: a transaction that begins with its Paxos value.
     package init(_ commit: StoreTransaction, version: UInt64, time: UTime) {
-        self.init(of: RecordNote(version: version, time: time, size: 0, commit))
+        self.init(of: RecordIndexEntry(version: version, time: time, size: 0, commit))
     }
 
-    init(of note: RecordNote) {
-        self.init(version: note.version, time: note.time, checksum: note.checksum)
+    init(of entry: RecordIndexEntry) {
+        self.init(version: entry.version, time: entry.time, checksum: entry.checksum)
     }
 
-    init(of head: FrameHead) {
-        self.init(version: head.versions.upperBound, time: head.times.upperBound, checksum: head.lastChecksum)
+    init(of header: FrameHeader) {
+        self.init(
+            version: header.versions.upperBound, time: header.times.upperBound, checksum: header.lastChecksum)
     }
 }

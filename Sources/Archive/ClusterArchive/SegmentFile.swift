@@ -10,13 +10,13 @@ import NIOCore
 /// Reads the frames of a segment, or of its tail.
 final class SegmentFile {
     struct Frame {
-        let head: FrameHead
-        /// Where the body begins.
-        let place: Int
+        let header: FrameHeader
+        /// The offset of the body in the file.
+        let bodyOffset: Int
     }
 
     /// The point at which a file stops being readable.
-    struct Damage: CustomStringConvertible {
+    struct Corruption: CustomStringConvertible {
         let path: String
         let offset: Int
         let reason: String
@@ -25,12 +25,12 @@ final class SegmentFile {
     }
 
     let path: String
-    /// The frames before ``damage``, in file order.
+    /// The frames before ``corruption``, in file order.
     private(set) var frames: [Frame] = []
     /// The total size of ``frames``.
     private(set) var size = 0
     /// Nil if the file consists of complete frames only.
-    private(set) var damage: Damage?
+    private(set) var corruption: Corruption?
     private let file: Int32
     private let keys: ArchiveKeys
 
@@ -60,9 +60,9 @@ final class SegmentFile {
                 let frame = try frame(at: size, total: total)
                 if verifying { _ = try body(of: frame) }
                 frames.append(frame)
-                size = frame.place + Int(frame.head.bodySize)
+                size = frame.bodyOffset + Int(frame.header.bodySize)
             } catch let error as BadFrame {
-                damage = Damage(path: path, offset: size, reason: error.reason)
+                corruption = Corruption(path: path, offset: size, reason: error.reason)
                 return
             }
         }
@@ -74,22 +74,23 @@ final class SegmentFile {
     }
 
     private func frame(at offset: Int, total: Int) throws -> Frame {
-        let start = offset + FrameHead.prefixSize
-        guard start + FrameHead.envelopeSize <= total else { throw BadFrame.incomplete }
-        guard let size = FrameHead.size(afterPrefix: try read(FrameHead.prefixSize, at: offset)),
-            FrameHead.isConsistent(size: size, envelope: try read(FrameHead.envelopeSize, at: start))
+        let start = offset + FrameHeader.prefixSize
+        guard start + FrameHeader.envelopeSize <= total else { throw BadFrame.incomplete }
+        guard let size = FrameHeader.size(afterPrefix: try read(FrameHeader.prefixSize, at: offset)),
+            FrameHeader.isConsistent(size: size, envelope: try read(FrameHeader.envelopeSize, at: start))
         else { throw BadFrame(reason: "invalid frame header") }
         guard size <= total - start else { throw BadFrame.incomplete }
-        guard let head = try FrameHead.decode(read(size, at: start), named: "\(path), byte \(offset)") else {
+        guard let header = try FrameHeader.decode(read(size, at: start), named: "\(path), byte \(offset)")
+        else {
             throw BadFrame(reason: "checksum mismatch in a frame header")
         }
-        guard head.bodySize <= total - start - size else { throw BadFrame.incomplete }
-        return Frame(head: head, place: start + size)
+        guard header.bodySize <= total - start - size else { throw BadFrame.incomplete }
+        return Frame(header: header, bodyOffset: start + size)
     }
 
     private func body(of frame: Frame) throws -> ByteBuffer {
-        let body = try read(Int(frame.head.bodySize), at: frame.place)
-        guard CRC32C.checksum(body, seed: 0) == frame.head.bodyChecksum else {
+        let body = try read(Int(frame.header.bodySize), at: frame.bodyOffset)
+        guard CRC32C.checksum(body, seed: 0) == frame.header.bodyChecksum else {
             throw BadFrame(reason: "checksum mismatch in a frame body")
         }
         return body
@@ -99,24 +100,25 @@ final class SegmentFile {
         do {
             return try body(of: frame)
         } catch let error as BadFrame {
-            throw StoreError(.corruption, "\(path), byte \(frame.place): \(error.reason)")
+            throw StoreError(.corruption, "\(path), byte \(frame.bodyOffset): \(error.reason)")
         }
     }
 
-    /// The records of a frame, one after the other.
+    /// The concatenated records of a frame, decrypted and decompressed.
     func content(of frame: Frame) throws -> ByteBuffer {
         try Zstandard.expand(
-            keys.open(verifiedBody(of: frame), frame.head.key), size: Int(clamping: frame.head.contentSize))
+            keys.open(verifiedBody(of: frame), frame.header.key),
+            size: Int(clamping: frame.header.contentSize))
     }
 
-    func notes(of frame: Frame) throws -> [RecordNote] { try frame.head.readNotes(keys) }
+    func entries(of frame: Frame) throws -> [RecordIndexEntry] { try frame.header.readIndex(keys) }
 
-    /// Whether this process has the key.
-    func canRead(_ frame: Frame) -> Bool { keys.canOpen(frame.head.key) }
+    /// Whether this process can decrypt a frame.
+    func canRead(_ frame: Frame) -> Bool { keys.canOpen(frame.header.key) }
 
-    /// A frame as it stands in the file.
+    /// The bytes of a frame as they are stored.
     func bytes(of frame: Frame) throws -> ByteBuffer {
-        var bytes = frame.head.encoded()
+        var bytes = frame.header.encoded()
         var body = try verifiedBody(of: frame)
         bytes.writeBuffer(&body)
         return bytes
@@ -142,22 +144,22 @@ final class SegmentFile {
 }
 
 enum ArchiveError {
-    /// What the system says of a file.
+    /// An I/O error with the path and the text of `errno`.
     static func system(_ path: String, _ code: Int32 = errno) -> StoreError {
         StoreError(.inputOutput, "\(path): \(String(cString: strerror(code)))")
     }
 }
 
 extension SegmentFile.Frame {
-    /// The records with their notes.
+    /// The records with their index entries.
     func records(in file: SegmentFile) throws -> [ArchivedRecord] {
         var content = try file.content(of: self)
-        return try file.notes(of: self).map { note in
-            guard let bytes = content.readSlice(length: Int(note.size)) else {
+        return try file.entries(of: self).map { entry in
+            guard let bytes = content.readSlice(length: Int(entry.size)) else {
                 throw StoreError(
-                    .corruption, "\(file.path), byte \(place): a frame with fewer records than it says")
+                    .corruption, "\(file.path), byte \(bodyOffset): the frame is shorter than its index")
             }
-            return ArchivedRecord(note: note, bytes: bytes)
+            return ArchivedRecord(entry: entry, bytes: bytes)
         }
     }
 }

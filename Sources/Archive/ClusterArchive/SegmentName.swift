@@ -2,46 +2,46 @@ import CephEncoding
 import MonitorStore
 import SystemSupport
 
-/// The files of a segment: `000012-2026-12-24T081452Z.zst` and others beside it.
+/// The names of a segment's files, such as `000012-2026-12-24T081452Z.zst`.
 package struct SegmentName: Equatable, Sendable {
-    static let ending = ".zst"
-    static let tailEnding = ".tail"
-    static let eventsEnding = ".events"
+    static let suffix = ".zst"
+    static let tailSuffix = ".tail"
+    static let eventsSuffix = ".events"
 
-    let folder: String
+    let directory: String
     /// Segments are read in the order of their numbers.
     let number: Int
-    /// The name without its ending.
+    /// The file name without its suffix.
     let text: String
 
-    /// - Parameter time: that of the copy, for people.
-    init(folder: String, number: Int, time: UTime) {
-        (self.folder, self.number) = (folder, number)
+    /// - Parameter time: the time of the copy. It only helps operators; readers ignore it.
+    init(directory: String, number: Int, time: UTime) {
+        (self.directory, self.number) = (directory, number)
         let digits = String(number)
         let padded = String(repeating: "0", count: max(0, 6 - digits.count)) + digits
         text = "\(padded)-\(time.toTheSecond.filter { $0 != ":" })Z"
     }
 
-    /// - Returns: nil for a file without this ending.
-    init?(folder: String, file: String, ending: String) {
-        guard file.hasSuffix(ending), let number = Int(file.prefix { $0 != "-" }), number >= 0 else {
+    /// - Returns: nil for a file without this suffix.
+    init?(directory: String, file: String, suffix: String) {
+        guard file.hasSuffix(suffix), let number = Int(file.prefix { $0 != "-" }), number >= 0 else {
             return nil
         }
-        (self.folder, self.number) = (folder, number)
-        text = String(file.dropLast(ending.count))
+        (self.directory, self.number) = (directory, number)
+        text = String(file.dropLast(suffix.count))
     }
 
-    /// The copy, and the commits that are compressed together.
-    var path: String { "\(folder)/\(text)\(Self.ending)" }
-    /// The newest commits.
-    var tailPath: String { "\(folder)/\(text)\(Self.tailEnding)" }
-    /// A segment that is being made.
-    var unfinishedPath: String { "\(folder)/\(text).part" }
-    /// What happened, told when the segment was complete.
-    var eventsPath: String { "\(folder)/\(text)\(Self.eventsEnding)" }
+    /// The file with the full copy and the compressed commits.
+    var path: String { "\(directory)/\(text)\(Self.suffix)" }
+    /// The file with the newest commits.
+    var tailPath: String { "\(directory)/\(text)\(Self.tailSuffix)" }
+    /// The temporary file of a segment that is being written.
+    var unfinishedPath: String { "\(directory)/\(text).part" }
+    /// The file with the events, which are extracted once the segment is complete.
+    var eventsPath: String { "\(directory)/\(text)\(Self.eventsSuffix)" }
 
-    /// Makes names in the folder durable.
-    func syncFolder() throws {
-        try translated { try FileSystem.syncDirectory(folder) }
+    /// Makes new and renamed files in the directory durable.
+    func syncDirectory() throws {
+        try translated { try FileSystem.syncDirectory(directory) }
     }
 }

@@ -46,9 +46,9 @@ extension Archive {
             before = try unlessCorrupt(self.segment(name))
         }
         var reported: [String: UInt64] = [:]
-        if let name = everySegment.last(where: { $0.number < segment.name.number }) {
+        if let name = allSegments.last(where: { $0.number < segment.name.number }) {
             // Without readable events, some versions are reported twice.
-            for event in (try? ToldEvents(name, keys))?.events ?? [] {
+            for event in (try? EventsFile(name, keys))?.events ?? [] {
                 reported[event.service] = max(reported[event.service] ?? 0, event.version)
             }
         }
@@ -65,11 +65,11 @@ extension Archive {
     package func ancestry(
         of state: State, without prefixes: Set<String>, warn: (String) -> Void
     ) throws -> (store: ArchivedStore, order: PaxosOrder) {
-        var line: [Segment] = []
+        var chain: [Segment] = []
         var isRollback = false
         for name in segments.reversed() where name.number <= state.segment.number {
             guard let segment = try unlessCorrupt(segment(name), report: warn) else { continue }
-            if let later = line.last {
+            if let later = chain.last {
                 let isSeamless =
                     (later.first.version, later.first.checksum) == (
                         segment.last.version, segment.last.checksum
@@ -81,15 +81,16 @@ extension Archive {
                 if isRollback { break }
                 if let loss = segment.loss { warn(loss) }
             }
-            line.append(segment)
+            chain.append(segment)
         }
-        line.reverse()
-        let parts = line.flatMap(\.parts)
-        let newest = parts.count - (line.last?.parts.count ?? 0)
-        let store = try ArchivedStore.everyVersion(in: PartContents(parts), without: prefixes) { part, note in
-            part < newest || note.version <= state.mark.version
+        chain.reverse()
+        let parts = chain.flatMap(\.parts)
+        let newest = parts.count - (chain.last?.parts.count ?? 0)
+        let store = try ArchivedStore.everyVersion(in: PartContents(parts), without: prefixes) {
+            part, entry in
+            part < newest || entry.version <= state.mark.version
         }
-        return (store, try PaxosOrder(of: line, afterRollback: isRollback))
+        return (store, try PaxosOrder(of: chain, afterRollback: isRollback))
     }
 }
 
@@ -104,11 +105,11 @@ extension PaxosOrder {
             self.init()
         }
         for segment in segments {
-            try segment.notes { note in
-                let keys = note.operations.lazy.compactMap { operation -> StoreKey? in
+            try segment.forEachCommit { entry in
+                let keys = entry.operations.lazy.compactMap { operation -> StoreKey? in
                     if case .put(let key, _) = operation { key } else { nil }
                 }
-                add(keys: keys, at: note.version, time: note.time)
+                add(keys: keys, at: entry.version, time: entry.time)
             }
         }
     }

@@ -14,7 +14,7 @@ import StoreAnalysis
 /// segment as one frame: consecutive maps differ little, so this takes a fraction of the space.
 final class SegmentWriter {
     /// The tail is compressed at this size and number of records, or at this age.
-    private static let enough = (bytes: 16 << 20, records: 32, seconds: UInt32(3600))
+    private static let tailLimit = (bytes: 16 << 20, records: 32, seconds: UInt32(3600))
 
     let name: SegmentName
     /// Nil if the segment file is corrupt. It is then left as it is, and commits stay in the tail.
@@ -23,11 +23,11 @@ final class SegmentWriter {
     private var moved: UInt64
     private var tail: AppendedFile
     private let keys: ArchiveKeys
-    /// The number of the key that new frames are sealed with; 0 for none.
+    /// The number of the key that encrypts new frames; 0 for none.
     private let key: UInt32
-    /// The contents of the tail.
+    /// The size of the tail, and the time of its first commit.
     private var waiting = (bytes: 0, records: 0, since: UTime.zero)
-    private var nextGathering = UTime.zero
+    private var nextCompression = UTime.zero
     /// The corruption that was found on opening, for the operator.
     private(set) var warnings: [String] = []
 
@@ -40,9 +40,9 @@ final class SegmentWriter {
         guard let file = try SegmentFile.open(name.path, keys) else {
             throw StoreError(.inputOutput, "\(name.path) is missing")
         }
-        moved = file.frames.last?.head.versions.upperBound ?? 0
-        segment = file.damage == nil ? try AppendedFile(name.path) : nil
-        if let damage = file.damage { warnings.append("\(damage); starting a new segment") }
+        moved = file.frames.last?.header.versions.upperBound ?? 0
+        segment = file.corruption == nil ? try AppendedFile(name.path) : nil
+        if let corruption = file.corruption { warnings.append("\(corruption); starting a new segment") }
         var frames: [SegmentFile.Frame] = []
         if let old = try SegmentFile.open(name.tailPath, keys) {
             let found = old.frames(after: moved)
@@ -53,8 +53,8 @@ final class SegmentWriter {
             }
         }
         tail = try AppendedFile(name.tailPath)
-        try name.syncFolder()
-        for frame in frames { count(frame.head) }
+        try name.syncDirectory()
+        for frame in frames { count(frame.header) }
     }
 
     /// Replaces a corrupt tail with its usable frames.
@@ -66,7 +66,7 @@ final class SegmentWriter {
         var bytes = ByteBuffer()
         for frame in frames {
             bytes.writeImmutableBuffer(try tail.bytes(of: frame))
-            guard bytes.readableBytes >= enough.bytes else { continue }
+            guard bytes.readableBytes >= tailLimit.bytes else { continue }
             try new.append(bytes)
             bytes.clear()
         }
@@ -78,37 +78,38 @@ final class SegmentWriter {
         return kept
     }
 
-    private func count(_ head: FrameHead) {
-        if waiting.records == 0 { waiting.since = head.times.lowerBound }
-        waiting.bytes += Int(clamping: head.contentSize)
-        waiting.records += Int(clamping: head.versions.upperBound - head.versions.lowerBound + 1)
+    private func count(_ header: FrameHeader) {
+        if waiting.records == 0 { waiting.since = header.times.lowerBound }
+        waiting.bytes += Int(clamping: header.contentSize)
+        waiting.records += Int(clamping: header.versions.upperBound - header.versions.lowerBound + 1)
     }
 
     /// Returns once the records are durable.
     func append(_ records: [ArchivedRecord]) throws {
         let frame = try NewFrame(.commits, records, level: 1, keys, key)
         try tail.append(frame.bytes)
-        count(frame.head)
-        let isLong = waiting.bytes >= Self.enough.bytes && waiting.records >= Self.enough.records
-        let end = frame.head.times.upperBound.seconds
+        count(frame.header)
+        let isLong = waiting.bytes >= Self.tailLimit.bytes && waiting.records >= Self.tailLimit.records
+        let end = frame.header.times.upperBound.seconds
         let age = end - min(waiting.since.seconds, end)
-        let now = frame.head.times.upperBound
-        guard isLong || waiting.bytes >= FrameHead.contentLimit || age >= Self.enough.seconds,
-            now >= nextGathering
+        let now = frame.header.times.upperBound
+        guard isLong || waiting.bytes >= FrameHeader.contentLimit || age >= Self.tailLimit.seconds,
+            now >= nextCompression
         else {
             return
         }
         do {
-            try gather()
+            try compressTail()
         } catch {
-            // The records are durable all the same. A full disk may have free space again in a minute.
-            nextGathering = UTime(seconds: now.seconds + 60)
+            // The records are durable in the tail. Retry in a minute, when a full disk may have free space
+            // again.
+            nextCompression = UTime(seconds: now.seconds + 60)
         }
     }
 
-    /// Moves the tail's records into the segment, compressed together. If this is interrupted, they stand in both, and
-    /// readers take them once.
-    func gather() throws {
+    /// Moves the tail's records into the segment file, compressed together. An interruption can leave them in
+    /// both files, and readers then skip the duplicates.
+    func compressTail() throws {
         guard let segment, waiting.records > 0, let file = try SegmentFile.open(name.tailPath, keys) else {
             return
         }
@@ -118,17 +119,17 @@ final class SegmentWriter {
         while let first = rest.first {
             var size: UInt64 = 0
             let readable = rest.prefix { frame in
-                defer { size += frame.head.contentSize }
-                return size < FrameHead.contentLimit && file.canRead(frame)
+                defer { size += frame.header.contentSize }
+                return size < FrameHeader.contentLimit && file.canRead(frame)
             }
             if readable.isEmpty {
-                // The frame was sealed before a restart, with a key that only the recipients have.
+                // The frame was encrypted before a restart, with a key that only the recipients have.
                 try segment.append(file.bytes(of: first))
             } else {
                 let records = try readable.flatMap { try $0.records(in: file) }
                 try segment.append(NewFrame(.commits, records, level: 3, keys, key).bytes)
             }
-            moved = (readable.last ?? first).head.versions.upperBound
+            moved = (readable.last ?? first).header.versions.upperBound
             rest.removeFirst(max(1, readable.count))
         }
         // Readers of the old tail can continue, because the new one is a different file.
@@ -136,11 +137,11 @@ final class SegmentWriter {
         try empty.move(to: name.tailPath)
         tail = empty
         waiting = (0, 0, .zero)
-        try name.syncFolder()
+        try name.syncDirectory()
     }
 }
 
-/// Makes a segment from a copy of a whole store. It has another name until the copy is complete.
+/// Writes a new segment from a full copy. The file has a temporary name until the copy is complete.
 package final class SegmentBuilder {
     let name: SegmentName
     private let file: AppendedFile
@@ -149,13 +150,13 @@ package final class SegmentBuilder {
     private var bytes = 0
     /// The newest monmap in the copy.
     private var monMap: (version: UInt64, value: ByteBuffer)?
-    /// Of the Paxos values in the copy, by version.
+    /// The checksums of the Paxos values in the copy, by version.
     private var checksums: [UInt64: UInt32] = [:]
     private let keys: ArchiveKeys
     private let key: UInt32
     private var isComplete = false
 
-    /// - Parameter time: that of the copy.
+    /// - Parameter time: the time of the copy.
     init(_ name: SegmentName, time: UTime, _ keys: ArchiveKeys, _ key: UInt32) throws {
         (self.name, self.time, self.keys, self.key) = (name, time, keys, key)
         file = try AppendedFile(name.unfinishedPath, isTemporary: true)
@@ -163,7 +164,7 @@ package final class SegmentBuilder {
 
     deinit { if !isComplete { unlink(name.unfinishedPath) } }
 
-    /// Adds a part of the copy.
+    /// Adds a chunk of the copy.
     package func append(_ transaction: StoreTransaction) throws {
         for case .put(let key, let value) in transaction.operations {
             guard let version = UInt64(key.key) else { continue }
@@ -173,7 +174,7 @@ package final class SegmentBuilder {
         let record = ArchivedRecord(transaction, version: 0, time: time)
         waiting.append(record)
         bytes += record.bytes.readableBytes
-        if bytes >= FrameHead.contentLimit { try flush() }
+        if bytes >= FrameHeader.contentLimit { try flush() }
     }
 
     private func flush() throws {
@@ -188,20 +189,20 @@ package final class SegmentBuilder {
         get throws { try monMap.map { "\(try MonMap.decode(from: $0.value).fsid)" } }
     }
 
-    /// Gives the segment its name.
+    /// Completes the copy, and renames the file to its final name.
     /// - Parameter version: the last Paxos version that the copy has.
     func finish(version: UInt64, time: UTime) throws -> ArchiveMark {
         var end = StoreTransaction()
         end.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
         var record = ArchivedRecord(end, version: version, time: time)
-        record.note.checksum = checksums[version] ?? 0
+        record.entry.checksum = checksums[version] ?? 0
         // The header of the last frame dates the copy, and the clock may have been corrected since the copy began.
-        for index in waiting.indices { waiting[index].note.time = time }
+        for index in waiting.indices { waiting[index].entry.time = time }
         waiting.append(record)
         try flush()
         guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }
         isComplete = true
-        try name.syncFolder()
-        return ArchiveMark(version: version, time: time, checksum: record.note.checksum)
+        try name.syncDirectory()
+        return ArchiveMark(version: version, time: time, checksum: record.entry.checksum)
     }
 }

@@ -2,19 +2,20 @@ import CZstandard
 import MonitorStore
 import NIOCore
 
-/// Whole frames of Zstandard.
+/// Compresses and decompresses single Zstandard frames.
 enum Zstandard {
-    /// Nothing here is larger. What claims to be is damaged.
+    /// The largest uncompressed size. A frame that claims more is corrupt.
     static let largest = 1 << 30
-    /// No honest frame expands more.
+    /// The highest compression ratio that Zstandard can reach.
     private static let largestExpansion = 1 << 15
 
-    /// - Parameter level: 1 for what is soon written again, 3 for what stays.
+    /// - Parameter level: 1 for data that is soon rewritten, higher for data that is kept.
     static func compress(_ content: ByteBuffer, level: Int32) throws -> ByteBuffer {
-        guard let context = ZSTD_createCCtx() else { throw failure("no memory") }
+        guard let context = ZSTD_createCCtx() else { throw failure("out of memory") }
         defer { ZSTD_freeCCtx(context) }
         ZSTD_CCtx_setParameter(context, ZSTD_c_compressionLevel, level)
-        // Whole maps repeat each other over megabytes. 2^27 is the most that `zstd -d` takes without being asked.
+        // Full maps repeat at distances of megabytes. 2^27 is the largest window that `zstd -d` accepts by
+        // default.
         if content.readableBytes > 1 << 20 {
             ZSTD_CCtx_setParameter(context, ZSTD_c_enableLongDistanceMatching, 1)
             ZSTD_CCtx_setParameter(context, ZSTD_c_windowLog, 27)
@@ -23,9 +24,9 @@ enum Zstandard {
         var status = 0
         output.writeWithUnsafeMutableBytes(
             minimumWritableBytes: ZSTD_compressBound(content.readableBytes)
-        ) { room in
+        ) { space in
             status = content.withUnsafeReadableBytes {
-                ZSTD_compress2(context, room.baseAddress, room.count, $0.baseAddress, $0.count)
+                ZSTD_compress2(context, space.baseAddress, space.count, $0.baseAddress, $0.count)
             }
             return ZSTD_isError(status) == 0 ? status : 0
         }
@@ -33,17 +34,18 @@ enum Zstandard {
         return output
     }
 
-    /// - Parameter size: how large the content is said to be. Nothing is set aside for more than the frame can have.
+    /// - Parameter size: the expected uncompressed size. An impossible size is rejected before any
+    ///   allocation.
     static func expand(_ frame: ByteBuffer, size: Int) throws -> ByteBuffer {
-        let (most, isHuge) = frame.readableBytes.multipliedReportingOverflow(by: largestExpansion)
-        guard size <= largest, isHuge || size <= most else {
-            throw failure("\(frame.readableBytes) bytes that claim to be \(size)")
+        let (limit, isHuge) = frame.readableBytes.multipliedReportingOverflow(by: largestExpansion)
+        guard size <= largest, isHuge || size <= limit else {
+            throw failure("a frame of \(frame.readableBytes) bytes cannot expand to \(size) bytes")
         }
         var output = ByteBuffer()
         var status = 0
-        output.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { room in
+        output.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { space in
             status = frame.withUnsafeReadableBytes {
-                ZSTD_decompress(room.baseAddress, size, $0.baseAddress, $0.count)
+                ZSTD_decompress(space.baseAddress, size, $0.baseAddress, $0.count)
             }
             return ZSTD_isError(status) == 0 ? min(status, size) : 0
         }

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import StoreAnalysis
 
-/// Something that hurts a cluster, or will.
+/// A harmful change or condition in a cluster.
 struct Alert: Codable, Equatable, Sendable {
     enum Kind: String, Codable, CaseIterable, Sendable {
         case poolRemoved = "pool_removed"
@@ -18,55 +18,56 @@ struct Alert: Codable, Equatable, Sendable {
     }
 
     var kind: Kind
-    /// What it is about: a pool's name, a flag, a check's code.
+    /// The affected object: a pool name, a flag or a health check code.
     var subject: String
-    /// A sentence.
+    /// The message for the operator.
     var text: String
 
-    /// By which it is the same as before.
+    /// Identifies the alert across evaluations.
     var id: String { "\(kind.rawValue) \(subject)" }
 }
 
-/// What is wrong with a cluster, and what was done to it.
+/// The rules that derive alerts from a cluster's state and its changes.
 enum AlertRules {
-    /// After so many epochs, monitors have had thousands of occasions to forget the oldest. They keep 500 at least.
-    private static let mostEpochs: UInt64 = 5000
-    /// Larger ones count, if they have doubled.
+    /// More untrimmed epochs than this raise an alert. Healthy monitors keep about 500.
+    private static let maxEpochs: UInt64 = 5000
+    /// Maps up to this size raise no alert when they double.
     private static let smallMap = 256 << 10
     private static let lastingFlags: OSDMapFlags = [
         .pauseRead, .pauseWrite, .pauseRecovery, .noUp, .noDown, .noOut, .noIn, .noBackfill, .noRebalance,
         .noRecover, .noScrub, .noDeepScrub, .noSnapTrim,
     ]
 
-    /// What is true now and should not stay so.
-    /// - Parameter mapSizeBefore: bytes of the OSD map some days ago.
-    static func conditions(_ facts: ClusterFacts, mapSizeBefore: Int) -> [Alert] {
-        var alerts = poolConditions(facts.osdMap) + healthConditions(facts.health)
+    /// The alerts for conditions that hold in a state.
+    /// - Parameter mapSizeBefore: the size of the OSD map up to a week ago.
+    static func conditions(_ snapshot: ClusterSnapshot, mapSizeBefore: Int) -> [Alert] {
+        var alerts = poolConditions(snapshot.osdMap) + healthConditions(snapshot.health)
         for (flag, name) in OSDMapFlags.named
-        where lastingFlags.contains(flag) && facts.osdMap.flags.contains(flag) {
+        where lastingFlags.contains(flag) && snapshot.osdMap.flags.contains(flag) {
             alerts.append(Alert(kind: .flag, subject: name, text: "the flag \(name) has been set for a day"))
         }
-        let size = facts.osdMapSize
+        let size = snapshot.osdMapSize
         if size > smallMap, mapSizeBefore > 0, size / 2 >= mapSizeBefore {
             alerts.append(
                 Alert(
                     kind: .mapGrows, subject: "size",
                     text: "the OSD map has grown from \(CephUnits.bytes(UInt64(mapSizeBefore))) to "
-                        + "\(CephUnits.bytes(UInt64(size))) within a week: every daemon and client loads it"))
+                        + "\(CephUnits.bytes(UInt64(size))) within a week; every daemon and client has to load it"
+                ))
         }
-        let epochs = UInt64(facts.osdMap.epoch) - min(facts.oldestEpoch, UInt64(facts.osdMap.epoch))
-        if facts.oldestEpoch > 0, epochs > mostEpochs {
+        let epochs = UInt64(snapshot.osdMap.epoch) - min(snapshot.oldestEpoch, UInt64(snapshot.osdMap.epoch))
+        if snapshot.oldestEpoch > 0, epochs > maxEpochs {
             alerts.append(
                 Alert(
                     kind: .mapGrows, subject: "epochs",
                     text:
-                        "the monitors keep more than \(mostEpochs) OSD maps: they can't forget any until all placement "
-                        + "groups are clean, and their disks fill up"))
+                        "the monitors keep more than \(maxEpochs) OSD maps and their stores are growing; "
+                        + "they cannot trim maps until all PGs are clean"))
         }
         return alerts
     }
 
-    /// How long something must be true to be told, in seconds.
+    /// How long a condition must hold before its alert fires, in seconds.
     static func delay(of kind: Alert.Kind) -> Double { kind == .flag ? 86400 : 0 }
 
     private static func poolConditions(_ map: OSDMap) -> [Alert] {
@@ -75,8 +76,8 @@ enum AlertRules {
             return Alert(
                 kind: .minSize, subject: name,
                 text: pool.size == 1
-                    ? "pool '\(name)' has one copy of its data: the next broken disk loses some"
-                    : "pool '\(name)' has min_size 1: it takes writes of which there is one copy")
+                    ? "pool '\(name)' has size 1: any disk failure loses data"
+                    : "pool '\(name)' has min_size 1: it accepts writes with a single copy")
         }
     }
 
@@ -101,8 +102,8 @@ enum AlertRules {
         return alerts
     }
 
-    /// What was done between two states.
-    static func happenings(from old: ClusterFacts, to new: ClusterFacts) -> [Alert] {
+    /// The alerts for changes between two states.
+    static func changes(from old: ClusterSnapshot, to new: ClusterSnapshot) -> [Alert] {
         var alerts: [Alert] = []
         if old.osdMap.epoch != new.osdMap.epoch {
             for (number, _) in old.osdMap.pools where !new.osdMap.pools.contains(number) {
@@ -130,21 +131,21 @@ enum AlertRules {
                     Alert(
                         kind: .keyAllowsAll, subject: "\(name)",
                         text:
-                            "\(name) may do everything now ('allow *' for \(services.joined(separator: ", ")))"
+                            "\(name) now has full access ('allow *' for \(services.joined(separator: ", ")))"
                     ))
             }
         }
         return alerts
     }
 
-    /// The services with `allow *`. Daemons have that for some: it is their work.
+    /// The services for which a key has `allow *`. Daemons normally have that for all but the monitors.
     private static func allowsAll(_ name: AuthEntityName, _ auth: EntityAuth) -> [String] {
         auth.capTexts.filter { $0.text == "allow *" && (name.type == .client || $0.service == "mon") }
             .map(\.service)
     }
 
-    /// The command that did it, if the audit log has one.
-    static func cause(of alert: Alert, in commands: [LoggedCommand]) -> AlertBook.Cause? {
+    /// The command that caused an alert, if the audit log has one.
+    static func cause(of alert: Alert, in commands: [LoggedCommand]) -> AlertState.Cause? {
         let (prefixes, argument): ([String], String?) =
             switch alert.kind {
             case .poolRemoved: (["osd pool rm", "osd pool delete"], alert.subject)
@@ -162,6 +163,6 @@ enum AlertRules {
             }
             return argument.map(command.mentions) ?? true
         }
-        return command.map { AlertBook.Cause(who: $0.entity, from: $0.address, command: $0.prefix) }
+        return command.map { AlertState.Cause(who: $0.entity, from: $0.address, command: $0.prefix) }
     }
 }

@@ -7,84 +7,86 @@ import NIOCore
 import StatusPage
 import WebPort
 
-/// Answers for an archive's pages: `/`, `/page.json?at=SECONDS` (the cluster at a moment) and
-/// `/line.json?from=SECONDS&to=SECONDS` (what happened when).
+/// Serves an archive's pages: `/`, `/page.json?at=SECONDS` (the cluster at a time) and
+/// `/line.json?from=SECONDS&to=SECONDS` (the timeline).
 final class ArchivePages: Sendable {
-    /// A moment of a large cluster may take seconds.
-    static let longest = TimeAmount.seconds(30)
+    /// The connection timeout. Rendering a state of a large cluster can take seconds.
+    static let timeout = TimeAmount.seconds(30)
 
-    private let place: ArchivePlace
-    private let live: Pulse?
-    let line: NIOLockedValueBox<TimeLine>
-    /// The thread that draws moments, and the one that reads what happened.
-    private let drawing: any EventLoop
+    private let location: ArchiveLocation
+    private let live: FollowerStatus?
+    let timeline: NIOLockedValueBox<Timeline>
+    /// The thread that renders states. `reading` is the thread that reads the history.
+    private let rendering: any EventLoop
     private let reading: any EventLoop
-    private let pages: NIOLoopBoundBox<MomentPages>
-    private let say: @Sendable (String) -> Void
+    private let pages: NIOLoopBoundBox<StatePages>
+    private let log: @Sendable (String) -> Void
 
-    /// - Parameter live: nil for an archive that nobody writes.
+    /// - Parameter live: the follower's status; nil if no follower writes the archive.
     init(
-        _ place: ArchivePlace, live: Pulse?, drawing: any EventLoop, reading: any EventLoop,
-        say: @escaping @Sendable (String) -> Void
+        _ location: ArchiveLocation, live: FollowerStatus?, rendering: any EventLoop, reading: any EventLoop,
+        log: @escaping @Sendable (String) -> Void
     ) {
-        (self.place, self.live, self.drawing, self.reading, self.say) = (place, live, drawing, reading, say)
-        line = NIOLockedValueBox(TimeLine())
-        pages = .makeBoxSendingValue(MomentPages(place, live: live), eventLoop: drawing)
-        readLine()
-        _ = drawing.scheduleRepeatedTask(initialDelay: .minutes(1), delay: .minutes(1)) { [pages] _ in
-            pages.value.forget(after: .minutes(1))
+        (self.location, self.live, self.rendering, self.reading, self.log) = (
+            location, live, rendering, reading, log
+        )
+        timeline = NIOLockedValueBox(Timeline())
+        pages = .makeBoxSendingValue(StatePages(location, live: live), eventLoop: rendering)
+        readTimeline()
+        _ = rendering.scheduleRepeatedTask(initialDelay: .minutes(1), delay: .minutes(1)) { [pages] _ in
+            pages.value.dropCaches(idleFor: .minutes(1))
         }
     }
 
-    /// Reads what happened before this program began, or what it did not see.
-    func readLine() {
+    /// Reads the timeline from the archive, in the background.
+    func readTimeline() {
         reading.execute { [self] in
             do {
-                let archive = try place.open()
+                let archive = try location.open()
                 guard try archive.firstTime != nil else { return }
-                let found = try TimeLine(reading: archive)
-                line.withLockedValue { $0.replace(found) }
+                let found = try Timeline(reading: archive)
+                timeline.withLockedValue { $0.replace(found) }
             } catch {
-                say("\(place.path): the page has no timeline: \(error)")
+                log("cannot read the timeline from \(location.path): \(error)")
             }
         }
     }
 
-    func answer(_ question: WebQuestion) -> EventLoopFuture<WebAnswer> {
-        switch question.path {
+    func respond(to request: WebRequest) -> EventLoopFuture<WebResponse> {
+        switch request.path {
         case "/line.json":
-            return drawing.makeSucceededFuture(WebAnswer(json: lineData(question)))
+            return rendering.makeSucceededFuture(WebResponse(json: timelineData(request)))
         case "/", "/page.json":
-            let moment = question.time("at")
-            guard moment != nil || !question.has("at") else {
-                // The state of now would be taken for that of then.
+            let moment = request.time("at")
+            guard moment != nil || !request.has("at") else {
+                // The client would mistake the newest state for the requested one.
                 let text = "'at' takes seconds since 1970, such as at=1798110967\n"
-                return drawing.makeSucceededFuture(WebAnswer(text, status: .badRequest))
+                return rendering.makeSucceededFuture(WebResponse(text, status: .badRequest))
             }
-            return drawing.submit { [self] in
-                // Who drags the time on has left.
-                guard question.isWanted else { return WebAnswer("", status: .requestTimeout) }
+            return rendering.submit { [self] in
+                // A client that drags the timeline abandons its earlier requests.
+                guard request.isClientWaiting else { return WebResponse("", status: .requestTimeout) }
                 do {
-                    let line = line.withLockedValue { $0 }
-                    let page = try pages.value.page(at: moment, line)
-                    return question.path == "/"
-                        ? WebAnswer(html: StatusPage.html(showing: page)) : WebAnswer(json: page)
+                    let timeline = timeline.withLockedValue { $0 }
+                    let page = try pages.value.page(at: moment, timeline)
+                    return request.path == "/"
+                        ? WebResponse(html: StatusPage.html(showing: page)) : WebResponse(json: page)
                 } catch {
-                    return WebAnswer("\(error)\n", status: .serviceUnavailable)
+                    return WebResponse("\(error)\n", status: .serviceUnavailable)
                 }
             }
         default:
             let text =
-                "there are /, /page.json and /line.json\(live == nil ? "" : ", /metrics and /healthz")\n"
-            return drawing.makeSucceededFuture(WebAnswer(text, status: .notFound))
+                "not found; try \(live == nil ? "" : "/metrics, /healthz, ")/, /page.json or /line.json\n"
+            return rendering.makeSucceededFuture(WebResponse(text, status: .notFound))
         }
     }
 
-    private func lineData(_ question: WebQuestion) -> [UInt8] {
-        let line = line.withLockedValue { $0 }
-        let newest = live.map { max($0.current.time, .now).seconds1970 } ?? line.end
-        let from = question.time("from") ?? line.begin ?? newest - 3600
-        let to = question.time("to") ?? newest
-        return line.json(from: min(from, to - 1), to: to, newest: newest)
+    private func timelineData(_ request: WebRequest) -> [UInt8] {
+        let timeline = timeline.withLockedValue { $0 }
+        let newest = live.map { max($0.current.time, .now).seconds1970 } ?? timeline.end
+        let from = request.time("from") ?? timeline.begin ?? newest - 3600
+        let to = request.time("to") ?? newest
+        return timeline.json(from: min(from, to - 1), to: to, newest: newest)
     }
 }

@@ -4,28 +4,28 @@ import NIOCore
 import NIOPosix
 import WebPort
 
-/// Shows an archive that nobody writes, on a page with a line of time.
+/// Serves the timeline page of an archive without a follower.
 package final class ArchiveSite: Sendable {
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 3)
     private let pages: ArchivePages
 
-    /// - Parameter say: writes a line for the operator.
-    package init(_ place: ArchivePlace, say: @escaping @Sendable (String) -> Void) throws {
-        guard try place.open().firstTime != nil else {
+    /// - Parameter log: prints a message for the operator.
+    package init(_ location: ArchiveLocation, log: @escaping @Sendable (String) -> Void) throws {
+        guard try location.open().firstTime != nil else {
             throw StoreError(
-                .notAStore, "\(place.path) has no copy of a cluster yet: 'monctl follow' makes the first one")
+                .notAStore, "\(location.path) has no full copy yet; 'monctl follow' makes the first one")
         }
-        pages = ArchivePages(place, live: nil, drawing: group.next(), reading: group.next(), say: say)
+        pages = ArchivePages(location, live: nil, rendering: group.next(), reading: group.next(), log: log)
     }
 
     package func open(_ address: WebAddress, isPublic: Bool) -> EventLoopFuture<WebServer> {
         let audience = WebAudience(at: address, isPublic: isPublic)
         let loop = group.next()
-        return WebServer.open(address, on: loop, longest: ArchivePages.longest) { [pages] question in
-            guard audience.includes(question) else {
-                return loop.makeSucceededFuture(.forThisHostAlone)
+        return WebServer.open(address, on: loop, timeout: ArchivePages.timeout) { [pages] request in
+            guard audience.includes(request) else {
+                return loop.makeSucceededFuture(.localHostOnly)
             }
-            return pages.answer(question)
+            return pages.respond(to: request)
         }
     }
 }

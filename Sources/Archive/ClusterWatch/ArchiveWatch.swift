@@ -8,61 +8,64 @@ import NIOPosix
 import StatusPage
 import WebPort
 
-/// What `monctl follow` does beside following: a page of the cluster at any moment, metrics and alerts. All of it happens on
-/// threads of its own, and nothing of it can hold up the follower.
+/// The timeline page, metrics and alerts of `monctl follow`. They run on their own threads, and never block
+/// the follower.
 package final class ArchiveWatch: Sendable {
     package struct Settings: Sendable {
-        package var archive: ArchivePlace
+        package var archive: ArchiveLocation
         package var address: WebAddress?
         /// Whether other hosts may see the page too.
         package var isPublic = false
         package var webhook: Webhook?
 
-        package init(archive: ArchivePlace) { self.archive = archive }
+        package init(archive: ArchiveLocation) { self.archive = archive }
     }
 
-    /// Bytes of commits that may wait for the alerts' thread. More are read from the archive.
-    private static let mostWaiting = 64 << 20
+    /// The size of the queue for the alert thread. Commits beyond it are dropped, and their result is read
+    /// from the archive.
+    private static let maxQueuedBytes = 64 << 20
 
     private let settings: Settings
-    private let say: @Sendable (String) -> Void
+    private let log: @Sendable (String) -> Void
     private let group = MultiThreadedEventLoopGroup(numberOfThreads: 5)
     private let web: any EventLoop
     private let watching: any EventLoop
     private let sending: any EventLoop
-    private let pulse = Pulse()
+    private let follower = FollowerStatus()
     private let pages: ArchivePages
-    private let book = NIOLockedValueBox(AlertBook())
-    private let desk: NIOLoopBoundBox<AlertDesk>
+    private let alerts = NIOLockedValueBox(AlertState())
+    private let evaluator: NIOLoopBoundBox<AlertEvaluator>
     private let waiting = NIOLockedValueBox(0)
     private let server = NIOLockedValueBox<WebServer?>(nil)
 
-    /// - Parameter say: writes a line for the operator.
-    package init(_ settings: Settings, say: @escaping @Sendable (String) -> Void) {
-        (self.settings, self.say) = (settings, say)
+    /// - Parameter log: prints a message for the operator.
+    package init(_ settings: Settings, log: @escaping @Sendable (String) -> Void) {
+        (self.settings, self.log) = (settings, log)
         (web, watching, sending) = (group.next(), group.next(), group.next())
         let pages = ArchivePages(
-            settings.archive, live: pulse, drawing: group.next(), reading: group.next(), say: say)
+            settings.archive, live: follower, rendering: group.next(), reading: group.next(), log: log)
         self.pages = pages
-        let desk = AlertDesk(
-            settings.archive, pages.line, book, isWanted: settings.webhook != nil, say: say,
-            onLoss: { pages.readLine() })
-        self.desk = .makeBoxSendingValue(desk, eventLoop: watching)
+        let evaluator = AlertEvaluator(
+            settings.archive, pages.timeline, alerts, hasWebhook: settings.webhook != nil, log: log,
+            onSkippedCommits: { pages.readTimeline() })
+        self.evaluator = .makeBoxSendingValue(evaluator, eventLoop: watching)
     }
 
-    /// - Returns: the port of the page.
+    /// - Returns: the port of the web server; nil without an address.
     package func start() async throws -> Int? {
         let missed = try settings.archive.open().gaps().reduce(0) { $0 + $1.versions }
-        pulse.change { ($0.missed, $0.heard) = (missed, .now()) }
-        watching.execute { [desk] in desk.value.catchUp() }
-        _ = watching.scheduleRepeatedTask(initialDelay: .seconds(5), delay: .seconds(5)) { [desk, pulse] _ in
-            desk.value.look(pulse.trouble, writeFailure: pulse.current.writeFailure)
+        follower.change { ($0.missed, $0.lastReply) = (missed, .now()) }
+        watching.execute { [evaluator] in evaluator.value.catchUp() }
+        _ = watching.scheduleRepeatedTask(initialDelay: .seconds(5), delay: .seconds(5)) {
+            [evaluator, follower] _ in
+            evaluator.value.evaluateFollower(
+                outage: follower.outage, writeFailure: follower.current.writeFailure)
         }
         if let webhook = settings.webhook { sendNext(to: webhook, after: .seconds(1), failures: 0) }
         guard let address = settings.address else { return nil }
         let audience = WebAudience(at: address, isPublic: settings.isPublic)
-        let server = try await WebServer.open(address, on: web, longest: ArchivePages.longest) { [self] in
-            answer($0, audience)
+        let server = try await WebServer.open(address, on: web, timeout: ArchivePages.timeout) { [self] in
+            respond(to: $0, audience)
         }.get()
         self.server.withLockedValue { $0 = server }
         return server.port
@@ -73,80 +76,81 @@ package final class ArchiveWatch: Sendable {
         try? await group.shutdownGracefully()
     }
 
-    // MARK: What the follower tells
+    // MARK: Updates from the follower
 
-    /// A monitor has answered, with all that was committed since it did so last.
-    package func heard(_ commits: [Commit]) {
-        pulse.heard(commits)
+    /// Reports a monitor's reply, with all commits since the previous reply.
+    package func received(_ commits: [Commit]) {
+        follower.received(commits)
         guard !commits.isEmpty else { return }
         let size = commits.reduce(0) { $0 + Int(clamping: $1.transaction.byteCount) }
-        let isTooMuch = waiting.withLockedValue { waiting in
+        let isQueueFull = waiting.withLockedValue { waiting in
             waiting += size
-            return waiting > Self.mostWaiting
+            return waiting > Self.maxQueuedBytes
         }
-        watching.execute { [desk, waiting] in
-            if !isTooMuch { desk.value.take(commits) }
+        watching.execute { [evaluator, waiting] in
+            if !isQueueFull { evaluator.value.evaluate(commits) }
             waiting.withLockedValue { $0 -= size }
         }
     }
 
     /// - Parameter reason: why the archive cannot be written; nil once it can be written again.
     package func writeFailed(_ reason: String?) {
-        // The follower only writes what a monitor has sent.
-        pulse.change { ($0.writeFailure, $0.heard) = (reason, .now()) }
+        // A write implies that a monitor has replied.
+        follower.change { ($0.writeFailure, $0.lastReply) = (reason, .now()) }
     }
 
-    /// The archive has a new copy of the whole store.
-    /// - Parameter missed: commits that no monitor had any more.
+    /// Reports a new full copy in the archive.
+    /// - Parameter missed: the number of commits that the monitors trimmed before they were fetched.
     package func copied(_ version: UInt64, at time: UTime, missed: UInt64) {
-        pulse.change {
-            ($0.heard, $0.version, $0.time) = (.now(), version, time)
+        follower.change {
+            ($0.lastReply, $0.version, $0.time) = (.now(), version, time)
             $0.missed += missed
         }
-        watching.execute { [desk] in desk.value.catchUp() }
-        pages.readLine()
+        watching.execute { [evaluator] in evaluator.value.catchUp() }
+        pages.readTimeline()
     }
 
-    // MARK: Answers
+    // MARK: HTTP requests
 
-    private func answer(_ question: WebQuestion, _ audience: WebAudience) -> EventLoopFuture<WebAnswer> {
-        switch question.path {
+    private func respond(to request: WebRequest, _ audience: WebAudience) -> EventLoopFuture<WebResponse> {
+        switch request.path {
         case "/metrics":
             let text = FollowMetrics.text(
-                pulse.current, isAnswered: pulse.isAnswered, book: book.withLockedValue { $0 },
-                health: pages.line.withLockedValue { $0.status(at: .infinity) },
+                follower.current, hasRecentReply: follower.hasRecentReply,
+                alerts: alerts.withLockedValue { $0 },
+                health: pages.timeline.withLockedValue { $0.status(at: .infinity) },
                 size: Archive.size(of: settings.archive.path))
-            return web.makeSucceededFuture(WebAnswer(text))
-        case "/healthz": return web.makeSucceededFuture(WebAnswer("ok\n"))
+            return web.makeSucceededFuture(WebResponse(text))
+        case "/healthz": return web.makeSucceededFuture(WebResponse("ok\n"))
         default:
-            guard audience.includes(question) else {
-                return web.makeSucceededFuture(.forThisHostAlone)
+            guard audience.includes(request) else {
+                return web.makeSucceededFuture(.localHostOnly)
             }
-            return pages.answer(question)
+            return pages.respond(to: request)
         }
     }
 
     // MARK: The webhook
 
-    private static let longestPause: Int64 = 300
+    private static let maxRetryDelay: Int64 = 300
 
-    /// Sends what waits, one after the other. What can't be sent stays, and is tried again after a longer and longer while.
+    /// Sends the queued notifications in order. After a failure it retries with exponential backoff.
     private func sendNext(to webhook: Webhook, after pause: TimeAmount, failures: Int) {
         sending.scheduleTask(in: pause) { [self] in
             var failures = failures
-            while let notice = book.withLockedValue({ $0.next(at: UTime.now.seconds1970) }) {
+            while let notice = alerts.withLockedValue({ $0.next(at: UTime.now.seconds1970) }) {
                 do {
-                    try webhook.post(notice.message(of: book.withLockedValue { $0.cluster }))
-                    book.withLockedValue { $0.sent(notice) }
-                    if failures > 0 { say("the webhook takes alerts again") }
+                    try webhook.post(notice.message(of: alerts.withLockedValue { $0.cluster }))
+                    alerts.withLockedValue { $0.sent(notice) }
+                    if failures > 0 { log("the webhook accepts alerts again") }
                     failures = 0
                 } catch {
-                    if failures == 0 { say("webhook: \(error); what it missed is sent later") }
+                    if failures == 0 { log("cannot deliver an alert to the webhook: \(error); retrying") }
                     failures += 1
                     break
                 }
             }
-            let pause = failures == 0 ? 1 : min(Self.longestPause, 5 << Int64(min(failures - 1, 6)))
+            let pause = failures == 0 ? 1 : min(Self.maxRetryDelay, 5 << Int64(min(failures - 1, 6)))
             sendNext(to: webhook, after: .seconds(pause), failures: failures)
         }
     }

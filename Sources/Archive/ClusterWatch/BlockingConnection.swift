@@ -4,7 +4,7 @@ import CTLS
     import Glibc
 #endif
 
-/// A connection for a thread that has nothing else to do. All steps together have one limit of time.
+/// A blocking TCP or TLS connection, with one deadline for all operations.
 final class BlockingConnection {
     private let host: String
     private let deadline: ContinuousClock.Instant
@@ -37,12 +37,12 @@ final class BlockingConnection {
         defer { freeaddrinfo(list) }
         var reason = "\(host) has no address"
         var next = list
-        while let place = next?.pointee {
-            next = place.ai_next
-            let kind = place.ai_socktype | Int32(SOCK_CLOEXEC.rawValue) | Int32(SOCK_NONBLOCK.rawValue)
-            socket = Glibc.socket(place.ai_family, kind, place.ai_protocol)
+        while let address = next?.pointee {
+            next = address.ai_next
+            let kind = address.ai_socktype | Int32(SOCK_CLOEXEC.rawValue) | Int32(SOCK_NONBLOCK.rawValue)
+            socket = Glibc.socket(address.ai_family, kind, address.ai_protocol)
             guard socket >= 0 else { continue }
-            if Glibc.connect(socket, place.ai_addr, place.ai_addrlen) == 0 { return }
+            if Glibc.connect(socket, address.ai_addr, address.ai_addrlen) == 0 { return }
             var failure = errno
             if failure == EINPROGRESS {
                 try wait(for: POLLOUT)
@@ -60,7 +60,7 @@ final class BlockingConnection {
     private func wait(for events: Int32) throws {
         while true {
             let left = (deadline - .now) / .milliseconds(1)
-            guard left > 0 else { throw WebhookError("\(host) has not answered in time") }
+            guard left > 0 else { throw WebhookError("\(host): timed out") }
             var one = pollfd(fd: socket, events: Int16(events), revents: 0)
             if poll(&one, 1, Int32(left.rounded(.up))) > 0 { return }
         }
@@ -69,13 +69,15 @@ final class BlockingConnection {
     // MARK: Encryption
 
     private func encrypt() throws {
-        guard let context = SSL_CTX_new(TLS_client_method()) else { throw WebhookError("OpenSSL has no TLS") }
+        guard let context = SSL_CTX_new(TLS_client_method()) else {
+            throw WebhookError("cannot create an OpenSSL context")
+        }
         self.context = context
         SSL_CTX_set_default_verify_paths(context)
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nil)
         _ = SSL_CTX_ctrl(context, SSL_CTRL_SET_MIN_PROTO_VERSION, Int(TLS1_2_VERSION), nil)
         guard let session = SSL_new(context), SSL_set_fd(session, socket) == 1 else {
-            throw WebhookError("OpenSSL has no memory")
+            throw WebhookError("cannot create an OpenSSL session")
         }
         self.session = session
         var address = in6_addr()
@@ -90,7 +92,7 @@ final class BlockingConnection {
         _ = try step { SSL_connect(session) }
     }
 
-    /// Repeats a step of TLS until the socket has let it finish.
+    /// Repeats a TLS operation until it completes, and waits for the socket in between.
     private func step(_ body: () -> Int32) throws -> Int32 {
         while true {
             ERR_clear_error()
@@ -114,11 +116,11 @@ final class BlockingConnection {
         if verdict != X509_V_OK { return String(cString: X509_verify_cert_error_string(verdict)) }
         let code = ERR_get_error()
         return code == 0
-            ? "the connection has broken"
-            : ERR_reason_error_string(code).map { String(cString: $0) } ?? "TLS fails"
+            ? "connection lost"
+            : ERR_reason_error_string(code).map { String(cString: $0) } ?? "TLS error"
     }
 
-    // MARK: Bytes
+    // MARK: Reading and writing
 
     func write(_ bytes: [UInt8]) throws {
         var rest = bytes[...]
@@ -132,12 +134,12 @@ final class BlockingConnection {
                     send(socket, bytes.baseAddress, bytes.count, Int32(MSG_NOSIGNAL))
                 }
             }
-            guard count > 0 else { throw WebhookError("\(host): the connection has broken") }
+            guard count > 0 else { throw WebhookError("\(host): connection lost") }
             rest = rest.dropFirst(count)
         }
     }
 
-    /// - Returns: what has come; nothing at the end.
+    /// - Returns: the received bytes; empty at the end of the stream.
     func read() throws -> [UInt8] {
         var bytes = [UInt8](repeating: 0, count: 4096)
         let count = try bytes.withUnsafeMutableBytes { bytes in

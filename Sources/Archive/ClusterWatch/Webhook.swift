@@ -2,35 +2,36 @@ import CephEncoding
 import CephTypes
 import FoundationEssentials
 
-/// Where alerts are sent: a POST with JSON, over HTTP or HTTPS.
+/// An HTTP or HTTPS endpoint that receives alerts as POST requests with JSON.
 package struct Webhook: Sendable {
     let host: String
     let port: UInt16
     let isEncrypted: Bool
-    /// With the query.
+    /// The path, including the query.
     let path: String
 
-    /// - Parameter text: `https://hooks.example.org/ceph`
-    /// - Throws: ``WebhookError`` for anything else.
+    /// - Parameter text: a URL such as `https://hooks.example.org/ceph`.
+    /// - Throws: ``WebhookError`` for an invalid or unsupported URL.
     package init(_ text: String) throws {
         guard let url = URLComponents(string: text), let host = url.host, !host.isEmpty,
             let scheme = url.scheme?.lowercased(), ["http", "https"].contains(scheme)
         else { throw WebhookError("takes a URL such as https://hooks.example.org/ceph, not '\(text)'") }
         guard url.user == nil, url.password == nil else {
             throw WebhookError(
-                "takes no name and password: give a URL with a secret path, or a relay that adds them")
+                "does not support a user name or password; use a URL with a secret path, or a proxy that adds them"
+            )
         }
         isEncrypted = scheme == "https"
         guard let port = UInt16(exactly: url.port ?? (isEncrypted ? 443 : 80)), port > 0 else {
-            throw WebhookError("has no port \(url.port ?? 0)")
+            throw WebhookError("has the invalid port \(url.port ?? 0)")
         }
         self.port = port
         self.host = String(host.drop { $0 == "[" }.prefix { $0 != "]" })
-        let place = url.percentEncodedPath.isEmpty ? "/" : url.percentEncodedPath
-        path = place + (url.percentEncodedQuery.map { "?\($0)" } ?? "")
+        let resource = url.percentEncodedPath.isEmpty ? "/" : url.percentEncodedPath
+        path = resource + (url.percentEncodedQuery.map { "?\($0)" } ?? "")
     }
 
-    /// Sends one message and waits for the answer.
+    /// Sends one message, and waits for the status of the response.
     func post(_ body: [UInt8], within limit: Duration = .seconds(10)) throws {
         let connection = try BlockingConnection(host, port, isEncrypted: isEncrypted, within: limit)
         let name = host.contains(":") ? "[\(host)]" : host
@@ -38,20 +39,20 @@ package struct Webhook: Sendable {
             "POST \(path) HTTP/1.1\r\nHost: \(name):\(port)\r\nUser-Agent: monctl\r\nContent-Type: application/json\r\n"
             + "Content-Length: \(body.count)\r\nConnection: close\r\n\r\n"
         try connection.write(Array(head.utf8) + body)
-        var answer: [UInt8] = []
-        while !answer.contains(10), answer.count < 4096 {
+        var response: [UInt8] = []
+        while !response.contains(10), response.count < 4096 {
             let more = try connection.read()
             guard !more.isEmpty else { break }
-            answer += more
+            response += more
         }
         // HTTP/1.1 204 No Content
-        let line = String(decoding: answer.prefix { $0 != 13 && $0 != 10 }, as: UTF8.self)
+        let line = String(decoding: response.prefix { $0 != 13 && $0 != 10 }, as: UTF8.self)
         let words = line.split(separator: " ", maxSplits: 1)
         guard line.hasPrefix("HTTP/"), let status = words.last.flatMap({ UInt16($0.prefix(3)) }) else {
-            throw WebhookError("\(host):\(port) does not speak HTTP")
+            throw WebhookError("\(host):\(port) did not send an HTTP response")
         }
         guard (200..<300).contains(status) else {
-            throw WebhookError("\(host):\(port) answers \(words.last ?? "")")
+            throw WebhookError("\(host):\(port) returned \(words.last ?? "")")
         }
     }
 }
@@ -61,8 +62,8 @@ package struct WebhookError: Error, CustomStringConvertible {
     init(_ description: String) { self.description = description }
 }
 
-extension AlertBook.Notice {
-    /// What a webhook gets. Chats show `text`.
+extension AlertState.Notice {
+    /// The JSON body for the webhook. Chat services display `text`.
     func message(of cluster: String) -> [UInt8] {
         var formatter = CephFormatter(.json)
         formatter.object("") { fields in
@@ -82,7 +83,7 @@ extension AlertBook.Notice {
     }
 
     private var sentence: String {
-        if state == .ended { return "over: \(alert.text)" }
+        if state == .ended { return "resolved: \(alert.text)" }
         guard let cause else { return alert.text }
         return "\(alert.text) (\(cause.command) by \(cause.who)\(cause.from.map { " from \($0)" } ?? ""))"
     }

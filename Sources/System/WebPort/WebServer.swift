@@ -5,16 +5,16 @@ import NIOPosix
 /// A minimal HTTP server for unauthenticated clients. To bound their cost, it serves one request per
 /// connection and few connections at a time.
 package final class WebServer: Sendable {
-    package typealias Answers = @Sendable (WebQuestion) -> EventLoopFuture<WebAnswer>
+    package typealias Responder = @Sendable (WebRequest) -> EventLoopFuture<WebResponse>
 
     private let channel: any Channel
 
     private init(_ channel: any Channel) { self.channel = channel }
 
-    /// - Parameter longest: the maximum lifetime of a connection.
+    /// - Parameter timeout: the maximum lifetime of a connection.
     package static func open(
-        _ address: WebAddress, on loop: any EventLoop, longest: TimeAmount = .seconds(10),
-        answers: @escaping Answers
+        _ address: WebAddress, on loop: any EventLoop, timeout: TimeAmount = .seconds(10),
+        respond: @escaping Responder
     ) -> EventLoopFuture<WebServer> {
         let clients = BoundedChannels(limit: 32)
         return ServerBootstrap(group: loop)
@@ -31,10 +31,10 @@ package final class WebServer: Sendable {
             .childChannelInitializer { channel in
                 clients.add(channel)
                 // Close connections that send no request or do not read the response.
-                channel.eventLoop.scheduleTask(in: longest) { channel.close(promise: nil) }
+                channel.eventLoop.scheduleTask(in: timeout) { channel.close(promise: nil) }
                 return channel.eventLoop.makeCompletedFuture {
                     try channel.pipeline.syncOperations.configureHTTPServerPipeline(withErrorHandling: true)
-                    try channel.pipeline.syncOperations.addHandler(Handler(answers))
+                    try channel.pipeline.syncOperations.addHandler(Handler(respond))
                 }
             }
             .bind(host: address.host, port: address.port).map(WebServer.init)
@@ -51,25 +51,25 @@ package final class WebServer: Sendable {
         typealias InboundIn = HTTPServerRequestPart
         typealias OutboundOut = HTTPServerResponsePart
 
-        private let answers: Answers
-        private var isAsked = false
+        private let respond: Responder
+        private var hasRequest = false
 
-        init(_ answers: @escaping Answers) { self.answers = answers }
+        init(_ respond: @escaping Responder) { self.respond = respond }
 
         func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-            guard case .head(let head) = unwrapInboundIn(data), !isAsked else { return }
-            isAsked = true
+            guard case .head(let head) = unwrapInboundIn(data), !hasRequest else { return }
+            hasRequest = true
             let channel = context.channel
             _ = channel.setOption(.autoRead, value: false)
-            let question = WebQuestion(head.uri, host: head.headers.first(name: "host")) { channel.isActive }
-            answers(question).whenComplete { result in
-                let answer =
+            let request = WebRequest(head.uri, host: head.headers.first(name: "host")) { channel.isActive }
+            respond(request).whenComplete { result in
+                let response =
                     (try? result.get())
-                    ?? WebAnswer("no answer is possible now\n", status: .internalServerError)
-                let response = HTTPResponseHead(
-                    version: .http1_1, status: answer.status, headers: answer.headers)
-                channel.write(HTTPServerResponsePart.head(response), promise: nil)
-                channel.write(HTTPServerResponsePart.body(.byteBuffer(answer.body)), promise: nil)
+                    ?? WebResponse("internal error; try again later\n", status: .internalServerError)
+                let responseHead = HTTPResponseHead(
+                    version: .http1_1, status: response.status, headers: response.headers)
+                channel.write(HTTPServerResponsePart.head(responseHead), promise: nil)
+                channel.write(HTTPServerResponsePart.body(.byteBuffer(response.body)), promise: nil)
                 channel.writeAndFlush(HTTPServerResponsePart.end(nil)).whenComplete { _ in
                     channel.close(promise: nil)
                 }

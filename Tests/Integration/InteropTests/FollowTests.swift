@@ -10,10 +10,10 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// `monctl follow` beside real clusters.
+/// `monctl follow` with Ceph's monitors.
 ///
-/// `FOLLOW_SECONDS=3600` makes the faults long, `FOLLOW_QUESTIONS=10000` asks that often. With `CEPH_REEF_ROOT` and the like,
-/// the monitors are those of the newer releases.
+/// `FOLLOW_SECONDS=3600` injects faults for that long, and `FOLLOW_QUESTIONS=10000` makes that many queries. These
+/// long runs use the releases of `CEPH_REEF_ROOT` and `CEPH_TENTACLE_ROOT`, if set.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FollowTests {
     private static func number(_ name: String, _ standard: Int) -> Int {
@@ -46,7 +46,7 @@ struct FollowTests {
     }
 
     @Test(arguments: roots)
-    func `every commit is in the archive, whoever is killed`(root: CephRoot?) async throws {
+    func `The archive has every commit although the follower and monitors are killed`(root: CephRoot?) async throws {
         let names = ["a", "b", "c"]
         let cluster = try cluster(names, of: root)
         try cluster.waitForQuorum()
@@ -62,7 +62,7 @@ struct FollowTests {
         // The archive has single commits from its first copy on.
         try wait(for: follower, toReach: 1)
         let copied = try #require(try Archive(path: follower.archive).lastCommit?.version)
-        // Monitors keep 500 commits. In a long run, those must last for as long as nobody follows.
+        // Monitors keep 500 commits. Long runs write slowly, so that these cover the follower's downtime.
         let pause = Duration.milliseconds(seconds > 60 ? 1000 : 20)
         _ = try await ClusterWriters(3, on: cluster, pause: pause).write {
             // A busy host makes few commits in this time.
@@ -104,7 +104,7 @@ struct FollowTests {
         }
     }
 
-    /// Questions about what `changes` change.
+    /// Queries for the state that `change` modifies.
     private static let questions = [
         "osd dump", "osd tree", "osd crush dump", "osd pool ls", "osd erasure-code-profile ls", "auth ls",
         "config dump",
@@ -125,7 +125,7 @@ struct FollowTests {
     }
 
     @Test(arguments: roots)
-    func `what the monitor said at any time is what the archive says of it`(root: CephRoot?) async throws {
+    func `The archive gives the replies that the monitor gave at each time`(root: CephRoot?) async throws {
         let cluster = try cluster(["a"], of: root)
         let follower = try FollowingProcess(cluster)
         try wait(for: follower, toReach: 1)
@@ -141,7 +141,7 @@ struct FollowTests {
                 #expect(reply.code == 0, "\(Self.change(changes)): \(reply.status)")
                 changes += 1
             }
-            // A commit without a time of its own has that at which the follower saw it.
+            // A commit without a timestamp is dated when it reaches the follower.
             try wait(for: follower, toReach: committed(cluster.dataFolder()))
             for _ in 0..<min(count - asked.count, max(12, count / 100)) {
                 let question = Self.questions.randomElement(using: &random) ?? "osd dump"
@@ -164,7 +164,7 @@ struct FollowTests {
             let first = moment(asked[0].time)
             let state = try archive.state(at: first)
             #expect(version == nil || state.mark.version == version)
-            // Then it is so between them, too.
+            // If the first and the last query see one state, so do the queries between them.
             let last = try archive.state(at: moment(asked[asked.count - 1].time))
             #expect(last.mark.version == state.mark.version)
             let monitor = try Monitor.offline(store: state.store, name: "a", now: first)

@@ -19,7 +19,7 @@ import Testing
         try #require(process.terminationStatus == 0)
     }
 
-    @Test func `An archive with a passphrase opens with it alone`() throws {
+    @Test func `An archive with a passphrase opens only with that passphrase`() throws {
         let secret = ArchiveKeys.Secret(contents: Array("correct horse\n".utf8))
         var cluster = RecordedCluster(seed: 1)
         _ = try cluster.commit()
@@ -36,7 +36,7 @@ import Testing
             let bytes = try Data(contentsOf: URL(fileURLWithPath: "\(scratch.path)/\(file)"))
             #expect(bytes.range(of: Data("osdmap".utf8)) == nil)
         }
-        // The form is a common one.
+        // OpenSSL's command line tool can decrypt the key.
         try openssl(
             "cms", "-decrypt", "-inform", "DER", "-in", "\(scratch.path)/key-1", "-pwri_password",
             "correct horse",
@@ -62,15 +62,17 @@ import Testing
         #expect(!ArchiveKeys(scratch.path, .init(contents: [0xff, 0x0a, 9])).canOpen(new))
     }
 
-    @Test func `What is written for a recipient only he reads, and a writer without his key goes on`() throws
+    @Test
+    func `Only the recipient can read an archive, and a writer without the private key can continue it`()
+        throws
     {
-        let folder = Scratch()
-        try FileManager.default.createDirectory(atPath: folder.path, withIntermediateDirectories: true)
+        let directory = Scratch()
+        try FileManager.default.createDirectory(atPath: directory.path, withIntermediateDirectories: true)
         try openssl(
             "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj",
             "/CN=operator",
-            "-keyout", "\(folder.path)/private", "-out", "\(folder.path)/certificate")
-        let certificate = try FileBytes.read("\(folder.path)/certificate")
+            "-keyout", "\(directory.path)/private", "-out", "\(directory.path)/certificate")
+        let certificate = try FileBytes.read("\(directory.path)/certificate")
         var cluster = RecordedCluster(seed: 2)
         _ = try cluster.commit()
         var writer: ArchiveWriter? = try ArchiveWriter(path: scratch.path, recipients: [certificate])
@@ -83,7 +85,7 @@ import Testing
             try writer?.append([cluster.commit(after: 3000)])
             try writer?.append([cluster.commit(after: 3000)])
         }
-        let secret = ArchiveKeys.Secret(contents: try FileBytes.read("\(folder.path)/private"))
+        let secret = ArchiveKeys.Secret(contents: try FileBytes.read("\(directory.path)/private"))
         let archive = try Archive(path: scratch.path, secret: secret)
         for state in cluster.states {
             #expect(try archive.state(at: state.time).store.contents() == state.contents)

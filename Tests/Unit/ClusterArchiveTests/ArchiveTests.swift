@@ -31,7 +31,7 @@ import Testing
         for (number, state) in cluster.states.enumerated() {
             let found = try archive.state(at: state.time)
             #expect(found.mark.version == state.version)
-            #expect(found.doubt == nil)
+            #expect(found.warning == nil)
             #expect(try found.store.contents() == state.contents)
             guard number + 1 < cluster.states.count else { continue }
             let justBefore = UTime(seconds: cluster.states[number + 1].time.seconds - 1)
@@ -46,14 +46,14 @@ import Testing
         try expectEveryState(of: cluster)
     }
 
-    @Test func `A state names its newest full OSD map, which monitors note by themselves`() throws {
+    @Test func `A state names its newest full OSD map, which monitors record locally`() throws {
         var cluster = RecordedCluster(seed: 6)
         try record(&cluster)
         let state = try Archive(path: scratch.path).state(at: nil)
         #expect(try state.store.version("osdmap", "full_latest") == state.mark.version)
     }
 
-    @Test func `A segment without its compression is a backup`() throws {
+    @Test func `A decompressed segment is a backup`() throws {
         var cluster = RecordedCluster(seed: 2)
         try record(&cluster)
         let name = try #require(Archive(path: scratch.path).segments.last)
@@ -63,22 +63,22 @@ import Testing
         }
         let backup = "\(scratch.path)/backup"
         try Data(content.readableBytesView).write(to: URL(fileURLWithPath: backup))
-        let version = try #require(file.frames.last?.head.versions.upperBound)
+        let version = try #require(file.frames.last?.header.versions.upperBound)
         #expect(
             try BackupStore(path: backup).contents()
                 == cluster.states.first { $0.version == version }?.contents)
     }
 
-    @Test func `Whatever a killed writer leaves, what was appended before is there, and it goes on`() throws {
+    @Test func `A writer continues after a tail that was cut at any byte`() throws {
         var cluster = RecordedCluster(seed: 3)
         try record(&cluster)
-        let tail = try #require(scratch.files(ending: ".tail").last)
-        let whole = try Data(contentsOf: URL(fileURLWithPath: tail))
+        let tail = try #require(scratch.files(suffix: ".tail").last)
+        let intact = try Data(contentsOf: URL(fileURLWithPath: tail))
         let before = try #require(try Archive(path: scratch.path).state(at: nil).mark.version)
         var random = SeededRandom(seed: 3)
         for _ in 0..<40 {
-            let length = Int.random(in: 0..<whole.count, using: &random)
-            try whole.prefix(length).write(to: URL(fileURLWithPath: tail))
+            let length = Int.random(in: 0..<intact.count, using: &random)
+            try intact.prefix(length).write(to: URL(fileURLWithPath: tail))
             let state = try Archive(path: scratch.path).state(at: nil)
             #expect(state.mark.version <= before)
             #expect(try state.store.contents() == cluster.states[Int(state.mark.version) - 1].contents)
@@ -96,48 +96,49 @@ import Testing
         try expectEveryState(of: cluster)
     }
 
-    @Test func `What stands in a segment and still in its tail counts once`() throws {
+    @Test func `Commits that are in both a segment and its tail are applied once`() throws {
         var cluster = RecordedCluster(seed: 4)
         try record(&cluster)
         let name = try #require(Archive(path: scratch.path).segments.last)
         let tail = try Data(contentsOf: URL(fileURLWithPath: name.tailPath))
         let keys = ArchiveKeys(scratch.path, nil)
-        try SegmentWriter(name, keys, 0).gather()
+        try SegmentWriter(name, keys, 0).compressTail()
         #expect(try Data(contentsOf: URL(fileURLWithPath: name.tailPath)).isEmpty)
         // As after a kill between the two steps.
         try tail.write(to: URL(fileURLWithPath: name.tailPath))
         try expectEveryState(of: cluster)
-        try SegmentWriter(name, keys, 0).gather()
+        try SegmentWriter(name, keys, 0).compressTail()
         try expectEveryState(of: cluster)
     }
 
-    @Test func `Old states are thinned to hours and then to days, and what is left is right`() throws {
+    @Test func `Old states are thinned to hours and then to days, and the remaining states are exact`() throws
+    {
         var cluster = RecordedCluster(seed: 5)
         try record(&cluster)
-        var keeping = ArchiveKeeping()
-        (keeping.all, keeping.hourly, keeping.daily) = (0, 86400, 10 * 86400)
+        var policy = RetentionPolicy()
+        (policy.all, policy.hourly, policy.daily) = (0, 86400, 10 * 86400)
         let now = UTime(seconds: cluster.time.seconds + 3600)
-        try keeping.apply(to: scratch.path, secret: nil, now: now)
+        try policy.apply(to: scratch.path, secret: nil, now: now)
         let archive = try Archive(path: scratch.path)
         let border = try archive.segment(archive.segments[2]).first.time
         for state in cluster.states {
             let found = try archive.state(at: state.time)
             let time = found.mark.time
             #expect(try found.store.contents() == cluster.states[Int(found.mark.version) - 1].contents)
-            #expect(found.mark.version == state.version || state.time < border && found.doubt != nil)
+            #expect(found.mark.version == state.version || state.time < border && found.warning != nil)
             // The last commit of the hour before may have come some minutes before its end.
             #expect(state.time.seconds - time.seconds <= 3600 + 400)
         }
-        keeping.hourly = 0
-        try keeping.apply(to: scratch.path, secret: nil, now: now)
+        policy.hourly = 0
+        try policy.apply(to: scratch.path, secret: nil, now: now)
         let days = try Archive(path: scratch.path)
         let first = try days.segment(days.segments[0])
         #expect(first.first == first.last)
         #expect(try days.state(at: first.last.time).store.contents() == cluster.states.first?.contents)
-        keeping.daily = 0
-        try keeping.apply(to: scratch.path, secret: nil, now: now)
+        policy.daily = 0
+        try policy.apply(to: scratch.path, secret: nil, now: now)
         #expect(try Archive(path: scratch.path).segments.count == 1)
-        #expect(try Archive(path: scratch.path).everySegment.count == 3)
+        #expect(try Archive(path: scratch.path).allSegments.count == 3)
     }
 
     @Test func `No frame of a large copy or backlog exceeds the limit by more than a record`() throws {
@@ -149,12 +150,12 @@ import Testing
         try writer.finish(copy, version: 1, time: .zero)
         for version: UInt64 in 2..<14 { try writer.append([(version, .zero, large)]) }
         let archive = try Archive(path: scratch.path)
-        let heads = try archive.segment(archive.segments[0]).parts.map(\.head)
-        #expect(heads.allSatisfy { $0.contentSize < 37 << 20 })
-        #expect(heads.contains { $0.kind == .commits && $0.contentSize >= 32 << 20 })
+        let headers = try archive.segment(archive.segments[0]).parts.map(\.header)
+        #expect(headers.allSatisfy { $0.contentSize < 37 << 20 })
+        #expect(headers.contains { $0.kind == .commits && $0.contentSize >= 32 << 20 })
     }
 
-    @Test func `A gap in the record is told, not filled`() throws {
+    @Test func `A query in a gap gives the earlier state with a warning`() throws {
         var cluster = RecordedCluster(seed: 6)
         try record(&cluster)
         let end = cluster.time
@@ -164,29 +165,29 @@ import Testing
         let archive = try Archive(path: scratch.path)
         let during = try archive.state(at: UTime(seconds: end.seconds + 250))
         #expect(during.mark.time == end)
-        #expect(during.doubt?.contains("no state between") == true)
-        #expect(try archive.state(at: end).doubt == nil)
-        #expect(try archive.state(at: cluster.time).doubt == nil)
+        #expect(during.warning?.contains("no state between") == true)
+        #expect(try archive.state(at: end).warning == nil)
+        #expect(try archive.state(at: cluster.time).warning == nil)
     }
 
-    @Test func `Damaged files are refused or read right, and never end the program`() throws {
+    @Test func `A corrupt segment gives an exact state, a warning or an error`() throws {
         var cluster = RecordedCluster(seed: 7)
         try record(&cluster)
-        let path = try #require(scratch.files(ending: ".zst").first)
-        let whole = try Data(contentsOf: URL(fileURLWithPath: path))
+        let path = try #require(scratch.files(suffix: ".zst").first)
+        let intact = try Data(contentsOf: URL(fileURLWithPath: path))
         var random = SeededRandom(seed: 7)
         var refused = 0
         for _ in 0..<200 {
-            var damaged = whole
-            damaged[Int.random(in: 0..<whole.count, using: &random)] ^= UInt8.random(
+            var corrupted = intact
+            corrupted[Int.random(in: 0..<intact.count, using: &random)] ^= UInt8.random(
                 in: 1...255, using: &random)
-            try damaged.write(to: URL(fileURLWithPath: path))
+            try corrupted.write(to: URL(fileURLWithPath: path))
             let time = cluster.states[20].time
             do {
                 let found = try Archive(path: scratch.path).state(at: time)
                 #expect(try found.store.contents() == cluster.states[Int(found.mark.version) - 1].contents)
-                #expect(found.mark.version == cluster.states[20].version || found.doubt != nil)
-                if found.doubt != nil { refused += 1 }
+                #expect(found.mark.version == cluster.states[20].version || found.warning != nil)
+                if found.warning != nil { refused += 1 }
             } catch {
                 refused += 1
             }

@@ -28,7 +28,7 @@ import Testing
         #expect(seconds(clock.times(of: [StoreTransaction()], uptime: 100, isLive: true)) == [100])
     }
 
-    @Test func `A commit without a timestamp waits for one while the clock is in doubt`() {
+    @Test func `A commit without a timestamp waits for one while the clock is in warning`() {
         var clock = CommitTimes(
             after: UTime(seconds: Self.start), wall: UTime(seconds: Self.start + 86400), uptime: 0)
         #expect(clock.times(of: [StoreTransaction()], uptime: 1, isLive: true) == nil)
@@ -55,7 +55,7 @@ import Testing
             try cluster.copy(to: writer)
             try writer.append([cluster.commit(), cluster.commit(after: delay)])
         }
-        try ArchiveKeeping().apply(to: scratch.path, secret: nil, now: cluster.time)
+        try RetentionPolicy().apply(to: scratch.path, secret: nil, now: cluster.time)
         let archive = try Archive(path: scratch.path)
         for state in cluster.states {
             #expect(try archive.state(at: state.time).mark.version == state.version)

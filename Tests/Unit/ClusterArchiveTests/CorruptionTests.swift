@@ -70,16 +70,16 @@ import Testing
         }
         #expect(try found.store.contents() == cluster.states[Int(found.mark.version) - 1].contents, context)
         let isAfterEnd = try archive.lastCommit?.time ?? .zero < wanted.time
-        #expect(found.mark.version == wanted.version || found.doubt != nil || isAfterEnd, context)
+        #expect(found.mark.version == wanted.version || found.warning != nil || isAfterEnd, context)
     }
 
     @Test func `Random faults in an archive give no wrong state, and a restart removes nothing`() throws {
         let cluster = try record(segments: 3)
-        let intact = try scratch.files(ending: "").map { (path: $0, data: try read($0)) }
+        let intact = try scratch.files(suffix: "").map { (path: $0, data: try read($0)) }
         let victims = intact.filter { !$0.path.hasSuffix("/archive") }
         var random = SeededRandom(seed: 5)
         for round in 0..<Self.rounds {
-            for path in try scratch.files(ending: "") { try FileManager.default.removeItem(atPath: path) }
+            for path in try scratch.files(suffix: "") { try FileManager.default.removeItem(atPath: path) }
             let victim = try #require(victims.randomElement(using: &random))
             let corrupted = corrupt(victim.data, &random)
             for file in intact where file.path != victim.path { try write(file.data, file.path) }
@@ -93,7 +93,7 @@ import Testing
                 of: cluster, at: .random(in: cluster.states.indices, using: &random), context)
             let newest = try Archive(path: scratch.path).state(at: nil)
             #expect(try newest.store.contents() == cluster.states.last?.contents, context)
-            let after = try scratch.files(ending: "").map(read)
+            let after = try scratch.files(suffix: "").map(read)
             // An intact tail may move into its segment. Everything else stays, byte for byte.
             for file in intact where file.path.hasSuffix(".zst") || hasError && file.path == victim.path {
                 guard let before = file.path == victim.path ? corrupted : file.data else { continue }
@@ -104,12 +104,12 @@ import Testing
 
     @Test func `A tail is not applied to a truncated segment, and check names the lost times`() throws {
         let cluster = try record(segments: 1)
-        let path = try #require(scratch.files(ending: ".zst").first)
+        let path = try #require(scratch.files(suffix: ".zst").first)
         let copy = try #require(try SegmentFile.open(path, ArchiveKeys(scratch.path, nil))?.frames.first)
-        try write(read(path).prefix(copy.place + Int(copy.head.bodySize)), path)
+        try write(read(path).prefix(copy.bodyOffset + Int(copy.header.bodySize)), path)
         let state = try Archive(path: scratch.path).state(at: nil)
         #expect(try state.store.contents() == cluster.states[0].contents)
-        #expect(state.doubt?.contains("cannot be read") == true)
+        #expect(state.warning?.contains("cannot be read") == true)
         let finding = try #require(try Archive(path: scratch.path).check().first)
         #expect(finding.severity == .error)
         #expect(
@@ -120,23 +120,23 @@ import Testing
     @Test func `A flipped bit in a frame length leaves the segment untouched by writer and retention`() throws
     {
         var cluster = try record(segments: 2)
-        let path = try #require(scratch.files(ending: ".zst").last)
+        let path = try #require(scratch.files(suffix: ".zst").last)
         var data = try read(path)
         data[7] ^= 8
         try write(data, path)
         try restart(cluster, refetching: true)
         _ = try cluster.commit()
         try restart(cluster, refetching: false)
-        var keeping = ArchiveKeeping()
-        (keeping.all, keeping.hourly, keeping.daily) = (0, 0, 0)
-        try keeping.apply(to: scratch.path, secret: nil, now: UTime(seconds: cluster.time.seconds + 60))
+        var policy = RetentionPolicy()
+        (policy.all, policy.hourly, policy.daily) = (0, 0, 0)
+        try policy.apply(to: scratch.path, secret: nil, now: UTime(seconds: cluster.time.seconds + 60))
         #expect(try read(path) == data)
-        #expect(try scratch.files(ending: ".zst").count == 2)
+        #expect(try scratch.files(suffix: ".zst").count == 2)
     }
 
     @Test func `A writer continues after zeros at the end of a tail`() throws {
         var cluster = try record(segments: 1)
-        let path = try #require(scratch.files(ending: ".tail").last)
+        let path = try #require(scratch.files(suffix: ".tail").last)
         try write(read(path) + Data(count: 4096), path)
         let writer = try ArchiveWriter(path: scratch.path)
         #expect(writer.last?.version == cluster.states.last?.version && !writer.needsCopy)
@@ -161,7 +161,7 @@ import Testing
         var random = SeededRandom(seed: 6)
         var opened = 0
         for round in 0..<Self.rounds {
-            for file in try scratch.files(ending: "") { try FileManager.default.removeItem(atPath: file) }
+            for file in try scratch.files(suffix: "") { try FileManager.default.removeItem(atPath: file) }
             guard let data = corrupt(intact, &random) else { continue }
             try write(data, path)
             guard let backup = try? BackupStore(path: path) else { continue }
@@ -170,7 +170,7 @@ import Testing
             #expect(try backup.contents() == cluster.states[version - 1].contents, "round \(round)")
             #expect(backup.warning != nil || data.count == backup.size, "round \(round)")
             try BackupWriter(continuing: backup).finish()
-            #expect(try scratch.files(ending: "").map(read).reduce(Data(), +) == data, "round \(round)")
+            #expect(try scratch.files(suffix: "").map(read).reduce(Data(), +) == data, "round \(round)")
         }
         #expect(opened > Self.rounds / 10)
     }
@@ -184,7 +184,7 @@ import Testing
             try writer.append(cluster.commit().transaction)
             try writer.finish()
         }
-        #expect(try scratch.files(ending: "") == [path, "\(path).previous"])
+        #expect(try scratch.files(suffix: "") == [path, "\(path).previous"])
         #expect(try BackupStore(path: "\(path).previous").version("paxos", "last_committed") == 3)
     }
 }

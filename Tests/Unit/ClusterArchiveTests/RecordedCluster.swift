@@ -27,8 +27,8 @@ struct RecordedCluster {
         time.seconds += seconds
         var value = StoreTransaction()
         var map = [UInt8](repeating: 7, count: 3000)
-        for place in 0..<10 {
-            map[(place * 251 + Int(version)) % 3000] = UInt8.random(in: 0...255, using: &random)
+        for index in 0..<10 {
+            map[(index * 251 + Int(version)) % 3000] = UInt8.random(in: 0...255, using: &random)
         }
         value.put("osdmap", "full_\(version)", ByteBuffer(bytes: map))
         value.put("osdmap", "last_committed", version: version)
@@ -47,7 +47,7 @@ struct RecordedCluster {
         return (version, time, transaction)
     }
 
-    /// Gives the whole store to a new segment, in parts.
+    /// Writes a full copy to a new segment, in chunks.
     func copy(to writer: ArchiveWriter) throws {
         let copy = try writer.beginCopy(at: time)
         var part = StoreTransaction()
@@ -75,13 +75,13 @@ extension KeyValueReader {
     }
 }
 
-/// A folder that is gone when the test is over.
+/// A temporary directory that is removed after the test.
 final class Scratch {
     let path = FileManager.default.temporaryDirectory.appendingPathComponent("archive-\(UUID())").path
     deinit { try? FileManager.default.removeItem(atPath: path) }
 
-    func files(ending: String) throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: path).filter { $0.hasSuffix(ending) }.sorted()
+    func files(suffix: String) throws -> [String] {
+        try FileManager.default.contentsOfDirectory(atPath: path).filter { $0.hasSuffix(suffix) }.sorted()
             .map { "\(path)/\($0)" }
     }
 }

@@ -9,10 +9,10 @@ import Testing
 
 @testable import ClusterWatch
 
-/// What a cluster's commits come to as alerts.
+/// The alerts that a cluster's commits raise.
 struct AlertTests {
     private let cluster: FollowedCluster
-    private let book = NIOLockedValueBox(AlertBook())
+    private let alerts = NIOLockedValueBox(AlertState())
 
     init() throws {
         cluster = try FollowedCluster()
@@ -21,18 +21,18 @@ struct AlertTests {
         try cluster.record()
     }
 
-    private func desk() -> AlertDesk {
-        let desk = AlertDesk(
-            ArchivePlace(cluster.path, nil), NIOLockedValueBox(TimeLine()), book, isWanted: true,
-            say: { Issue.record("\($0)") },
-            onLoss: {})
-        desk.catchUp()
-        return desk
+    private func evaluator() -> AlertEvaluator {
+        let evaluator = AlertEvaluator(
+            ArchiveLocation(cluster.path, nil), NIOLockedValueBox(Timeline()), alerts, hasWebhook: true,
+            log: { Issue.record("\($0)") },
+            onSkippedCommits: {})
+        evaluator.catchUp()
+        return evaluator
     }
 
-    /// Alerts of kinds that a cluster without OSDs does not have anyway.
-    private func notices(_ kinds: [Alert.Kind]) -> [AlertBook.Notice] {
-        book.withLockedValue { $0.waiting }.filter { kinds.contains($0.alert.kind) }
+    /// The queued notifications of some kinds. A cluster without OSDs raises others too.
+    private func notices(_ kinds: [Alert.Kind]) -> [AlertState.Notice] {
+        alerts.withLockedValue { $0.waiting }.filter { kinds.contains($0.alert.kind) }
     }
 
     private func removePool() throws {
@@ -40,12 +40,12 @@ struct AlertTests {
             #"{"prefix":"osd pool rm","pool":"rbd","pool2":"rbd","yes_i_really_really_mean_it":true}"#)
     }
 
-    @Test func `a removed pool is an alert that names who did it`() throws {
-        let desk = desk()
+    @Test func `A removed pool raises an alert that names the client`() throws {
+        let evaluator = evaluator()
         #expect(notices([.poolRemoved]).isEmpty)
         try cluster.audit(#"{"prefix": "osd pool rm", "pool": "rbd", "pool2": "rbd"}"#)
         try removePool()
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         let notice = try #require(notices([.poolRemoved]).first)
         #expect(notices([.poolRemoved]).count == 1)
         #expect(notice.alert.subject == "rbd" && notice.state == .happened)
@@ -57,63 +57,63 @@ struct AlertTests {
             "\(message)")
     }
 
-    @Test func `nobody is accused of a command that was refused`() throws {
-        let desk = desk()
+    @Test func `A refused command is not named as a cause`() throws {
+        let evaluator = evaluator()
         let command = #"{"prefix": "osd pool rm", "pool": "rbd", "pool2": "rbd"}"#
         try removePool()
         try cluster.audit(command)
         try cluster.audit(command, of: "client.glance", isRefused: true)
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         #expect(notices([.poolRemoved]).map(\.cause?.who) == ["client.nova"])
     }
 
-    @Test func `what happened while the program was down is told after its start, and once`() throws {
-        _ = desk()
+    @Test func `A change during downtime raises one alert after the restart`() throws {
+        _ = evaluator()
         try cluster.environment.advance(by: .seconds(100))
         try removePool()
         try cluster.record()
-        _ = desk()
+        _ = evaluator()
         #expect(notices([.poolRemoved]).count == 1)
-        _ = desk()
+        _ = evaluator()
         #expect(notices([.poolRemoved]).count == 1)
     }
 
-    @Test func `versions that nobody saw do not hide what they did`() throws {
-        let desk = desk()
+    @Test func `A change in skipped commits still raises its alert`() throws {
+        let evaluator = evaluator()
         try removePool()
         try cluster.environment.advance(by: .seconds(2))
         try cluster.copyAll()
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         try cluster.ask(#"{"prefix":"config-key set","key":"a","val":"b"}"#)
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         #expect(notices([.poolRemoved]).count == 1)
     }
 
-    @Test func `a key that may do everything is an alert, others are none`() throws {
-        let desk = desk()
+    @Test func `Only a key with full access raises an alert`() throws {
+        let evaluator = evaluator()
         try cluster.ask(
             #"{"prefix":"auth get-or-create","entity":"client.ok","caps":["mon","allow r","osd","allow rw"]}"#
         )
         try cluster.ask(
             #"{"prefix":"auth get-or-create","entity":"mgr.x","caps":["mon","profile mgr","osd","allow *"]}"#)
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         #expect(notices([.keyAllowsAll]).isEmpty)
         try cluster.ask(
             #"{"prefix":"auth caps","entity":"client.ok","caps":["mon","allow *","osd","allow *"]}"#)
-        desk.take(try cluster.record())
+        evaluator.evaluate(try cluster.record())
         #expect(
             notices([.keyAllowsAll]).map(\.alert.text) == [
-                "client.ok may do everything now ('allow *' for mon, osd)"
+                "client.ok now has full access ('allow *' for mon, osd)"
             ])
     }
 
-    @Test func `min_size 1 is told once, and again when it comes back`() throws {
-        let desk = desk()
+    @Test func `min_size 1 raises one alert, and another when it is set again`() throws {
+        let evaluator = evaluator()
         func set(_ size: Int) throws {
             try cluster.ask(#"{"prefix":"osd pool set","pool":"rbd","var":"min_size","val":"\#(size)"}"#)
-            desk.take(try cluster.record())
+            evaluator.evaluate(try cluster.record())
             try cluster.ask(#"{"prefix":"config-key set","key":"a","val":"\#(size)"}"#)
-            desk.take(try cluster.record())
+            evaluator.evaluate(try cluster.record())
         }
         // The autoscaler sets something else of every new pool.
         try cluster.audit(#"{"prefix": "osd pool set", "pool": "rbd", "var": "pg_num", "val": "8"}"#)
@@ -125,42 +125,44 @@ struct AlertTests {
         #expect(notices([.minSize]).map(\.state) == [.began, .ended, .began])
     }
 
-    @Test func `a flag is an alert when it has been set for a day, with who set it`() throws {
+    @Test func `A flag raises an alert after a day, which names the client that set it`() throws {
         try cluster.audit(#"{"prefix": "osd set", "key": "noout"}"#)
         try cluster.ask(#"{"prefix":"osd set","key":"noout"}"#)
-        let facts = try ClusterFacts(cluster.environment.memory)
-        var book = AlertBook()
-        book.isWanted = true
+        let snapshot = try ClusterSnapshot(cluster.environment.memory)
+        var alerts = AlertState()
+        alerts.hasWebhook = true
         let start = cluster.now.seconds1970
-        func flags(after seconds: Double) -> [AlertBook.Notice] {
-            book.look(at: facts, after: facts, now: start + seconds)
-            return book.waiting.filter { $0.alert.kind == .flag }
+        func flags(after seconds: Double) -> [AlertState.Notice] {
+            alerts.evaluate(snapshot, after: snapshot, now: start + seconds)
+            return alerts.waiting.filter { $0.alert.kind == .flag }
         }
         #expect(flags(after: 0).isEmpty && flags(after: 80000).isEmpty)
         #expect(flags(after: 90000).map(\.alert.subject) == ["noout"])
         #expect(flags(after: 99000).first?.cause?.who == "client.nova")
     }
 
-    @Test func `silence of all monitors is an alert, and what is open stays open meanwhile`() {
-        var book = AlertBook()
-        book.isWanted = true
-        book.look(nil, now: 100)
-        #expect(book.waiting.isEmpty)
-        for time in [110.0, 120] { book.look("silence", now: time) }
-        book.look(nil, now: 130)
-        #expect(book.waiting.map(\.state) == [.began, .ended])
-        #expect(book.next(at: 110) == nil)
-        #expect(book.next(at: 116)?.alert.kind == .noQuorum)
+    @Test func `An outage of all monitors raises one alert, which ends with the outage`() {
+        var alerts = AlertState()
+        alerts.hasWebhook = true
+        alerts.evaluateFollower(outage: nil, now: 100)
+        #expect(alerts.waiting.isEmpty)
+        for time in [110.0, 120] { alerts.evaluateFollower(outage: "silence", now: time) }
+        alerts.evaluateFollower(outage: nil, now: 130)
+        #expect(alerts.waiting.map(\.state) == [.began, .ended])
+        #expect(alerts.next(at: 110) == nil)
+        #expect(alerts.next(at: 116)?.alert.kind == .noQuorum)
     }
 
-    @Test func `an unreachable webhook is owed the newest alerts`() {
-        var book = AlertBook()
-        book.isWanted = true
-        for time in 0..<AlertBook.mostWaiting {
-            book.look(time % 2 == 1 ? nil : "silence", now: Double(time))
+    @Test func `The queue for an unreachable webhook keeps the newest alerts`() {
+        var alerts = AlertState()
+        alerts.hasWebhook = true
+        for time in 0..<AlertState.maxQueued {
+            alerts.evaluateFollower(outage: time % 2 == 1 ? nil : "silence", now: Double(time))
         }
-        for time in 0..<10 { book.look(time % 2 == 1 ? nil : "silence", now: Double(5000 + time)) }
-        #expect(book.waiting.count == AlertBook.mostWaiting)
-        #expect(book.waiting.last?.time == 5009)
+        for time in 0..<10 {
+            alerts.evaluateFollower(outage: time % 2 == 1 ? nil : "silence", now: Double(5000 + time))
+        }
+        #expect(alerts.waiting.count == AlertState.maxQueued)
+        #expect(alerts.waiting.last?.time == 5009)
     }
 }

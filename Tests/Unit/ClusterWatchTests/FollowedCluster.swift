@@ -8,7 +8,7 @@ import MonitorStore
 import NIOCore
 import TestSupport
 
-/// A cluster whose time its owner moves, and its archive.
+/// An in-memory cluster with a manual clock, and its archive.
 final class FollowedCluster {
     let monitor: Monitor
     let environment: SteppedEnvironment
@@ -27,7 +27,7 @@ final class FollowedCluster {
         if shared == nil { try copyAll() }
     }
 
-    /// As when the monitors don't have what is missing any more.
+    /// Starts a new segment, as the follower does after the monitors have trimmed commits that it lacks.
     func copyAll() throws {
         let copy = try writer.beginCopy(at: now)
         var everything = StoreTransaction()
@@ -51,7 +51,7 @@ final class FollowedCluster {
         try environment.advance(by: .seconds(2))
     }
 
-    /// What the monitors write into the audit log when a client's command comes, and once it has changed something.
+    /// Writes the audit log entries for a command's dispatch and, unless it is refused, its completion.
     func audit(_ json: String, of entity: String = "client.nova", isRefused: Bool = false) throws {
         let sender = "from='client.7 10.0.0.5:0/99' entity='\(entity)' "
         try say(sender + "cmd=[\(json)]: dispatch", channel: LogChannel.audit)
@@ -59,7 +59,7 @@ final class FollowedCluster {
         try say(sender + "cmd='[\(json)]': finished", channel: LogChannel.audit)
     }
 
-    /// Appends what was committed since the last time.
+    /// Appends the commits since the last call to the archive.
     @discardableResult
     func record() throws -> [Commit] {
         try environment.advance(by: .seconds(2))

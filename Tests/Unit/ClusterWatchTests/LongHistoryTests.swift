@@ -5,26 +5,25 @@ import Foundation
 import StoreAnalysis
 import Testing
 
-/// What an archive of several segments tells.
+/// The history of an archive with several segments.
 @Suite struct LongHistoryTests {
     private func events(_ archive: Archive, since: UTime?) throws -> [HistoryEvent] {
         var events: [HistoryEvent] = []
-        // The first keys of such a cluster are younger than itself.
+        // The initial keys of the test cluster have timestamps later than its clock.
         let services = StoreHistory.usualServices.filter { $0 != "auth" }
         try ArchiveHistory(archive, services: services, log: LogChoice())
             .forEach(since: since, until: nil) { events.append($0) }
         return events
     }
 
-    /// What happened in a segment stands beside its states, and is told without them.
-    private func damageNewestTold(in path: String) throws {
+    /// Corrupts the newest segment that has an events file. The history must then come from that file.
+    private func corruptNewestExtractedSegment(in path: String) throws {
         let files = try FileManager.default.contentsOfDirectory(atPath: path).sorted()
-        let told = try #require(files.last { $0.hasSuffix(".events") })
-        try Data("damaged".utf8).write(to: URL(fileURLWithPath: "\(path)/\(told.dropLast(7)).zst"))
+        let events = try #require(files.last { $0.hasSuffix(".events") })
+        try Data("damaged".utf8).write(to: URL(fileURLWithPath: "\(path)/\(events.dropLast(7)).zst"))
     }
 
-    @Test func `A history since a time is the end of the whole one, whatever was told or thinned out`() throws
-    {
+    @Test func `A history since a time is a suffix of the full history, also after thinning out`() throws {
         let cluster = try FollowedCluster()
         for copy in 0..<5 {
             for number in 0..<3 {
@@ -37,14 +36,14 @@ import Testing
             }
             try cluster.copyAll()
         }
-        for isTold in [false, true] {
-            if isTold {
-                var keeping = ArchiveKeeping()
-                (keeping.all, keeping.hourly, keeping.daily) = (600, 600, 1200)
-                try keeping.apply(to: cluster.path, secret: nil, now: cluster.now)
+        for isThinnedOut in [false, true] {
+            if isThinnedOut {
+                var policy = RetentionPolicy()
+                (policy.all, policy.hourly, policy.daily) = (600, 600, 1200)
+                try policy.apply(to: cluster.path, secret: nil, now: cluster.now)
             }
             let archive = try Archive(path: cluster.path)
-            if isTold { try damageNewestTold(in: cluster.path) }
+            if isThinnedOut { try corruptNewestExtractedSegment(in: cluster.path) }
             let all = try events(archive, since: nil)
             let changes = all.filter { $0.service == "config" }
             #expect(changes.count == 15)

@@ -10,7 +10,7 @@ import WebPort
 
 @testable import ClusterWatch
 
-/// The page of an archive, asked as a browser asks it.
+/// The timeline page and its data.
 struct PageTests {
     private let cluster: FollowedCluster
 
@@ -20,15 +20,15 @@ struct PageTests {
         try #require(JSONSerialization.jsonObject(with: Data(bytes)) as? [String: Any])
     }
 
-    @Test func `each moment has the pools that the cluster had then`() throws {
+    @Test func `The page for a time has the pools of that time`() throws {
         try cluster.ask(#"{"prefix":"osd pool create","pool":"first","pg_num":8}"#)
         try cluster.record()
         let between = cluster.now.seconds1970
         try cluster.environment.advance(by: .seconds(60))
         try cluster.ask(#"{"prefix":"osd pool create","pool":"second","pg_num":8}"#)
         try cluster.record()
-        let line = try TimeLine(reading: Archive(path: cluster.path))
-        let pages = MomentPages(ArchivePlace(cluster.path, nil), live: nil)
+        let line = try Timeline(reading: Archive(path: cluster.path))
+        let pages = StatePages(ArchiveLocation(cluster.path, nil), live: nil)
         func pools(at time: Double?) throws -> [String] {
             let page = try object(pages.page(at: time, line))
             return (page["pools"] as? [[String: Any]] ?? []).compactMap { $0["name"] as? String }
@@ -39,13 +39,13 @@ struct PageTests {
         #expect(throws: (any Error).self) { try pools(at: 1000) }
     }
 
-    @Test func `a moment that can't be read is refused, and is not taken for now`() async throws {
+    @Test func `An invalid time is refused instead of showing the newest state`() async throws {
         let group = MultiThreadedEventLoopGroup.singleton
         let pages = ArchivePages(
-            ArchivePlace(cluster.path, nil), live: nil, drawing: group.next(), reading: group.next(),
-            say: { _ in })
+            ArchiveLocation(cluster.path, nil), live: nil, rendering: group.next(), reading: group.next(),
+            log: { _ in })
         func status(_ query: String) async throws -> UInt {
-            try await pages.answer(WebQuestion("/page.json\(query)", host: nil)).get().status.code
+            try await pages.respond(to: WebRequest("/page.json\(query)", host: nil)).get().status.code
         }
         #expect(try await status("") == 200)
         #expect(try await status("?at=\(cluster.now.seconds)") == 200)
@@ -54,7 +54,7 @@ struct PageTests {
         }
     }
 
-    @Test func `the line has pools, health and gaps`() throws {
+    @Test func `The timeline has pools, health and gaps`() throws {
         try cluster.ask(#"{"prefix":"osd pool create","pool":"x","pg_num":8}"#)
         try cluster.say("Health check failed: 1 full osd(s) (OSD_FULL)", level: .error)
         try cluster.record()
@@ -64,7 +64,7 @@ struct PageTests {
             try cluster.environment.advance(by: .seconds(10))
         }
         try cluster.copyAll()
-        let line = try TimeLine(reading: Archive(path: cluster.path))
+        let line = try Timeline(reading: Archive(path: cluster.path))
         #expect(line.gaps.count == 1)
         #expect(line.gaps.first.map { $0.versions >= 5 && $0.from.seconds1970 <= before } ?? false)
         #expect(line.status(at: before) == .error)
@@ -77,18 +77,20 @@ struct PageTests {
         #expect((json["gaps"] as? [Any])?.count == 1)
     }
 
-    @Test func `what is committed while the past is read is on the line once`() throws {
-        var live = TimeLine()
-        var facts = try ClusterFacts(cluster.environment.memory)
+    @Test func `A commit that arrives while the history is read appears once`() throws {
+        var live = Timeline()
+        var snapshot = try ClusterSnapshot(cluster.environment.memory)
         try cluster.ask(#"{"prefix":"osd pool create","pool":"x","pg_num":8}"#)
-        for commit in try cluster.record() { live.add(try facts.apply(commit.transaction, at: commit.time)) }
-        live.replace(try TimeLine(reading: Archive(path: cluster.path)))
+        for commit in try cluster.record() {
+            live.add(try snapshot.apply(commit.transaction, at: commit.time))
+        }
+        live.replace(try Timeline(reading: Archive(path: cluster.path)))
         let created = live.events(until: .infinity).filter { $0.text.contains("pool 'x'") }
         #expect(created.count == 1)
     }
 
-    @Test func `dense marks become one, which says how many there are`() throws {
-        var line = try TimeLine(reading: Archive(path: cluster.path))
+    @Test func `Dense markers are merged, and keep their count`() throws {
+        var line = try Timeline(reading: Archive(path: cluster.path))
         let start = cluster.now.seconds + 100
         for second in 0..<3000 {
             let entry = LogEntry(

@@ -34,7 +34,7 @@ import Testing
 
     @Test(arguments: [false, true])
     func `The history has each change before and after a recovery once`(isExtracted: Bool) throws {
-        if isExtracted { try ArchiveKeeping().apply(to: cluster.path, secret: nil, now: cluster.now) }
+        if isExtracted { try RetentionPolicy().apply(to: cluster.path, secret: nil, now: cluster.now) }
         var lines: [String] = []
         try ArchiveHistory(Archive(path: cluster.path), services: ["auth", "config", "kv"], log: LogChoice())
             .forEach(since: nil, until: nil) { lines += $0.changes }

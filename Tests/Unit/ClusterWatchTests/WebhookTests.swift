@@ -5,9 +5,9 @@ import Testing
 
 @testable import ClusterWatch
 
-/// Alerts on their way to a server of this test.
+/// Delivery of alerts to a local server.
 struct WebhookTests {
-    @Test func `a URL says where and how`() throws {
+    @Test func `A URL gives the host, port, path and encryption`() throws {
         let plain = try Webhook("http://127.0.0.1:8080/a/b?c=d")
         #expect((plain.host, plain.port, plain.path) == ("127.0.0.1", 8080, "/a/b?c=d") && !plain.isEncrypted)
         let encrypted = try Webhook("https://hooks.example.org")
@@ -18,7 +18,7 @@ struct WebhookTests {
         }
     }
 
-    /// Answers every request with a text, and keeps what came.
+    /// Replies to every request with a fixed text, and records the request.
     private final class Listener: ChannelInboundHandler, Sendable {
         typealias InboundIn = ByteBuffer
         private let answer: String
@@ -58,13 +58,13 @@ struct WebhookTests {
         return heard.withLockedValue { $0 }
     }
 
-    @Test func `a message arrives whole`() async throws {
+    @Test func `A message arrives intact`() async throws {
         let heard = try await post(answer: "HTTP/1.1 204 No Content\r\n\r\n")
         #expect(heard.hasPrefix("POST /hook HTTP/1.1\r\nHost: 127.0.0.1:"))
         #expect(heard.contains("\r\nContent-Length: 13\r\n") && heard.hasSuffix("\r\n\r\n{\"text\":\"ä\"}"))
     }
 
-    @Test func `a refusal and nonsense are errors, so that the message is sent again`() async throws {
+    @Test func `An error status or an invalid response fails the delivery`() async throws {
         for answer in ["HTTP/1.1 500 Broken\r\n\r\n", "HTTP/1.1 302 Found\r\n\r\n", "hello\n"] {
             await #expect(throws: WebhookError.self, "\(answer)") { try await post(answer: answer) }
         }

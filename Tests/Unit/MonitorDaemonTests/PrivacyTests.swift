@@ -64,12 +64,12 @@ import WebPort
 
     @Test func `a local-only page is refused to requests for another host name`() {
         for host in [nil, "localhost", "LocalHost:9283", "127.0.0.1:9283", "[::1]:9283", "10.0.0.1"] {
-            #expect(WebQuestion("/", host: host).isToOwnName, "\(host ?? "")")
+            #expect(WebRequest("/", host: host).hasTrustedHostHeader, "\(host ?? "")")
         }
         for host in [
             "", "example.org", "example.org:9283", "127.0.0.1.example.org", "localhost.example.org:80",
         ] {
-            #expect(!WebQuestion("/", host: host).isToOwnName, "\(host)")
+            #expect(!WebRequest("/", host: host).hasTrustedHostHeader, "\(host)")
         }
     }
 

@@ -41,7 +41,7 @@ struct ArchiveYear: ParsableCommand {
         var year = try Year(
             monitor: monitor, environment: environment, writer: writer, osds: Int(map.maxOSD),
             pools: map.pools.count, interval: interval)
-        let keeping = ArchiveKeeping()
+        let keeping = RetentionPolicy()
         for day in 0..<days {
             try year.trimOldMaps()
             try year.copy()

@@ -78,7 +78,7 @@ struct Report: ParsableCommand {
                 "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html FILE"
             )
         }
-        let site = try ArchiveSite(ArchiveOptions.location(store.path), say: Terminal.note)
+        let site = try ArchiveSite(ArchiveOptions.location(store.path), log: Terminal.note)
         let server: WebServer
         do {
             server = try site.open(address, isPublic: statusPage).wait()

@@ -107,7 +107,8 @@ final class CommitRecorder {
         if let last = commits.last {
             newest = ArchiveMark(last.transaction, version: last.version, time: last.time)
         }
-        watch?.heard(commits.map { Commit(version: $0.version, time: $0.time, transaction: $0.transaction) })
+        watch?.received(
+            commits.map { Commit(version: $0.version, time: $0.time, transaction: $0.transaction) })
     }
 
     /// Completes a full copy, with which a new segment begins.

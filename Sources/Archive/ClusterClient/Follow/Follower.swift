@@ -22,7 +22,7 @@ package final class Follower {
     private let writer: ArchiveWriter
     private let recorder: CommitRecorder
     private let session: SyncSession
-    private let keeping: ArchiveKeeping
+    private let keeping: RetentionPolicy
     private let secret: ArchiveKeys.Secret?
     private let watch: ArchiveWatch?
     private let report: @Sendable (String) -> Void
@@ -41,7 +41,7 @@ package final class Follower {
 
     package init(
         _ writer: ArchiveWriter, _ cluster: MonClientConfiguration, _ group: any EventLoopGroup,
-        _ keeping: ArchiveKeeping, _ secret: ArchiveKeys.Secret?, _ watch: ArchiveWatch?,
+        _ keeping: RetentionPolicy, _ secret: ArchiveKeys.Secret?, _ watch: ArchiveWatch?,
         callbacks: ClientCallbacks
     ) throws {
         self.secret = secret

@@ -18,20 +18,20 @@ final class WebAnswers {
         self.audience = audience
     }
 
-    func answer(_ question: WebQuestion) -> WebAnswer {
+    func answer(_ question: WebRequest) -> WebResponse {
         switch (question.path, audience.includes(question) ? page : nil) {
-        case ("/metrics", _): WebAnswer(metrics.recentText)
-        case ("/healthz", _): WebAnswer("ok\n")
+        case ("/metrics", _): WebResponse(metrics.recentText)
+        case ("/healthz", _): WebResponse("ok\n")
         case ("/readyz", _):
             monitor.isInQuorum
-                ? WebAnswer("ok\n") : WebAnswer("not in a quorum\n", status: .serviceUnavailable)
-        case ("/", let page?): WebAnswer(html: StatusPage.html(showing: page.data))
-        case ("/page.json", let page?): WebAnswer(json: page.data)
+                ? WebResponse("ok\n") : WebResponse("not in a quorum\n", status: .serviceUnavailable)
+        case ("/", let page?): WebResponse(html: StatusPage.html(showing: page.data))
+        case ("/page.json", let page?): WebResponse(json: page.data)
         case ("/", nil):
-            WebAnswer(
+            WebResponse(
                 "the status page is served only to this host; start the monitor with --status-page\n",
                 status: .notFound)
-        default: WebAnswer("not found; try /, /metrics, /healthz or /readyz\n", status: .notFound)
+        default: WebResponse("not found; try /, /metrics, /healthz or /readyz\n", status: .notFound)
         }
     }
 }

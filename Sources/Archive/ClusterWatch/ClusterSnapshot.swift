@@ -5,20 +5,20 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-/// What alerts are about: a cluster's maps, keys and health after a commit.
-struct ClusterFacts: Sendable {
+/// The state that the alert rules read: a cluster's maps, keys and health after a commit.
+struct ClusterSnapshot: Sendable {
     private(set) var monMap = MonMap()
     private(set) var osdMap = OSDMap()
-    /// The oldest epoch that the monitors keep, and the bytes of the newest map.
+    /// The oldest OSD map epoch that the monitors keep.
     private(set) var oldestEpoch: UInt64 = 0
     private(set) var osdMapSize = 0
     private(set) var keys = AuthFull()
-    /// The newest commands that changed something, the oldest first.
+    /// The recent commands that changed something, oldest first.
     private(set) var commands: [LoggedCommand] = []
     private var checks: [String: HealthCheckMap] = [:]
     private var mutes: Set<String> = []
 
-    /// - Parameter store: a monitor's, in any state that it had.
+    /// - Parameter store: any past or current state of a monitor's store.
     init(_ store: any KeyValueReader) throws {
         monMap = try MonMap.stored(in: store)
         let maps = MapVersions(reader: store)
@@ -31,18 +31,18 @@ struct ClusterFacts: Sendable {
             keys = try maps.auth(version)
         }
         try store.forEach(prefix: "health") { _, key, value in
-            try takeHealth(String(cephBytes: key), ByteBuffer(bytes: value))
+            try applyHealth(String(cephBytes: key), ByteBuffer(bytes: value))
             return true
         }
         let last = try store.version("logm", "last_committed") ?? 0
         for version in (last - min(last, 200))..<(last == .max ? last : last + 1) {
             guard let value = try store.value(of: StoreKey("logm", "\(version)")) else { continue }
-            takeCommands(try LogVersion.decode(from: value).entries, version)
+            recordCommands(try LogVersion.decode(from: value).entries, version)
         }
     }
 
-    /// Goes on to the next commit.
-    /// - Returns: what its maps and its log say, as the history tells it.
+    /// Applies the next commit.
+    /// - Returns: the history events of its maps and log entries.
     mutating func apply(_ commit: StoreTransaction, at time: UTime) throws -> [HistoryEvent] {
         var events: [HistoryEvent] = []
         for case .put(let key, let value) in commit.operations {
@@ -67,31 +67,31 @@ struct ClusterFacts: Sendable {
                 guard keys.keys.version == number else { throw MissingCommit() }
             case ("logm", let number?):
                 let entries = try LogVersion.decode(from: value).entries
-                takeCommands(entries, number)
+                recordCommands(entries, number)
                 events += HistoryEvent.lines(
                     entries.filter { $0.channel != LogChannel.audit }, version: number)
-            case ("health", _): try takeHealth(key.key, value)
+            case ("health", _): try applyHealth(key.key, value)
             default: break
             }
         }
         return events
     }
 
-    private mutating func takeHealth(_ key: String, _ value: ByteBuffer) throws {
+    private mutating func applyHealth(_ key: String, _ value: ByteBuffer) throws {
         switch key {
-        // `health` has these two put together.
+        // `quorum` and `leader` hold the monitors' own checks, which the key `health` combines.
         case "quorum", "leader", "first_committed", "last_committed", "format_version": break
         case "mutes": mutes = Set(try HealthMutes.decode(from: value).mutes.keys)
         default: checks[key] = value.readableBytes > 0 ? try HealthCheckMap.decode(from: value) : nil
         }
     }
 
-    private mutating func takeCommands(_ entries: [LogEntry], _ version: UInt64) {
+    private mutating func recordCommands(_ entries: [LogEntry], _ version: UInt64) {
         commands += entries.compactMap { LoggedCommand($0, version: version) }
         if commands.count > 400 { commands.removeFirst(commands.count - 200) }
     }
 
-    /// The checks that nobody has muted.
+    /// The health checks that are not muted.
     var health: CephMap<String, HealthCheck> {
         var all = HealthCheckMap()
         for (_, part) in checks.sorted(by: { $0.key < $1.key }) { all.merge(part) }
@@ -99,5 +99,5 @@ struct ClusterFacts: Sendable {
     }
 }
 
-/// A commit does not follow the one that was seen last.
+/// A commit does not follow the last applied one.
 struct MissingCommit: Error {}

@@ -1,13 +1,13 @@
 import CephTypes
 
-/// Follows the cluster's health through its log.
-struct HealthLine: Sendable {
+/// Derives the cluster's health over time from its log.
+struct HealthTimeline: Sendable {
     struct Change: Sendable, Equatable {
         var time: Double
         var status: HealthStatus
     }
 
-    /// Since when the cluster has had which status.
+    /// The changes of the health status, oldest first.
     private(set) var changes: [Change] = []
     private var checks: [String: HealthStatus] = [:]
 
@@ -18,29 +18,29 @@ struct HealthLine: Sendable {
     }
 
     /// - Parameters:
-    ///   - level: `[WRN]`
-    ///   - text: `Health check failed: 1 osds down (OSD_DOWN)`
-    mutating func take(_ text: String, level: String, at time: Double) {
+    ///   - level: the log level, such as `[WRN]`.
+    ///   - text: the message, such as `Health check failed: 1 osds down (OSD_DOWN)`.
+    mutating func add(_ text: String, level: String, at time: Double) {
         if text.hasPrefix("Health check failed: ") || text.hasPrefix("Health check update: ") {
             guard text.hasSuffix(")"), let start = text.lastIndex(of: "(") else { return }
             checks[String(text[text.index(after: start)...].dropLast())] =
                 level == "[ERR]" ? .error : .warning
-            note(worst ?? .warning, at: time)
+            record(worst ?? .warning, at: time)
         } else if text.hasPrefix("Health check cleared: ") {
             checks[String(text.dropFirst("Health check cleared: ".count).prefix { $0 != " " })] = nil
-            // The last one is followed by a line of its own.
-            if let worst { note(worst, at: time) }
+            // After the last check clears, the log says "Cluster is now healthy".
+            if let worst { record(worst, at: time) }
         } else if text.hasPrefix("Cluster is now healthy") {
             checks = [:]
-            note(.ok, at: time)
+            record(.ok, at: time)
         } else if let status = Self.summary(text) {
-            // Of the whole: it knows what began before the log, and what was muted.
+            // A summary also covers checks that began before the log, and mutes.
             if status == .ok { checks = [:] }
-            note(status, at: time)
+            record(status, at: time)
         }
     }
 
-    /// `overall HEALTH_OK`, `Health detail: HEALTH_WARN 1 osds down`
+    /// Parses a summary such as `overall HEALTH_OK` or `Health detail: HEALTH_WARN 1 osds down`.
     private static func summary(_ text: String) -> HealthStatus? {
         guard text.hasPrefix("overall HEALTH_") || text.hasPrefix("Health detail: HEALTH_") else {
             return nil
@@ -48,11 +48,11 @@ struct HealthLine: Sendable {
         return [HealthStatus.ok, .warning, .error].first { text.contains("\($0)") }
     }
 
-    private mutating func note(_ status: HealthStatus, at time: Double) {
+    private mutating func record(_ status: HealthStatus, at time: Double) {
         if changes.last?.status != status { changes.append(Change(time: time, status: status)) }
     }
 
-    mutating func limit(to most: Int) {
-        if changes.count > most { changes.removeFirst(changes.count - most) }
+    mutating func limit(to count: Int) {
+        if changes.count > count { changes.removeFirst(changes.count - count) }
     }
 }

@@ -7,20 +7,20 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// How long an archive keeps what, in seconds. Events stay for ever.
-package struct ArchiveKeeping: Equatable, Sendable {
-    /// Every state.
+/// The ages, in seconds, up to which an archive keeps states. Events are kept forever.
+package struct RetentionPolicy: Equatable, Sendable {
+    /// Every state is kept up to this age.
     package var all: UInt32 = 7 * 86400
-    /// After that a state an hour.
+    /// One state per hour is kept up to this age.
     package var hourly: UInt32 = 30 * 86400
-    /// After that a state a day.
+    /// One state per day is kept up to this age.
     package var daily: UInt32 = 366 * 86400
 
     package init() {}
 
-    private enum Form { case all, hourly, daily, nothing }
+    private enum Resolution { case all, hourly, daily, nothing }
 
-    private func form(atAge age: UInt32) -> Form {
+    private func resolution(atAge age: UInt32) -> Resolution {
         age <= all
             ? .all : age <= max(all, hourly) ? .hourly : age <= max(all, hourly, daily) ? .daily : .nothing
     }
@@ -31,25 +31,25 @@ package struct ArchiveKeeping: Equatable, Sendable {
     /// Extracts the events of complete segments, and thins out old segments. A writer may continue meanwhile, because it
     /// only touches the newest segment.
     ///
-    /// Segments that are corrupt, or sealed with a key that this process lacks, are left as they are.
+    /// Segments that are corrupt, or encrypted with a key that this process lacks, are left unchanged.
     package func apply(to path: String, secret: ArchiveKeys.Secret?, now: UTime) throws {
         let archive = try Archive(path: path, secret: secret)
         let segments = try ages(in: archive, now: now)
         // Events come first, because extracting them compares a segment with the one before it.
         for (name, _) in segments where access(name.eventsPath, F_OK) != 0 {
-            if let segment = try Self.intact(name, in: archive) { try ToldEvents.write(segment, in: archive) }
+            if let segment = try Self.intact(name, in: archive) { try EventsFile.write(segment, in: archive) }
         }
         for (name, age) in segments {
-            let form = form(atAge: age)
-            guard try needsChange(name, to: form, in: archive),
+            let resolution = resolution(atAge: age)
+            guard try needsChange(name, to: resolution, in: archive),
                 let segment = try Self.intact(name, in: archive),
-                try archive.unlessCorrupt(ToldEvents(name, archive.keys)) ?? nil != nil
+                try archive.unlessCorrupt(EventsFile(name, archive.keys)) ?? nil != nil
             else { continue }
-            if form == .nothing {
+            if resolution == .nothing {
                 unlink(name.tailPath)
                 unlink(name.path)
             } else {
-                try segment.thinOut(archive.keys, keepingHours: form == .hourly)
+                try segment.thinOut(archive.keys, keepingHours: resolution == .hourly)
             }
         }
     }
@@ -69,17 +69,19 @@ package struct ArchiveKeeping: Equatable, Sendable {
         return ages.reversed()
     }
 
-    private func needsChange(_ name: SegmentName, to form: Form, in archive: Archive) throws -> Bool {
-        guard form != .all, form != .nothing else { return form == .nothing }
+    private func needsChange(_ name: SegmentName, to resolution: Resolution, in archive: Archive) throws
+        -> Bool
+    {
+        guard resolution != .all, resolution != .nothing else { return resolution == .nothing }
         return try archive.segment(name, verifying: false).parts.contains {
-            $0.head.kind == .commits || form == .daily && $0.head.kind == .sums
+            $0.header.kind == .commits || resolution == .daily && $0.header.kind == .merged
         }
     }
 
-    /// A segment of which this process understands every byte.
+    /// Opens a segment; nil if any part of it is corrupt or cannot be decrypted.
     private static func intact(_ name: SegmentName, in archive: Archive) throws -> Segment? {
         guard let segment = try archive.unlessCorrupt(archive.segment(name)), segment.isReadable,
-            segment.loss == nil, segment.parts.allSatisfy({ $0.file.damage == nil })
+            segment.loss == nil, segment.parts.allSatisfy({ $0.file.corruption == nil })
         else { return nil }
         return segment
     }
@@ -90,29 +92,29 @@ extension Segment {
     fileprivate func thinOut(_ keys: ArchiveKeys, keepingHours: Bool) throws {
         let file = try AppendedFile(name.unfinishedPath, isTemporary: true)
         defer { unlink(name.unfinishedPath) }
-        for part in parts where part.head.kind == .copy { try file.append(part.file.bytes(of: part.frame)) }
+        for part in parts where part.header.kind == .copy { try file.append(part.file.bytes(of: part.frame)) }
         if keepingHours { try appendHours(to: file, keys) }
         guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }
         unlink(name.tailPath)
-        try name.syncFolder()
+        try name.syncDirectory()
     }
 
-    /// An hour with more than a frame of commits is summed in several parts, to bound memory.
+    /// An hour with more than a frame of commits is merged in several parts, to bound memory use.
     private func appendHours(to file: AppendedFile, _ keys: ArchiveKeys) throws {
-        let key = parts.map(\.head.key).max() ?? 0
+        let key = parts.map(\.header.key).max() ?? 0
         var (hour, size): ([ArchivedRecord], Int) = ([], 0)
         func flush() throws {
-            if let sum = try CommitSum.record(of: hour) {
-                try file.append(NewFrame(.sums, [sum], level: 9, keys, key).bytes)
+            if let merged = try MergedCommits.record(of: hour) {
+                try file.append(NewFrame(.merged, [merged], level: 9, keys, key).bytes)
             }
             (hour, size) = ([], 0)
         }
-        for part in parts where part.head.kind != .copy {
+        for part in parts where part.header.kind != .copy {
             for record in try part.frame.records(in: part.file) {
                 let isSameHour = hour.last.map {
-                    $0.note.time.seconds / 3600 == record.note.time.seconds / 3600
+                    $0.entry.time.seconds / 3600 == record.entry.time.seconds / 3600
                 }
-                if isSameHour == false || size >= FrameHead.contentLimit { try flush() }
+                if isSameHour == false || size >= FrameHeader.contentLimit { try flush() }
                 hour.append(record)
                 size += record.bytes.readableBytes
             }

@@ -1,7 +1,8 @@
 import NIOCore
 import NIOHTTP1
 
-package struct WebAnswer: Sendable {
+/// An HTTP response.
+package struct WebResponse: Sendable {
     /// The Content-Security-Policy: only inline styles and scripts, and requests only to the page's own
     /// origin.
     private static let securityPolicy =
@@ -11,8 +12,9 @@ package struct WebAnswer: Sendable {
     var type = "text/plain; version=0.0.4"
     package var body: ByteBuffer
 
-    package static let forThisHostAlone = WebAnswer(
-        "the page is for this host alone: --status-page shows it to others\n", status: .notFound)
+    package static let localHostOnly = WebResponse(
+        "this page is served to the local host only; pass --status-page to serve it to other hosts\n",
+        status: .notFound)
 
     package init(_ text: String, status: HTTPResponseStatus = .ok) {
         self.status = status

@@ -5,51 +5,52 @@ import NIOCore
 import StatusPage
 import SystemSupport
 
-/// How the following goes.
-final class Pulse: Sendable {
+/// The follower's progress, shared between threads.
+final class FollowerStatus: Sendable {
     struct State: Sendable {
-        /// When a monitor answered last.
-        var heard: NIODeadline?
-        /// Of the newest commit.
+        /// When a monitor last replied.
+        var lastReply: NIODeadline?
+        /// The Paxos version and time of the newest commit.
         var version: UInt64 = 0
         var time = UTime.zero
-        /// When it came here.
-        var changed: NIODeadline?
-        /// Of the newest commit with a manager's report.
+        /// When the newest commit arrived.
+        var lastArrival: NIODeadline?
+        /// The time of the newest commit with a manager's report.
         var reported: UTime?
-        /// Commits that no monitor had any more.
+        /// The number of commits that the monitors trimmed before they were fetched.
         var missed: UInt64 = 0
         /// Why the archive cannot be written.
         var writeFailure: String?
     }
 
-    /// A monitor is asked twice a second, and a manager has something to commit every few seconds.
-    private static let patience = (answer: TimeAmount.seconds(60), commit: TimeAmount.seconds(60))
+    /// Both timeouts are generous: a monitor is polled twice a second, and a manager reports every few
+    /// seconds.
+    private static let timeouts = (reply: TimeAmount.seconds(60), commit: TimeAmount.seconds(60))
     private let state = NIOLockedValueBox(State())
 
     func change(_ body: (inout State) -> Void) { state.withLockedValue(body) }
     var current: State { state.withLockedValue { $0 } }
 
-    func heard(_ commits: [Commit]) {
+    func received(_ commits: [Commit]) {
         let reports = commits.last { $0.transaction.operations.contains { $0.prefix == "mgrstat" } }
         change { state in
-            state.heard = .now()
+            state.lastReply = .now()
             if let reports { state.reported = reports.time }
             guard let last = commits.last else { return }
-            (state.version, state.time, state.changed) = (last.version, last.time, .now())
+            (state.version, state.time, state.lastArrival) = (last.version, last.time, .now())
         }
     }
 
-    var isAnswered: Bool { current.heard.map { .now() - $0 < Self.patience.answer } ?? false }
+    var hasRecentReply: Bool { current.lastReply.map { .now() - $0 < Self.timeouts.reply } ?? false }
 
-    /// Why nobody knows how the cluster is now; nil if all is well.
-    var trouble: String? {
-        guard isAnswered else { return "no monitor answers" }
+    /// Why the cluster's current state is unknown; nil if the follower is up to date.
+    var outage: String? {
+        guard hasRecentReply else { return "no monitor answers" }
         let state = current
         // Without a manager, nothing may happen for hours.
-        guard let reported = state.reported, let changed = state.changed,
+        guard let reported = state.reported, let changed = state.lastArrival,
             state.time.seconds - min(reported.seconds, state.time.seconds) < 30,
-            .now() - changed > Self.patience.commit
+            .now() - changed > Self.timeouts.commit
         else { return nil }
         return "the monitors have no quorum: nothing has been committed for a minute"
     }

@@ -1,7 +1,7 @@
 import NIOCore
 
 /// An HTTP request: its path, query parameters and Host header.
-package struct WebQuestion: Sendable {
+package struct WebRequest: Sendable {
     package let path: String
     private let query: [String: String]
     /// The request's Host header, which the client controls.
@@ -22,7 +22,8 @@ package struct WebQuestion: Sendable {
         self.isOpen = isOpen
     }
 
-    package var isWanted: Bool { isOpen() }
+    /// Whether the client is still waiting for the response.
+    package var isClientWaiting: Bool { isOpen() }
 
     package func has(_ name: String) -> Bool { query[name] != nil }
 
@@ -33,7 +34,7 @@ package struct WebQuestion: Sendable {
 
     /// Whether the Host header is absent, `localhost` or an IP address. This prevents DNS rebinding, in which
     /// a site points its own name at this host to read the page through a visitor's browser.
-    package var isToOwnName: Bool {
+    package var hasTrustedHostHeader: Bool {
         guard let host else { return true }
         let end = host.lastIndex(of: "]").map { host.index(after: $0) } ?? host.lastIndex(of: ":")
         let name = WebAddress.withoutBrackets(host[..<(end ?? host.endIndex)])
@@ -46,7 +47,7 @@ package struct WebAddress: Sendable {
     package let host: String
     package let port: Int
 
-    /// - Parameter text: `HOST:PORT`, `[::1]:9283`, or a port alone, which stands for all addresses of this host.
+    /// - Parameter text: `HOST:PORT`, `[::1]:9283`, or only a port, to listen on all addresses.
     /// - Returns: nil for anything else.
     package init?(_ text: String) {
         let colon = text.lastIndex(of: ":")
@@ -75,10 +76,10 @@ package enum WebAudience: Sendable {
         self = isPublic ? .everybody : address.isPrivate ? .thisHost : .nobody
     }
 
-    package func includes(_ question: WebQuestion) -> Bool {
+    package func includes(_ request: WebRequest) -> Bool {
         switch self {
         case .everybody: true
-        case .thisHost: question.isToOwnName
+        case .thisHost: request.hasTrustedHostHeader
         case .nobody: false
         }
     }

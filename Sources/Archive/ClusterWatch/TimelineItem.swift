@@ -3,13 +3,13 @@ import CephTypes
 import StatusPage
 import StoreAnalysis
 
-/// A mark on the line of time: something that somebody looks for. It names nobody, and no option and key: strangers may
-/// see the page.
-struct LineItem: Sendable, Equatable {
-    /// The rows of the line.
+/// An event on the timeline. It contains no client names, options or keys, because the page needs no
+/// authentication.
+struct TimelineItem: Sendable, Equatable {
+    /// The rows of the timeline.
     enum Row: Int, CaseIterable, Sendable {
         case monitors, osds, pools
-        /// Said among the events, and no mark.
+        /// Listed among the events, without a marker on the timeline.
         case none
 
         var name: String { "\(self)" }
@@ -17,15 +17,15 @@ struct LineItem: Sendable, Equatable {
 
     var time: Double
     var row: Row
-    /// Of the cluster log.
+    /// The log level, such as `[WRN]`.
     var level: String
     var text: String
 
-    /// What an event of the history comes to here.
-    static func items(of event: HistoryEvent) -> [LineItem] {
+    /// The items for a history event.
+    static func items(of event: HistoryEvent) -> [TimelineItem] {
         guard let time = event.time?.seconds1970 else { return [] }
-        func item(_ row: Row, _ level: String, _ text: String) -> LineItem {
-            LineItem(time: time, row: row, level: level, text: text)
+        func item(_ row: Row, _ level: String, _ text: String) -> TimelineItem {
+            TimelineItem(time: time, row: row, level: level, text: text)
         }
         switch event.service {
         case "logm": return event.changes.compactMap { logLine($0).map { item($0.row, $0.level, $0.text) } }
@@ -38,8 +38,8 @@ struct LineItem: Sendable, Equatable {
                 $0.hasPrefix("file system") && ($0.contains(" created on") || $0.hasSuffix(" removed"))
             }.map { item(.pools, $0.hasSuffix(" removed") ? "[WRN]" : "[INF]", $0) }
         case "osdmap":
-            let osds = event.changes.filter(isOfOSDs).map { $0.upTo(" at [") }
-            var items = event.changes.filter(isOfPools).map {
+            let osds = event.changes.filter(isAboutOSDs).map { $0.upTo(" at [") }
+            var items = event.changes.filter(isAboutPools).map {
                 item(.pools, $0.hasSuffix(" removed") ? "[WRN]" : "[INF]", $0.upTo(": "))
             }
             if !osds.isEmpty {
@@ -56,16 +56,16 @@ struct LineItem: Sendable, Equatable {
         return changes.prefix(6).joined(separator: ", ") + more
     }
 
-    private static func isOfOSDs(_ change: String) -> Bool {
+    private static func isAboutOSDs(_ change: String) -> Bool {
         if change.hasPrefix("flags ") { return true }
         guard change.hasPrefix("osd.") else { return false }
         let what = change.drop { $0 != " " }.dropFirst()
         return ["up at", "down", "removed", "created", "marked ", "restarted"].contains { what.hasPrefix($0) }
     }
 
-    private static func isOfPools(_ change: String) -> Bool {
+    private static func isAboutPools(_ change: String) -> Bool {
         guard change.hasPrefix("pool ") else { return false }
-        // After the name, which may have any words.
+        // Only the text after the pool name counts, because a name may contain any word.
         let what = change.lastIndex(of: "'").map { change[change.index(after: $0)...] } ?? change[...]
         if change.contains(" renamed to ") { return true }
         guard !change.contains(" snapshot"), !change.contains(" application") else { return false }
@@ -73,14 +73,14 @@ struct LineItem: Sendable, Equatable {
             || change.contains(") created: ")
     }
 
-    /// Lines of the cluster log about elections and health, as the monitors' own page shows them.
+    /// Selects the log lines about elections and health, like the monitor's status page.
     private static func logLine(_ line: String) -> (row: Row, level: String, text: String)? {
         guard line.hasPrefix("["), let end = line.firstIndex(of: " ") else { return nil }
         let (level, text) = (String(line[..<end]), String(line[line.index(after: end)...]))
         if text.hasPrefix("mon.") {
             return (text.contains(" is new leader") ? .monitors : .none, level, text)
         }
-        return HealthLine.isAboutHealth(text) ? (.none, level, text) : nil
+        return HealthTimeline.isAboutHealth(text) ? (.none, level, text) : nil
     }
 }
 

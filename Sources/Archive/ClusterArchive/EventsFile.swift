@@ -7,22 +7,22 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// The events of a segment, which stay when its states are thinned out. A line each, compressed: `zstd -dc < FILE | grep …`
-/// finds them too.
-struct ToldEvents {
+/// The events of a segment, which outlive its states. The file has one compressed line per event, so `zstd
+/// -dc < FILE | grep …` can search it.
+struct EventsFile {
     let events: [HistoryEvent]
 
-    /// - Returns: nil where the segment has not been told yet.
+    /// - Returns: nil if the events have not been extracted yet.
     init?(_ name: SegmentName, _ keys: ArchiveKeys) throws {
         guard let file = try SegmentFile.open(name.eventsPath, keys) else { return nil }
-        guard let frame = file.frames.first, frame.head.kind == .events else {
-            throw StoreError(.corruption, file.damage?.description ?? "\(name.eventsPath) has no events")
+        guard let frame = file.frames.first, frame.header.kind == .events else {
+            throw StoreError(.corruption, file.corruption?.description ?? "\(name.eventsPath) has no events")
         }
         let text = String(buffer: try file.content(of: frame))
         events = text.split(separator: "\n").compactMap { HistoryEvent(line: String($0)) }
     }
 
-    /// Writes the events of a segment that is complete.
+    /// Extracts and writes the events of a complete segment.
     static func write(_ segment: Segment, in archive: Archive) throws {
         let keys = archive.keys
         var text = ""
@@ -31,11 +31,11 @@ struct ToldEvents {
         }
         let unfinished = segment.name.eventsPath + ".part"
         let file = try AppendedFile(unfinished, isTemporary: true)
-        let key = segment.parts.map(\.head.key).max() ?? 0
+        let key = segment.parts.map(\.header.key).max() ?? 0
         try file.append(NewFrame(.events, ByteBuffer(string: text), level: 9, keys, key).bytes)
         guard rename(unfinished, segment.name.eventsPath) == 0 else {
             throw ArchiveError.system(segment.name.eventsPath)
         }
-        try segment.name.syncFolder()
+        try segment.name.syncDirectory()
     }
 }

@@ -4,44 +4,44 @@ import ClusterArchive
 import StatusPage
 import StoreAnalysis
 
-/// What happened in a cluster and when, for a page on which one drags the time.
-struct TimeLine: Sendable {
-    /// Older marks go first. A cluster whose OSDs flap all day makes some thousand.
-    private static let most = 100_000
+/// The events, health and gaps that the timeline page shows.
+struct Timeline: Sendable {
+    /// Beyond this number, the oldest items are dropped. A day of flapping OSDs produces a few thousand.
+    private static let maxItems = 100_000
 
-    private var items: [LineItem] = []
-    private var health = HealthLine()
+    private var items: [TimelineItem] = []
+    private var health = HealthTimeline()
     private(set) var gaps: [Archive.Gap] = []
-    /// Of the first state.
+    /// The time of the first state.
     private(set) var begin: Double?
-    /// Of the newest one, when the archive was read.
+    /// The time of the newest state when the archive was read.
     private(set) var end = 0.0
-    /// Whether what lies before the program's start was read.
+    /// Whether the archive's history has been read.
     private(set) var isRead = false
-    /// What came while that was being read.
+    /// The events that arrived while the history was being read.
     private var waiting: [HistoryEvent] = []
-    private var told: [String: UInt64] = [:]
+    private var newestVersions: [String: UInt64] = [:]
 
-    /// Reads what an archive has. This may take a while.
+    /// Reads an archive's entire history, which can be slow.
     init(reading archive: Archive) throws {
         begin = try archive.firstTime?.seconds1970
         end = try archive.lastCommit?.time.seconds1970 ?? 0
         gaps = try archive.gaps()
         let services = ["monmap", "osdmap", "mdsmap", "logm"]
         try ArchiveHistory(archive, services: services, log: LogChoice(hasAudit: false, level: .info))
-            .forEach(since: nil, until: nil) { take($0) }
+            .forEach(since: nil, until: nil) { insert($0) }
         isRead = true
     }
 
-    /// An empty line, for events from now on.
+    /// Creates an empty timeline, which buffers new events until ``replace(_:)``.
     init() {}
 
-    /// Takes the place of an empty line, and goes on with what came meanwhile.
-    mutating func replace(_ other: TimeLine) {
+    /// Replaces the contents with a timeline from the archive, and adds the buffered events that it lacks.
+    mutating func replace(_ other: Timeline) {
         let meanwhile = waiting
         self = other
-        let known = told
-        for event in meanwhile where event.version > known[event.service] ?? 0 { take(event) }
+        let known = newestVersions
+        for event in meanwhile where event.version > known[event.service] ?? 0 { insert(event) }
     }
 
     mutating func add(_ events: [HistoryEvent]) {
@@ -49,31 +49,31 @@ struct TimeLine: Sendable {
             waiting += events
             return
         }
-        for event in events { take(event) }
+        for event in events { insert(event) }
     }
 
-    private mutating func take(_ event: HistoryEvent) {
+    private mutating func insert(_ event: HistoryEvent) {
         // Not the maximum: versions go back after a recovery.
-        told[event.service] = event.version
+        newestVersions[event.service] = event.version
         if event.service == "logm", let time = event.time?.seconds1970 {
             for line in event.changes {
                 let level = String(line.prefix { $0 != " " })
-                health.take(String(line.dropFirst(level.count + 1)), level: level, at: time)
+                health.add(String(line.dropFirst(level.count + 1)), level: level, at: time)
             }
         }
-        for item in LineItem.items(of: event) {
-            // What peons say comes later.
-            let place = items.lastIndex { $0.time <= item.time }.map { $0 + 1 } ?? 0
-            items.insert(item, at: place)
+        for item in TimelineItem.items(of: event) {
+            // Log entries from peons can arrive out of order.
+            let index = items.lastIndex { $0.time <= item.time }.map { $0 + 1 } ?? 0
+            items.insert(item, at: index)
         }
-        if items.count > Self.most + Self.most / 10 { items.removeFirst(items.count - Self.most) }
-        health.limit(to: Self.most)
+        if items.count > Self.maxItems + Self.maxItems / 10 { items.removeFirst(items.count - Self.maxItems) }
+        health.limit(to: Self.maxItems)
     }
 
-    // MARK: Looking
+    // MARK: Queries
 
-    /// Everything up to a time, the newest last.
-    func events(until time: Double) -> ArraySlice<LineItem> {
+    /// The last 500 items up to a time, oldest first.
+    func events(until time: Double) -> ArraySlice<TimelineItem> {
         items[..<firstIndex(after: time)].suffix(500)
     }
 
@@ -88,7 +88,7 @@ struct TimeLine: Sendable {
 
     func status(at time: Double) -> HealthStatus? { health.changes.last { $0.time <= time }?.status }
 
-    /// The part between two times as JSON, no finer than a screen shows.
+    /// A time range as JSON, reduced to the resolution of a screen.
     func json(from: Double, to: Double, newest: Double) -> [UInt8] {
         var formatter = CephFormatter(.json)
         formatter.object("") { line in
@@ -131,13 +131,13 @@ struct TimeLine: Sendable {
 
     private static let columns = 600.0
 
-    /// A short error must not vanish between two columns: each has the worst that it saw.
-    private func worstHealth(from: Double, to: Double) -> [HealthLine.Change] {
+    /// Each column shows its worst status, so that a brief error stays visible.
+    private func worstHealth(from: Double, to: Double) -> [HealthTimeline.Change] {
         let width = max((to - from) / Self.columns, 1e-3)
-        var result: [HealthLine.Change] = []
-        if let status = status(at: from) { result.append(HealthLine.Change(time: from, status: status)) }
-        // The status at the end of the column that was seen last, which may be better than its worst.
-        var after: HealthLine.Change?
+        var result: [HealthTimeline.Change] = []
+        if let status = status(at: from) { result.append(HealthTimeline.Change(time: from, status: status)) }
+        // The status at the end of the previous column, which may be better than its worst.
+        var after: HealthTimeline.Change?
         for change in health.changes where change.time > from && change.time <= to {
             guard let last = result.last, change.time - last.time < width else {
                 if let after, after.status != result.last?.status { result.append(after) }
@@ -149,23 +149,23 @@ struct TimeLine: Sendable {
                 result[result.count - 1].status = change.status
                 after = nil
             } else {
-                after = HealthLine.Change(time: last.time + width, status: change.status)
+                after = HealthTimeline.Change(time: last.time + width, status: change.status)
             }
         }
         if let after, after.status != result.last?.status { result.append(after) }
         return result
     }
 
-    /// One mark a row and column, with the number of those that it hides.
-    private func marks(from: Double, to: Double) -> [(item: LineItem, more: Int)] {
+    /// One marker per row and column, with the number of other items that it stands for.
+    private func marks(from: Double, to: Double) -> [(item: TimelineItem, more: Int)] {
         let width = max((to - from) / Self.columns, 1e-3)
-        var result: [(item: LineItem, more: Int)] = []
-        var last: [LineItem.Row: (column: Int, index: Int)] = [:]
+        var result: [(item: TimelineItem, more: Int)] = []
+        var last: [TimelineItem.Row: (column: Int, index: Int)] = [:]
         for item in items[firstIndex(after: from - 1e-6)..<firstIndex(after: to)] where item.row != .none {
             let column = Int((item.time - from) / width)
             if let seen = last[item.row], seen.column == column {
                 let more = result[seen.index].more + 1
-                // Of several, the page shows the worst.
+                // The marker shows the most severe item.
                 if item.level != "[INF]", result[seen.index].item.level == "[INF]" {
                     result[seen.index].item = item
                 }

@@ -3,19 +3,19 @@ import CephTypes
 import MonitorStore
 import StoreAnalysis
 
-/// What several commits together came to.
-enum CommitSum {
+/// Merges consecutive commits into their net effect.
+enum MergedCommits {
     /// - Parameter records: commits in order, at least one.
-    /// - Returns: one record with the same effect as all of them, which counts as the last one.
+    /// - Returns: one record with the effect of all records, and with the version and time of the last.
     static func record(of records: [ArchivedRecord]) throws -> ArchivedRecord? {
         guard let last = records.last, records.count > 1 else { return records.last }
         var decided: Set<StoreKey> = []
         var erased: [String: ErasedRanges] = [:]
         var kept: [StoreTransaction.Operation] = []
-        // From the last operation to the first: of each key, only the last one counts.
+        // The newest write to a key wins, so operations are visited from last to first.
         for record in records.reversed() {
             let transaction = try BackupFile.decode(
-                record.bytes, named: "Paxos version \(record.note.version)")
+                record.bytes, named: "Paxos version \(record.entry.version)")
             for operation in transaction.operations.reversed() {
                 switch operation {
                 case .put(let key, _), .erase(let key):
@@ -28,10 +28,10 @@ enum CommitSum {
                 }
             }
         }
-        var sum = StoreTransaction()
-        sum.append(kept.reversed())
-        var record = ArchivedRecord(sum, version: last.note.version, time: last.note.time)
-        record.note.checksum = last.note.checksum
+        var merged = StoreTransaction()
+        merged.append(kept.reversed())
+        var record = ArchivedRecord(merged, version: last.entry.version, time: last.entry.time)
+        record.entry.checksum = last.entry.checksum
         return record
     }
 }
