@@ -54,7 +54,7 @@ final class AlertEvaluator {
     func catchUp() {
         do {
             let archive = try location.open()
-            guard try archive.lastCommit != nil else { return }
+            guard let lastCommit = try archive.lastCommit, lastCommit.version != version else { return }
             let newest = try archive.state(at: nil)
             guard newest.mark.version != version else { return }
             var before = snapshot

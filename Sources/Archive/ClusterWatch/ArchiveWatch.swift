@@ -23,7 +23,7 @@ package final class ArchiveWatch: Sendable {
 
     /// The size of the queue for the alert thread. Commits beyond it are dropped, and their result is read
     /// from the archive.
-    private static let maxQueuedBytes = 64 << 20
+    private static let maxQueuedBytes = 32 << 20
 
     private let settings: Settings
     private let log: @Sendable (String) -> Void
@@ -83,12 +83,15 @@ package final class ArchiveWatch: Sendable {
         follower.received(commits)
         guard !commits.isEmpty else { return }
         let size = commits.reduce(0) { $0 + Int(clamping: $1.transaction.byteCount) }
-        let isQueueFull = waiting.withLockedValue { waiting in
+        let isQueued = waiting.withLockedValue { waiting in
+            guard waiting < Self.maxQueuedBytes else { return false }
             waiting += size
-            return waiting > Self.maxQueuedBytes
+            return true
         }
+        // This task must not capture the commits, which would keep them in memory.
+        guard isQueued else { return watching.execute { [evaluator] in evaluator.value.catchUp() } }
         watching.execute { [evaluator, waiting] in
-            if !isQueueFull { evaluator.value.evaluate(commits) }
+            evaluator.value.evaluate(commits)
             waiting.withLockedValue { $0 -= size }
         }
     }
