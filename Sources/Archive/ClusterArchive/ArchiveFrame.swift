@@ -46,7 +46,7 @@ struct FrameHeader: Equatable {
 
     /// The size at which a writer starts a new frame. Readers and writers hold entire frames in memory, so
     /// this bounds their memory use.
-    static let contentLimit = 32 << 20
+    static let contentLimit = 16 << 20
     /// The length of the versioned envelope at the start of a header.
     static let envelopeSize = 6
 

@@ -82,9 +82,14 @@ final class PartContents {
     let parts: [Segment.Part]
     private var cache: [(part: UInt32, content: ByteBuffer)] = []
     /// Two full frames fit, because key order alternates between the copy and the commits.
-    private static let cacheSize = FrameHeader.contentLimit * 5 / 2
+    private let cacheSize: Int
 
-    init(_ parts: [Segment.Part]) { self.parts = parts }
+    init(_ parts: [Segment.Part]) {
+        self.parts = parts
+        // Older archives have larger frames.
+        let largest = Int(clamping: parts.map(\.header.contentSize).max() ?? 0)
+        cacheSize = min(max(largest, FrameHeader.contentLimit), 2 * FrameHeader.contentLimit) * 9 / 4
+    }
 
     func dropCache() { cache = [] }
 
@@ -95,7 +100,7 @@ final class PartContents {
             return found.content
         }
         let source = parts[Int(part)]
-        let available = Self.cacheSize - Int(clamping: source.header.contentSize)
+        let available = cacheSize - Int(clamping: source.header.contentSize)
         while !cache.isEmpty, cache.reduce(0, { $0 + $1.content.readableBytes }) > available {
             cache.removeFirst()
         }

@@ -13,8 +13,8 @@ import StoreAnalysis
 /// Each batch is durable at once, in a small frame of the segment's tail. From time to time the tail is compressed into the
 /// segment as one frame: consecutive maps differ little, so this takes a fraction of the space.
 final class SegmentWriter {
-    /// The tail is compressed at this size and number of records, or at this age.
-    private static let tailLimit = (bytes: 16 << 20, records: 32, seconds: UInt32(3600))
+    /// The tail is compressed when it fills a frame, or at this age in seconds.
+    private static let maxTailAge: UInt32 = 3600
 
     let name: SegmentName
     /// Nil if the segment file is corrupt. It is then left as it is, and commits stay in the tail.
@@ -66,7 +66,7 @@ final class SegmentWriter {
         var bytes = ByteBuffer()
         for frame in frames {
             bytes.writeImmutableBuffer(try tail.bytes(of: frame))
-            guard bytes.readableBytes >= tailLimit.bytes else { continue }
+            guard bytes.readableBytes >= FrameHeader.contentLimit else { continue }
             try new.append(bytes)
             bytes.clear()
         }
@@ -89,15 +89,10 @@ final class SegmentWriter {
         let frame = try NewFrame(.commits, records, level: 1, keys, key)
         try tail.append(frame.bytes)
         count(frame.header)
-        let isLong = waiting.bytes >= Self.tailLimit.bytes && waiting.records >= Self.tailLimit.records
-        let end = frame.header.times.upperBound.seconds
-        let age = end - min(waiting.since.seconds, end)
         let now = frame.header.times.upperBound
-        guard isLong || waiting.bytes >= FrameHeader.contentLimit || age >= Self.tailLimit.seconds,
-            now >= nextCompression
-        else {
-            return
-        }
+        let age = now.seconds - min(waiting.since.seconds, now.seconds)
+        guard waiting.bytes >= FrameHeader.contentLimit || age >= Self.maxTailAge, now >= nextCompression
+        else { return }
         do {
             try compressTail()
         } catch {

@@ -151,8 +151,8 @@ import Testing
         for version: UInt64 in 2..<14 { try writer.append([(version, .zero, large)]) }
         let archive = try Archive(path: scratch.path)
         let headers = try archive.segment(archive.segments[0]).parts.map(\.header)
-        #expect(headers.allSatisfy { $0.contentSize < 37 << 20 })
-        #expect(headers.contains { $0.kind == .commits && $0.contentSize >= 32 << 20 })
+        #expect(headers.allSatisfy { $0.contentSize < 21 << 20 })
+        #expect(headers.contains { $0.kind == .commits && $0.contentSize >= 16 << 20 })
     }
 
     @Test func `A query in a gap gives the earlier state with a warning`() throws {
