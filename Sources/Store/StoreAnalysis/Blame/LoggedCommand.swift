@@ -42,7 +42,8 @@ public struct LoggedCommand: Hashable, Sendable {
             guard let start = text.firstIndex(of: "{"), let read = LoggedJSON.arguments(text[start...]) else {
                 return nil
             }
-            arguments = read
+            // JSON members have no fixed order, and some clients sort them.
+            arguments = read.filter { $0.name == "prefix" } + read.filter { $0.name != "prefix" }
         }
     }
 
