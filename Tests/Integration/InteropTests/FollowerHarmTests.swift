@@ -3,59 +3,40 @@ import Foundation
 import TestSupport
 import Testing
 
-/// What `monctl follow`, `monctl backup` and `undelete` leave in Ceph's own monitor. `FOLLOW_CONNECTS=500` repeats the
-/// connects, kills and backups that often.
+/// Followers, backups and `undelete` with Ceph's monitor, when they are interrupted or cannot write.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FollowerHarmTests {
-    private static let rounds =
-        ProcessInfo.processInfo.environment["FOLLOW_CONNECTS"].flatMap { Int($0) } ?? 3
-    private let cluster: OwnCluster
+    private let provider: SyncProvider
+    private var cluster: OwnCluster { provider.cluster }
 
-    init() throws {
-        cluster = try OwnCluster(
-            originals: ["a"], options: "paxos_propose_interval = 0.02\nmon_sync_max_payload_keys = 2")
-        try cluster.waitForQuorum()
-    }
-
-    @discardableResult
-    private func monctl(_ words: String...) throws -> String {
-        let result = try Program.run(Program.built("monctl"), ["-c", cluster.configuration] + words)
-        try #require(result.status == 0, "\(words): \(result.errorText)")
-        return result.text
-    }
-
-    private func wait(_ what: @autoclosure () -> String, until isDone: () throws -> Bool) throws {
-        var patience = Patience(60)
-        while try !isDone() {
-            let isOver = patience.isOver()
-            try #require(!isOver, "\(what())")
-            usleep(100_000)
-        }
-    }
+    init() throws { provider = try SyncProvider() }
 
     private func has(_ key: String, in archive: String) throws -> Bool {
         try Program.run(Program.built("monstore-tool"), [archive, "ask", "config-key", "get", key]).status
             == 0
     }
 
-    @Test func `Followers and backups leave one session each, and no open copy`() throws {
-        let follower = try FollowingProcess(cluster)
-        for round in 0..<Self.rounds {
-            try monctl("config-key", "set", "round\(round)", "x")
-            try wait(follower.messages) { try has("round\(round)", in: follower.archive) }
-            follower.kill()
-            try monctl("backup", "--to", "\(cluster.folder.path)/backup")
-            try follower.start()
-        }
-        try monctl("config-key", "set", "last", "x")
-        try wait(follower.messages) { try has("last", in: follower.archive) }
-        follower.kill()
-        let sessions = try monctl("daemon", cluster.socket(), "sessions")
-        // The monitor has a session with itself too.
-        #expect(sessions.components(separatedBy: #""con_type": "mon""#).count - 1 <= 3, "\(sessions)")
-        #expect(sessions.contains(#""con_type": "mon""#))
-        kill(try #require(cluster.processID()), SIGTERM)
-        #expect(cluster.exitStatus("a") == 0)
+    @Test(arguments: [("follow", SIGTERM), ("backup", SIGINT)])
+    func `A stop signal during a full copy takes effect once the monitor has released the copy`(
+        command: String, signal: Int32
+    ) throws {
+        let (process, target) = try provider.suspendDuringFullCopy(command)
+        kill(process.processIdentifier, signal)
+        kill(process.processIdentifier, SIGCONT)
+        #expect(process.waitForEnd() == 128 + signal)
+        #expect(try !provider.hasOpenCopy())
+        #expect(!FileManager.default.fileExists(atPath: "\(target).part"))
+        #expect(try provider.stop() == 0)
+    }
+
+    @Test func `A second stop signal ends a full copy at once`() throws {
+        let (process, _) = try provider.suspendDuringFullCopy("backup")
+        // The monitor cannot reply, so only a signal can end the process before its timeout of 30 s.
+        let monitor = try #require(cluster.processID())
+        kill(monitor, SIGSTOP)
+        defer { cluster.kill() }
+        for signal in [SIGTERM, SIGINT, SIGCONT] { kill(process.processIdentifier, signal) }
+        #expect([128 + SIGTERM, 128 + SIGINT].contains(process.waitForEnd(seconds: 20)))
     }
 
     @Test func `A backup that cannot be written releases the monitor's copy`() throws {
@@ -66,7 +47,20 @@ struct FollowerHarmTests {
         let result = try Program.run(
             "/bin/sh", ["-c", "trap '' XFSZ; ulimit -f 1; exec \"$@\"", "sh"] + words)
         #expect(result.errorText.contains("File too large"), "\(result.errorText)")
-        #expect(!(try monctl("daemon", cluster.socket(), "mon_status")).contains("cookie"))
+        #expect(try !provider.hasOpenCopy())
+    }
+
+    @Test func `A backup of another cluster is not replaced`() throws {
+        let directory = cluster.folder.path
+        let packed = "\(Fixtures.folder)/compatibility/8736822.tar.gz"
+        try #require(try Program.run("tar", ["-xzf", packed, "-C", directory]).status == 0)
+        let file = URL(filePath: "\(directory)/8736822-leveldb/backup")
+        let before = try Data(contentsOf: file)
+        let result = try Program.run(
+            Program.built("monctl"), ["-c", cluster.configuration, "backup", "--to", file.path])
+        #expect(result.status != 0 && result.errorText.contains("another cluster"), "\(result.errorText)")
+        #expect(try Data(contentsOf: file) == before)
+        #expect(try !provider.hasOpenCopy())
     }
 
     @Test func `Alerts continue while the archive cannot be written, and the archive catches up`() throws {
@@ -89,16 +83,18 @@ struct FollowerHarmTests {
         func alerts() -> String {
             (try? String(contentsOfFile: "\(archive)/alerts.json", encoding: .utf8)) ?? ""
         }
-        try monctl("config-key", "set", "first", "x")
-        try wait("no copy") { try has("first", in: archive) && !alerts().isEmpty }
+        try provider.monctl("config-key", "set", "first", "x")
+        try waitUntil("the first copy is complete") { try has("first", in: archive) && !alerts().isEmpty }
         try limitFiles(to: "8192")
         let noise = (0..<1500).map { _ in String(UInt64.random(in: 0...UInt64.max), radix: 36) }.joined()
-        try monctl("config-key", "set", "large", noise)
-        try monctl("auth", "get-or-create", "client.all", "mon", "allow *")
-        try wait(alerts()) { alerts().contains("key_allows_all") && alerts().contains("archive_unwritable") }
+        try provider.monctl("config-key", "set", "large", noise)
+        try provider.monctl("auth", "get-or-create", "client.all", "mon", "allow *")
+        try waitUntil("both alerts are in \(alerts())") {
+            alerts().contains("key_allows_all") && alerts().contains("archive_unwritable")
+        }
         #expect(!alerts().contains("no_quorum"))
         try limitFiles(to: "unlimited")
-        try wait("the archive did not catch up") { try has("large", in: archive) }
+        try waitUntil("the archive has caught up") { try has("large", in: archive) }
         #expect(try Archive(path: archive).gaps().isEmpty)
     }
 
@@ -112,18 +108,18 @@ struct FollowerHarmTests {
             """#
         let made = try Program.run("/bin/sh", ["-ec", create], environment: environment)
         try #require(made.status == 0, "\(made.errorText)")
-        try monctl("backup", "--to", old)
+        try provider.monctl("backup", "--to", old)
         let remove =
             #"ceph auth rm 'client.a;b\c'; ceph config rm osd crush_location_hook; CEPH_ARGS= ceph $CEPH_ARGS -- config-key rm -f"#
         try #require(try Program.run("/bin/sh", ["-ec", remove], environment: environment).status == 0)
-        try monctl("backup", "--to", new)
+        try provider.monctl("backup", "--to", new)
         let tool = Program.built("monstore-tool")
         for words in [["auth", #"client.a;b\c"#], ["config", "osd"], ["config-key", "--", "--", "-f"]] {
             let result = try Program.run(
                 tool, [new, "undelete", "--from", old, "--run", "--yes"] + words, environment: environment)
             #expect(result.status == 0, "\(result.text) \(result.errorText)")
         }
-        try monctl("backup", "--to", new)
+        try provider.monctl("backup", "--to", new)
         #expect(try Program.run(tool, [new, "undelete", "--from", old]).text == "")
     }
 }

@@ -1,11 +1,12 @@
 import Foundation
 
-/// `monctl follow` as a process of its own. It ends when nothing refers to it any more.
+/// A `monctl follow` process. It is killed when this object is released.
 public final class FollowingProcess {
     public let archive: String
     private let cluster: OwnCluster
     private let options: [String]
-    private var process: Process?
+    /// Nil after ``kill()``.
+    public private(set) var process: Process?
 
     public init(_ cluster: OwnCluster, options: [String] = []) throws {
         (self.cluster, self.options) = (cluster, options)
@@ -26,14 +27,14 @@ public final class FollowingProcess {
         self.process = process
     }
 
-    /// Kills it as a power failure of its process would.
+    /// Sends SIGKILL, and waits for the exit.
     public func kill() {
         guard let process else { return }
         process.crash()
         self.process = nil
     }
 
-    /// Everything that it has said.
+    /// The standard error of all runs so far.
     public var messages: String {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: cluster.folder.path)) ?? []
         return names.filter { $0.hasPrefix("follow-") }.map {
