@@ -2,90 +2,57 @@ import Foundation
 import TestSupport
 import Testing
 
-/// The commands that the pages show: in blocks of a shell, after a `$`, or line by line in those marked `sh`.
+/// The commands in the code blocks of all pages. `ArchivePagesTests` runs those of the archive and recovery pages with a cluster.
 @Suite struct PageCommandsTests {
-    private struct Example {
-        let page: String
-        let command: String
-        /// The lines below it, up to the next command.
-        var output: [String] = []
-    }
-
-    private static let root = URL(fileURLWithPath: Fixtures.folder).deletingLastPathComponent()
-        .deletingLastPathComponent().path
-
-    private static func examples() throws -> [Example] {
+    private static func commands() throws -> [ManualPage.Command] {
+        let docs = try FileManager.default.contentsOfDirectory(atPath: "\(Repository.root.path)/docs")
         let pages =
             ["README.md", "CONTRIBUTING.md", "SECURITY.md"]
-            + (try FileManager.default.contentsOfDirectory(atPath: "\(root)/docs"))
-            .filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
-        return try pages.flatMap { page in
-            try blocks(of: String(contentsOfFile: "\(root)/\(page)", encoding: .utf8))
-                .flatMap { examples(in: $0.lines, isScript: $0.language == "sh", page: page) }
-        }
+            + docs.filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }
+        return try pages.flatMap { try ManualPage($0).commands }
     }
 
-    private static func blocks(of text: String) -> [(language: String, lines: [String])] {
-        var blocks: [(language: String, lines: [String])] = []
-        var isInside = false
-        for line in text.components(separatedBy: "\n") {
-            let start = line.drop { $0 == " " }
-            if start.hasPrefix("```") {
-                isInside.toggle()
-                if isInside { blocks.append((String(start.dropFirst(3)), [])) }
-            } else if isInside {
-                blocks[blocks.count - 1].lines.append(line)
-            }
-        }
-        return blocks
-    }
-
-    private static func examples(in lines: [String], isScript: Bool, page: String) -> [Example] {
-        var examples: [Example] = []
-        for line in lines {
-            let text = line.trimmingCharacters(in: .whitespaces)
-            if text.hasPrefix("$ ") {
-                examples.append(Example(page: page, command: String(text.dropFirst(2))))
-            } else if isScript {
-                examples.append(Example(page: page, command: text))
-            } else if !examples.isEmpty {
-                examples[examples.count - 1].output.append(line)
-            }
-        }
-        return examples
-    }
-
-    @Test func `What needs only files of the repository prints what the page shows`() throws {
+    @Test func `Commands that need only the repository succeed, and print what the page shows`() throws {
         let programs = URL(fileURLWithPath: Program.built("monstore-tool")).deletingLastPathComponent().path
         let path = "\(programs):\(ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin")"
-        let runnable = try Self.examples().filter { $0.command.contains("Tests/Fixtures/") }
+        let runnable = try Self.commands().filter { $0.text.contains("Tests/Fixtures/") }
         #expect(runnable.count >= 5)
-        for example in runnable {
+        for command in runnable {
             let result = try Program.run(
-                "bash", ["-c", "cd \"$0\" && \(example.command)", Self.root], environment: ["PATH": path])
-            var actual = result.text.components(separatedBy: "\n")[...]
-            for line in Self.trimmed(example.output) where !actual.isEmpty {
-                // The page leaves out what comes then.
-                if line == "…" {
-                    actual = []
-                } else if Self.fits(actual[actual.startIndex], line) {
-                    actual.removeFirst()
-                } else {
-                    break
-                }
-            }
-            let isAsShown = actual.allSatisfy { $0.isEmpty }
-            #expect(
-                isAsShown,
-                "\(example.page): $ \(example.command)\nprints here:\n\(actual.joined(separator: "\n"))")
+                "bash", ["-eo", "pipefail", "-c", "cd \"$0\"; \(command.text)", Repository.root.path],
+                environment: ["PATH": path])
+            let context = "\(command.page): $ \(command.text)"
+            #expect(result.status == 0, "\(context)\n\(result.errorText)")
+            #expect(!command.output.isEmpty, "\(context)\nthe page shows no output")
+            #expect(Self.matches(result.text, command.output[...]), "\(context)\nprints:\n\(result.text)")
         }
     }
 
-    private static func trimmed(_ lines: [String]) -> [String] {
-        Array(lines.reversed().drop { $0.isEmpty }.reversed())
+    @Test func `Missing, extra and different lines do not match the output on a page`() {
+        #expect(
+            Self.matches("a 12 b\nc\nd\n", ["a … b", "…"]) && Self.matches("a\nb\nc\n", ["a", "…", "c"]))
+        for output in ["", "a\n", "a\nb\nc\n", "a\nc\n"] { #expect(!Self.matches(output, ["a", "b"])) }
+        #expect(!Self.matches("", ["…"]) && !Self.matches("a\n", ["a", "…"]))
     }
 
-    /// Whether a line is the page's, where `…` stands for anything.
+    /// Whether a program's output is the one on a page, where a line `…` stands for one or more lines.
+    private static func matches(_ output: String, _ shown: ArraySlice<String>) -> Bool {
+        var lines = output.components(separatedBy: "\n")[...]
+        while lines.last == "" { lines.removeLast() }
+        return matches(lines, shown)
+    }
+
+    private static func matches(_ lines: ArraySlice<String>, _ shown: ArraySlice<String>) -> Bool {
+        guard let line = lines.first, let expected = shown.first else {
+            return lines.isEmpty && shown.isEmpty
+        }
+        guard expected == "…" else {
+            return fits(line, expected) && matches(lines.dropFirst(), shown.dropFirst())
+        }
+        return (1...lines.count).contains { matches(lines.dropFirst($0), shown.dropFirst()) }
+    }
+
+    /// Whether a line is the one on a page, where `…` stands for any text.
     private static func fits(_ line: String, _ shown: String) -> Bool {
         let parts = shown.components(separatedBy: "…")
         guard parts.count > 1 else { return line == shown }
@@ -110,11 +77,11 @@ import Testing
             return result.text
         }
         var checked = 0
-        for example in try Self.examples() {
-            for (program, words) in Self.ownPrograms(in: example.command) {
+        for example in try Self.commands() {
+            for (program, words) in Self.ownPrograms(in: example.text) {
                 var command: [String] = []
                 switch program {
-                // After the path, if there is one.
+                // The subcommand follows the path, if there is one.
                 case "monstore-tool":
                     let name = words.dropFirst(
                         ["completion", "decode", "gather", "recover"].contains(words.first) ? 0 : 1
@@ -132,7 +99,7 @@ import Testing
                 let options = words.filter { $0.hasPrefix("--") && $0 != "--" }
                     .map { String($0.prefix { $0 != "=" }) }
                 for option in options where !text.contains(option) {
-                    Issue.record("\(example.page): \(program) has no \(option): \(example.command)")
+                    Issue.record("\(example.page): \(program) has no \(option): \(example.text)")
                 }
                 checked += 1
             }
@@ -140,13 +107,12 @@ import Testing
         #expect(checked > 40)
     }
 
-    /// Programs of this package in a command line, with the words after each.
+    /// The programs of this package in a command or script, each with its arguments.
     private static func ownPrograms(in line: String) -> [(String, [String])] {
         let own: Set = ["monstore-tool", "monctl", "swift-ceph-mon", "monsim", "monfuzz", "monbench"]
         var found: [(String, [String])] = []
-        for part in line.split(whereSeparator: { "|;&#<>()".contains($0) }) {
+        for part in line.split(whereSeparator: { "|;&#<>()\n".contains($0) }) {
             let words = part.split(separator: " ").map(String.init)
-            // Comments come after the first part; what begins one is none.
             guard let first = words.first, own.contains(first) else { continue }
             found.append((first, Array(words.dropFirst())))
         }
