@@ -84,7 +84,7 @@ final class StatePages {
         let now = time ?? (live == nil ? state.mark.time : max(state.mark.time, .now))
         let monitor = try Monitor.offline(store: state.store, name: nil, now: now)
         let events = timeline.events(until: now.seconds1970).map { ($0.time, $0.level, $0.text) }
-        var picture = ClusterPicture(of: monitor, events: EventPicture(told: events))
+        var picture = ClusterPicture(of: monitor, events: EventPicture(described: events))
         picture.isLive = false
         picture.storeBytes = Archive.size(of: location.path)
         picture.moment = PictureMoment(

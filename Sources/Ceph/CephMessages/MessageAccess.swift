@@ -10,7 +10,7 @@ public struct MessageAccess: Hashable, Sendable {
     /// A mask of the entity types that may send the message; 0 for none.
     public let senders: EntityType
     /// Whether an unauthenticated peer may send the message.
-    public var isForStrangers = false
+    public var allowsUnauthenticated = false
     /// Whether the sender must be a monitor in the monmap. Monitors outside the monmap can still ask to join
     /// it.
     public var isForMembers = false
@@ -26,9 +26,9 @@ public struct MessageAccess: Hashable, Sendable {
     public static let nobody = MessageAccess(senders: EntityType(rawValue: 0))
 
     /// Unauthenticated peers may send the message, as authentication and pings require.
-    public static let strangers: MessageAccess = {
+    public static let anyPeer: MessageAccess = {
         var access = MessageAccess(senders: .any)
-        access.isForStrangers = true
+        access.allowsUnauthenticated = true
         return access
     }()
 
@@ -68,5 +68,5 @@ public struct MessageAccess: Hashable, Sendable {
 
     /// Whether a peon may forward the message to the leader on its sender's behalf. Messages between monitors
     /// are never forwarded.
-    public var isForwardable: Bool { !isForStrangers && senders != .mon && senders.rawValue != 0 }
+    public var isForwardable: Bool { !allowsUnauthenticated && senders != .mon && senders.rawValue != 0 }
 }

@@ -32,7 +32,7 @@ struct OutgoingBatch {
 }
 
 /// The next step after the accepting side's reply to a session request.
-enum AnswerOutcome: Hashable {
+enum SessionReplyOutcome: Hashable {
     case agreed
     /// Retry the session request. With `isReset`, queued messages are lost.
     case again(isReset: Bool)
@@ -102,7 +102,8 @@ extension Connection {
     }
 
     /// - Returns: nil if the socket was replaced or closed.
-    func apply(_ answer: SessionAnswer, _ messenger: Messenger, over transport: UInt64) -> AnswerOutcome? {
+    func apply(_ answer: SessionReply, _ messenger: Messenger, over transport: UInt64) -> SessionReplyOutcome?
+    {
         step(over: transport) { state in
             switch answer {
             case .accepted(let acceptance):

@@ -248,7 +248,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         try wire.open(opening)
     }
 
-    private func handle(_ answer: SessionAnswer) throws(WireError) {
+    private func handle(_ answer: SessionReply) throws(WireError) {
         switch connection.apply(answer, messenger, over: id) {
         case nil: abandon()
         case .agreed: break

@@ -7,7 +7,7 @@ extension Messenger {
     /// The answer to the peer, and the connection that owns the socket from now on.
     struct Verdict: Sendable {
         var connection: Connection
-        var answer: SessionAnswer
+        var answer: SessionReply
         /// Whether queued messages of the connection are lost.
         var isReset = false
     }
@@ -130,7 +130,7 @@ extension Messenger {
             state.isLossy = policy.isLossy
             state.peerName = EntityName(incoming.type, incoming.request.number ?? EntityName.anyNumber)
             state.peerAddresses = incoming.request.addresses
-            return SessionAnswer.accepted(accept(incoming, &state.session, inSeq: 0))
+            return SessionReply.accepted(accept(incoming, &state.session, inSeq: 0))
         }
         return Verdict(connection: incoming.fresh, answer: answer)
     }
@@ -139,7 +139,7 @@ extension Messenger {
     /// - Returns: nil if that has changed since the decision, because its own socket runs on another thread.
     private func takeOver(
         _ incoming: Incoming, _ known: Connection?, _ registry: inout Registry, isReset: Bool,
-        _ change: (inout Session) -> SessionAnswer
+        _ change: (inout Session) -> SessionReply
     ) -> Step? {
         guard let known else { return Step(verdict: open(incoming, &registry)) }
         let address = incoming.fresh.socketAddress

@@ -101,7 +101,8 @@ public final class Messenger: Sendable {
         EntityName(configuration.name.type, number.withLockedValue { $0 })
     }
 
-    /// Changes this side's number. Peers learn it when a session begins, so every connection is closed.
+    /// Changes the number in this messenger's entity name, such as a monitor's rank. Peers learn the name
+    /// when a session begins, so every connection is closed.
     public func rename(to number: Int64) {
         self.number.withLockedValue { $0 = number }
         for connection in connections { close(connection, notifying: .lossy) }

@@ -36,7 +36,7 @@ protocol WireProtocol: Sendable {
     /// Answers ``WireEvent/sessionWanted``, and a ``WireEvent/sessionAnswered(_:)`` that is not an agreement.
     mutating func open(_ opening: SessionOpening) throws(WireError)
     /// Answers ``WireEvent/sessionRequested(_:)``.
-    mutating func answer(_ answer: SessionAnswer) throws(WireError)
+    mutating func answer(_ answer: SessionReply) throws(WireError)
 
     /// Appends a message to ``output``. It may carry the acknowledgement of all messages received up to
     /// `acknowledging`.
@@ -74,7 +74,7 @@ enum WireEvent: Sendable {
     /// The connecting side asks for a session. Needs an answer.
     case sessionRequested(SessionRequest)
     /// The accepting side has answered. Anything but an agreement requires another opening.
-    case sessionAnswered(SessionAnswer)
+    case sessionAnswered(SessionReply)
     /// Messages can be sent. `acknowledged` is the last one that the peer has received, if it reported that
     /// now.
     case ready(acknowledged: UInt64?)
@@ -126,7 +126,7 @@ struct SessionRequest: Hashable, Sendable {
 }
 
 /// The accepting side's reply to a ``SessionRequest``.
-enum SessionAnswer: Hashable, Sendable {
+enum SessionReply: Hashable, Sendable {
     case accepted(SessionAcceptance)
     /// msgr v2: the session resumes after message `inSeq`.
     case resumed(inSeq: UInt64)

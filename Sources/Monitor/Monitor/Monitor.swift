@@ -48,7 +48,7 @@ public final class Monitor {
     /// Whether this monitor has ever been in a quorum.
     public private(set) var hasEverJoined = false
     /// The CRUSH location given at startup for stretch mode, which is copied into the monmap. May be empty.
-    var ownPlace = OwnPlace()
+    var requestedLocation = RequestedLocation()
     var quorumState = QuorumState()
     var shortLease = ShortLease()
     private(set) var featureRequirements = FeatureRequirements()

@@ -14,7 +14,7 @@ public protocol MessageTransport: AnyObject, Sendable {
     func send(_ message: MessageEnvelope, on connection: ConnectionID)
     func close(_ connection: ConnectionID)
     /// Reports that the peer has authenticated through messages.
-    func proved(_ connection: ConnectionID)
+    func didAuthenticate(_ connection: ConnectionID)
     /// How long ago the peer last sent a keepalive; nil for a connection that has ended.
     func silence(of connection: ConnectionID) -> Duration?
     /// Changes this monitor's rank. All connections are closed and reopened under the new rank.
@@ -222,7 +222,7 @@ public final class DaemonEnvironment: Environment {
 
     public func close(_ connection: ConnectionID) { transport?.close(connection) }
 
-    public func proved(_ connection: ConnectionID) { transport?.proved(connection) }
+    public func didAuthenticate(_ connection: ConnectionID) { transport?.didAuthenticate(connection) }
 
     public func silence(of connection: ConnectionID) -> Duration? { transport?.silence(of: connection) }
 

@@ -150,7 +150,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         if !monitor.monmap.contains(configuration.id) {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")
         }
-        try monitor.takePlace(configuration.commandLine.crushLocation)
+        try monitor.requestCrushLocation(configuration.commandLine.crushLocation)
         environment.logPrefix = { monitor.logPrefix(for: $0) }
         note(
             "starting mon.\(configuration.id) rank \(monitor.rank) at public addrs \(own.announced) at bind addrs "
@@ -238,12 +238,12 @@ public final class MonitorDaemon: @unchecked Sendable {
         return nil
     }
 
-    private func webAnswers(_ monitor: Monitor, _ counters: CounterCollection) -> WebAnswers {
+    private func webAnswers(_ monitor: Monitor, _ counters: CounterCollection) -> WebEndpoints {
         let line = configuration.commandLine
         let audience =
             line.metricsAddress.flatMap(WebAddress.init).map { WebAudience(at: $0, isPublic: line.showsPage) }
             ?? .nobody
-        return WebAnswers(
+        return WebEndpoints(
             monitor, Metrics(monitor: monitor, counters: counters, network: network),
             page: audience == .nobody ? nil : LivePage(of: monitor, on: loop), audience: audience)
     }

@@ -32,9 +32,9 @@ package struct HostileRun {
         defer { monitor.shutDown() }
         for step in sequence.steps {
             willDo(step)
-            let began = ProcessorTime.ofThread
+            let began = CPUTime.ofThread
             try carryOut(step)
-            let took = ProcessorTime.ofThread - began
+            let took = CPUTime.ofThread - began
             // A long pause triggers periodic work of its own, so the limit does not apply.
             if took > Self.longestTurn, step.pause < .seconds(10) {
                 throw Fault(description: "a request took \(took): \(step)")

@@ -12,7 +12,7 @@ extension Simulation {
         var random = SeededRandom(seed: seed &+ 4242)
         let release = [CephRelease.pacific, .quincy, .reef].randomElement(using: &random) ?? .pacific
         for host in hosts where Bool.random(using: &random) {
-            host.program = MonitorProgram(newest: release, isCephs: true)
+            host.program = MonitorProgram(newest: release, isCephMon: true)
         }
     }
 
@@ -24,10 +24,10 @@ extension Simulation {
     /// Installs another program on a host that is down. Like an operator, it chooses no release below the
     /// cluster's or the oldest ceph-mon's, and upgrades ceph-mon by at most two releases.
     func install(_ choice: Int64, on host: SimulatedHost) {
-        let oldest = hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest).min()
+        let oldest = hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest).min()
         let (lowest, highest) = (max(level, oldest ?? level).rawValue, level.rawValue + 2)
         let releases = (lowest...max(lowest, highest)).map(CephRelease.init).filter { $0 <= .newest }
-        let programs = [.own] + releases.map { MonitorProgram(newest: $0, isCephs: true) }
+        let programs = [.own] + releases.map { MonitorProgram(newest: $0, isCephMon: true) }
         host.program = programs[Int(choice) % programs.count]
     }
 
@@ -41,7 +41,7 @@ extension Simulation {
     func upgrade(_ host: SimulatedHost) {
         guard host.program.newest < level else { return }
         takeDown(host)
-        host.program = MonitorProgram(newest: level, isCephs: host.program.isCephs)
+        host.program = MonitorProgram(newest: level, isCephMon: host.program.isCephMon)
         start(host)
     }
 }
@@ -68,7 +68,7 @@ extension InvariantChecker {
 
     /// Checks that, with all monitors up, the cluster has reached the release of its oldest ceph-mon.
     func checkFinalRelease() {
-        let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephs }.map(\.program.newest)
+        let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest)
             .min()
         guard let oldest, level != oldest else { return }
         report(.level, "the cluster stays at \(level), but the oldest ceph-mon is \(oldest)")

@@ -26,7 +26,7 @@ package struct EventPicture {
     }
 
     /// Creates the picture from an archive's events, oldest first.
-    package init(told events: some Sequence<(time: Double, level: String, text: String)>) {
+    package init(described events: some Sequence<(time: Double, level: String, text: String)>) {
         (version, lines) = (0, [])
         text = Self.text(events.suffix(Self.most))
     }

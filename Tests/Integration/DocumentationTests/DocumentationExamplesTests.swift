@@ -102,7 +102,7 @@ import Testing
     }
 
     @Test func `A database can be compacted`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = try folder.copy(of: "\(small)/store.db", as: "store.db")
         switch try DatabaseRewrite.run(path: path, blockSize: 4096, compresses: true) {
         case .done: print("compacted")
@@ -152,7 +152,7 @@ import Testing
     }
 
     @Test func `The CRUSH map of bad epochs can be replaced`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try LevelDBStore(path: try folder.copy(of: "\(small)/store.db", as: "store.db"))
         let rewrite = try CrushRewrite(store, goodEpoch: -3, crush: nil)
         if rewrite.isNeeded {

@@ -6,7 +6,7 @@ import Testing
 /// image includes.
 @Suite struct ContainerTests {
     private final class Container {
-        let folder: TemporaryFolder
+        let folder: TemporaryDirectory
         /// A loopback address on which the monitor can use the default ports.
         let address: String
         let metrics: String
@@ -17,7 +17,7 @@ import Testing
             .deletingLastPathComponent().path
 
         init() throws {
-            folder = try TemporaryFolder()
+            folder = try TemporaryDirectory()
             address = "127.\(Int.random(in: 1...254)).\(Int.random(in: 0...255)).\(Int.random(in: 1...254))"
             metrics = "127.0.0.1:\(try CephMonitor.freePort())"
         }

@@ -69,7 +69,7 @@ struct DaemonKillTests {
             usleep(UInt32.random(in: 0..<200_000))
             cluster.kill()
             let acknowledged = writers.map(\.lastAcknowledged)
-            let store = try SnapshotStore(path: "\(cluster.dataFolder())/store.db")
+            let store = try SnapshotStore(path: "\(cluster.dataDirectory())/store.db")
             for (writer, last) in zip(writers, acknowledged) where last > 0 {
                 let values = try stored(writer.number, in: store)
                 for number in max(1, last - 49)...last {
@@ -83,7 +83,7 @@ struct DaemonKillTests {
             #expect(
                 zip(acknowledged, before).allSatisfy { $0 > $1 }, "round \(round): \(before) \(acknowledged)")
             total = acknowledged.reduce(0, +)
-            let check = try Program.run(Program.built("monstore-tool"), [cluster.dataFolder(), "check"])
+            let check = try Program.run(Program.built("monstore-tool"), [cluster.dataDirectory(), "check"])
             #expect(check.status == 0, "round \(round): \(check.text)\(check.errorText)")
             if engine == "rocksdb" { cluster.originals = Bool.random() ? ["a"] : [] }
             try cluster.start()

@@ -36,9 +36,9 @@ struct DaemonTests {
             try Program.run("ceph", ["daemon", cluster.socket(), "mon_status"]).text.contains("\"leader\""))
         cluster.stop()
 
-        let clean = try tool([cluster.dataFolder(), "check"])
+        let clean = try tool([cluster.dataDirectory(), "check"])
         #expect(clean.status == 0, "\(clean.text)\(clean.errorText)")
-        let original = try CephMonitor(dataFolder: cluster.dataFolder())
+        let original = try CephMonitor(dataDirectory: cluster.dataDirectory())
         #expect(try original.ceph("osd", "pool", "ls").text == "rbd\n")
         #expect(try original.ceph("config-key", "get", "notes/first").text == "plain")
         #expect(try original.ceph("auth", "get-key", "client.one").status == 0)
@@ -88,13 +88,13 @@ struct DaemonTests {
 
     @Test func `a store created by ceph-mon opens in swift-ceph-mon, and ceph-mon sees later changes`() throws
     {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
         let known = try #require(try OwnMonitor.start(on: store, in: folder))
         #expect(try known.ceph("config-key", "set", "made", "here").status == 0)
         #expect(try known.ceph("osd", "dump").text.hasPrefix("epoch "))
         known.stop()
-        let original = try CephMonitor(dataFolder: store)
+        let original = try CephMonitor(dataDirectory: store)
         #expect(try original.ceph("config-key", "get", "made").text == "here")
     }
 

@@ -5,11 +5,11 @@ import Testing
 /// Compares the disaster recovery commands with Ceph's tools, and starts ceph-mon on their results.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct DisasterTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
     }
 
@@ -60,7 +60,7 @@ struct DisasterTests {
 
         try FileManager.default.removeItem(atPath: "\(store)/keyring")
         try FileManager.default.copyItem(atPath: keyring, toPath: "\(store)/keyring")
-        let monitor = try CephMonitor(dataFolder: store, known: (fsid, address))
+        let monitor = try CephMonitor(dataDirectory: store, known: (fsid, address))
         #expect(try monitor.ceph("osd", "pool", "ls").text == (try poolNames()))
     }
 
@@ -79,7 +79,7 @@ struct DisasterTests {
         let alone = try tool(store, "monmap", "--only", "a", "--move", "a=\(address)")
         #expect(alone.status == 0, "\(alone.errorText)")
         let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
-        let monitor = try CephMonitor(dataFolder: store, known: (fsid, address))
+        let monitor = try CephMonitor(dataDirectory: store, known: (fsid, address))
         #expect(
             try monitor.ceph("mon", "stat").text.contains(
                 "e4: 1 mons at {a=\(address.replacing(",", with: "/0,").replacing("]", with: "/0]"))}"))
@@ -104,7 +104,7 @@ struct DisasterTests {
         let result = try tool(new, "rescue", "--osd-maps", maps, "--old", store)
         #expect(result.status == 0, "\(result.errorText)")
         #expect(result.text.contains("is corrupt"), "\(result.text)")
-        let monitor = try CephMonitor(dataFolder: new)
+        let monitor = try CephMonitor(dataDirectory: new)
         for (question, answer) in zip(questions, before) {
             #expect(answer.status == 0)
             #expect(try monitor.ceph(question).text == answer.text, "\(question)")
@@ -134,7 +134,7 @@ struct DisasterTests {
         #expect(try tool(store, "get", "crushmap", "--version", "3", "--out", good).status == 0)
         let result = try tool(store, "rewrite-crush", "--good-epoch", "3", "--commit", "--no-undo")
         #expect(result.status == 0, "\(result.errorText)")
-        let monitor = try CephMonitor(dataFolder: store)
+        let monitor = try CephMonitor(dataDirectory: store)
         #expect(try monitor.ceph("osd", "stat").text.contains("epoch: e\(before + 1)"))
         let now = "\(folder.path)/now"
         #expect(try monitor.ceph("osd", "getcrushmap", "-o", now).status == 0)

@@ -30,7 +30,7 @@ struct FailoverTests {
         let there = try cluster.ceph("osd", "ls").text.split(separator: "\n").count
         #expect(there >= written.ids.count, "\(written.ids.count) were acknowledged")
         #expect(there <= written.ids.count + written.doubtful, "something was done twice")
-        for name in Self.names { try expect(written.keys, in: cluster.dataFolder(name)) }
+        for name in Self.names { try expect(written.keys, in: cluster.dataDirectory(name)) }
         let waits = written.times.sorted()
         print("every client: median \(waits[waits.count / 2]), longest \(waits.suffix(8))")
         print("\(rounds) kills: \(written.keys.count) keys, \(written.ids.count) creations, \(times)")
@@ -72,7 +72,7 @@ struct FailoverTests {
         for name in Self.names {
             cluster.stop(name)
             let clean = try Program.run(
-                Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
+                Program.built("monstore-tool"), [cluster.dataDirectory(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
         }
     }

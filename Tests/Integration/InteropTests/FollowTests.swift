@@ -33,9 +33,9 @@ struct FollowTests {
 
     /// Waits until an archive has what the cluster has committed so far.
     private func wait(for follower: FollowingProcess, toReach version: UInt64) throws {
-        var patience = Patience(60)
+        var timeout = Timeout(60)
         while (try? Archive(path: follower.archive).lastCommit?.version) ?? 0 < version {
-            let isOver = patience.isOver()
+            let isOver = timeout.isOver()
             try #require(!isOver, "\(follower.messages)")
             usleep(100_000)
         }
@@ -46,7 +46,9 @@ struct FollowTests {
     }
 
     @Test(arguments: roots)
-    func `The archive has every commit although the follower and monitors are killed`(root: CephRoot?) async throws {
+    func `The archive has every commit although the follower and monitors are killed`(root: CephRoot?)
+        async throws
+    {
         let names = ["a", "b", "c"]
         let cluster = try cluster(names, of: root)
         try cluster.waitForQuorum()
@@ -58,7 +60,7 @@ struct FollowTests {
             try await Task.sleep(for: .milliseconds(Int.random(in: 0...most, using: &random)))
         }
         var checksums: [UInt64: UInt32] = [:]
-        var patience = Patience(60)
+        var timeout = Timeout(60)
         // The archive has single commits from its first copy on.
         try wait(for: follower, toReach: 1)
         let copied = try #require(try Archive(path: follower.archive).lastCommit?.version)
@@ -66,7 +68,7 @@ struct FollowTests {
         let pause = Duration.milliseconds(seconds > 60 ? 1000 : 20)
         _ = try await ClusterWriters(3, on: cluster, pause: pause).write {
             // A busy host makes few commits in this time.
-            while Date() < end || (checksums[copied + 40] == nil && !patience.isOver()) {
+            while Date() < end || (checksums[copied + 40] == nil && !timeout.isOver()) {
                 try await pass(upTo: seconds > 60 ? 30000 : 1500)
                 follower.kill()
                 let victim = Int.random(in: 0..<6, using: &random)
@@ -74,15 +76,15 @@ struct FollowTests {
                 try await pass(upTo: 1500)
                 try follower.start()
                 if victim < 3 { try cluster.start(names[victim]) }
-                try note(cluster.dataFolder("b"), in: &checksums)
+                try note(cluster.dataDirectory("b"), in: &checksums)
             }
         }
         try cluster.waitForQuorum()
-        try wait(for: follower, toReach: committed(cluster.dataFolder("a")))
+        try wait(for: follower, toReach: committed(cluster.dataDirectory("a")))
         let commits = try Archive(path: follower.archive).commits()
         let first = try #require(commits.first?.version)
         #expect(commits.map(\.version) == Array(first..<(first + UInt64(commits.count))))
-        for name in names { try note(cluster.dataFolder(name), in: &checksums) }
+        for name in names { try note(cluster.dataDirectory(name), in: &checksums) }
         var compared = 0
         for commit in commits {
             guard let checksum = checksums[commit.version] else { continue }
@@ -142,7 +144,7 @@ struct FollowTests {
                 changes += 1
             }
             // A commit without a timestamp is dated when it reaches the follower.
-            try wait(for: follower, toReach: committed(cluster.dataFolder()))
+            try wait(for: follower, toReach: committed(cluster.dataDirectory()))
             for _ in 0..<min(count - asked.count, max(12, count / 100)) {
                 let question = Self.questions.randomElement(using: &random) ?? "osd dump"
                 let reply = try await client.command(#"{"prefix":"\#(question)","format":"json"}"#)

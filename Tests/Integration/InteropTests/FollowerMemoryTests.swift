@@ -27,7 +27,7 @@ struct FollowerMemoryTests {
 
     /// Starts the archive with a copy that is dated two days ago, so that the daily copy is due.
     private func writeOldSegment() throws {
-        let store = try SnapshotStore(path: "\(provider.cluster.dataFolder())/store.db")
+        let store = try SnapshotStore(path: "\(provider.cluster.dataDirectory())/store.db")
         var contents = StoreTransaction()
         try store.forEach { prefix, key, value in
             contents.put(String(cephBytes: prefix), String(cephBytes: key), ByteBuffer(bytes: value))

@@ -47,7 +47,7 @@ struct HistoryTests {
         for name in names {
             cluster.stop(name)
             let clean = try Program.run(
-                Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
+                Program.built("monstore-tool"), [cluster.dataDirectory(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
         }
     }

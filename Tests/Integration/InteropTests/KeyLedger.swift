@@ -103,7 +103,7 @@ final class KeyLedger: Sendable {
 
     /// Reads everything through one monitor, and starts over while it is not in a quorum.
     func verify(via name: String, _ context: String) async throws {
-        var timeout = Patience(60)
+        var timeout = Timeout(60)
         while !(await read(via: name, within: .seconds(10), context)) {
             try #require(timeout.isOver() == false, "\(context): mon.\(name) does not serve reads")
             try await Task.sleep(for: .milliseconds(20))
@@ -129,7 +129,7 @@ extension OwnCluster {
 
     /// The corrupt stores that a monitor's self-repair has kept.
     func corruptStores(_ name: String) throws -> [String] {
-        try FileManager.default.contentsOfDirectory(atPath: dataFolder(name))
-            .filter { $0.hasPrefix("store.db.corrupt-") }.map { "\(dataFolder(name))/\($0)" }
+        try FileManager.default.contentsOfDirectory(atPath: dataDirectory(name))
+            .filter { $0.hasPrefix("store.db.corrupt-") }.map { "\(dataDirectory(name))/\($0)" }
     }
 }

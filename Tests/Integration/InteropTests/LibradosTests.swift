@@ -17,8 +17,8 @@ struct LibradosTests {
         init() throws {
             own = try OwnCluster(options: "paxos_propose_interval = 0.05\npaxos_min_wait = 0.02")
             own.stop()
-            let copy = try own.folder.copy(of: own.dataFolder(), as: "copy")
-            original = try CephMonitor(dataFolder: copy)
+            let copy = try own.folder.copy(of: own.dataDirectory(), as: "copy")
+            original = try CephMonitor(dataDirectory: copy)
             try own.start()
             originalAdmin = ["keyring=\(own.folder.path)/keyring", "paxos_propose_interval=0.05"]
         }

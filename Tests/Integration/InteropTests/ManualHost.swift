@@ -8,7 +8,7 @@ import Testing
 /// `snap`, `docker`, `kubectl` and `ssh` are replaced by `Fixtures/pages/stand-in`.
 final class ManualHost {
     /// The working directory of all commands.
-    let directory: TemporaryFolder
+    let directory: TemporaryDirectory
     /// Replacements for text that cannot run as printed, such as times and placeholders.
     var substitutions: [String: String] = [:]
     /// The commands of the pages that have not run yet.
@@ -20,7 +20,7 @@ final class ManualHost {
     init(pages: [String]) throws {
         commands = try pages.map(ManualPage.init).flatMap { $0.commands + $0.inlineCommands }
         remaining = Set(commands)
-        directory = try TemporaryFolder()
+        directory = try TemporaryDirectory()
         let programs = URL(fileURLWithPath: Program.built("monctl")).deletingLastPathComponent().path
         environment = [
             "PATH": "/run/bin:\(programs):/usr/sbin:/usr/bin:/sbin:/bin",

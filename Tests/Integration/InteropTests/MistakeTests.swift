@@ -130,7 +130,7 @@ struct MistakeTests {
     }
 
     @Test func `mistakes in monstore-tool commands get errors that give the fix`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"
         try check([
@@ -145,7 +145,7 @@ struct MistakeTests {
 
     @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
     func `a store that the user may not read gives a permission error`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"
         chmod(folder.path, 0o755)

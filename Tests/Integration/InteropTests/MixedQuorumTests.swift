@@ -78,12 +78,12 @@ struct MixedQuorumTests {
         for name in cluster.names {
             cluster.stop(name)
             let clean = try Program.run(
-                Program.built("monstore-tool"), [cluster.dataFolder(name), "check"])
+                Program.built("monstore-tool"), [cluster.dataDirectory(name), "check"])
             #expect(clean.status == 0, "\(name): \(clean.text)")
             // ceph-mon keeps this state after a store sync.
             guard !cluster.originals.contains(name) else { continue }
             let initial = try Program.run(
-                Program.built("monstore-tool"), [cluster.dataFolder(name), "exists", "mkfs", "monmap"])
+                Program.built("monstore-tool"), [cluster.dataDirectory(name), "exists", "mkfs", "monmap"])
             #expect(initial.status == 1, "\(name) keeps the monmap of mkfs")
         }
     }

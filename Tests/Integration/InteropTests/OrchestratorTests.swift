@@ -15,10 +15,10 @@ private let canMount: Bool = {
 struct OrchestratorTests {
     /// The results of running a monitor with an orchestrator's command lines.
     private struct Run {
-        let folder: TemporaryFolder
+        let folder: TemporaryDirectory
 
         init(_ program: String, _ orchestrator: String) throws {
-            folder = try TemporaryFolder()
+            folder = try TemporaryDirectory()
             let port = try Self.freePair()
             let words = ["-m", "--propagation", "private", "\(Fixtures.folder)/orchestrators/start"]
             let result = try Program.run(

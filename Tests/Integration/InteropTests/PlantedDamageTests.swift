@@ -32,7 +32,7 @@ struct PlantedDamageTests {
 
     @Test(arguments: releases.flatMap { release in damages(of: release.small).map { (release, $0) } })
     private func `ceph-mon starts on each repaired store`(release: Release, damage: PlantedDamage) throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try folder.copy(of: release.small.path, as: "mon")
         let damaged = try DamagedStore(release.small)
         try damage.plant(damaged)
@@ -46,7 +46,7 @@ struct PlantedDamageTests {
         try tool(store, "repair")
         try tool(repaired, "monmap", "--move", "a=\(address)")
         let fsid = try tool(repaired, "ask", "fsid").trimmingCharacters(in: .whitespacesAndNewlines)
-        let monitor = try CephMonitor(dataFolder: repaired, known: (fsid, address), root: release.root)
+        let monitor = try CephMonitor(dataDirectory: repaired, known: (fsid, address), root: release.root)
         let written = try monitor.ceph("config-key", "set", "after", "repair")
         #expect(written.status == 0, "\(written.errorText)")
         monitor.stop()

@@ -22,7 +22,7 @@ struct PowerLossTests {
         let ledger = try KeyLedger(of: cluster, fsid: fsid)
         for name in Self.names { cluster.stop(name) }
         let disks = try Dictionary(
-            uniqueKeysWithValues: Self.names.map { ($0, try LoopDisk(replacing: cluster.dataFolder($0))) })
+            uniqueKeysWithValues: Self.names.map { ($0, try LoopDisk(replacing: cluster.dataDirectory($0))) })
         defer { for name in Self.names { cluster.kill(name) } }
         for name in Self.names { try cluster.start(name) }
         var random = SeededRandom(seed: 1)
@@ -61,7 +61,7 @@ struct PowerLossTests {
     ) async throws -> Int {
         // A write that was not acknowledged must be settled before its key is used again.
         let prefix = "power/\(round % 3)"
-        var timeout = Patience(60)
+        var timeout = Timeout(60)
         while await ledger.write(["\(prefix)/first"], via: "a") == 0 {
             try #require(timeout.isOver() == false, "round \(round): the quorum accepts no write")
             try await Task.sleep(for: .milliseconds(50))
@@ -87,7 +87,7 @@ struct PowerLossTests {
     /// The leader's store must be complete for Ceph's monitor and tools, which do not finish a round of Paxos.
     private func expectOneCompleteStore(of cluster: OwnCluster, _ ledger: KeyLedger, round: Int) throws {
         let missing = try Self.names.map { name in
-            let store = try SnapshotStore(path: "\(cluster.dataFolder(name))/store.db")
+            let store = try SnapshotStore(path: "\(cluster.dataDirectory(name))/store.db")
             return try ledger.acknowledged.filter {
                 try store.value(of: StoreKey("mon_config_key", $0)) != $1
             }.count

@@ -14,7 +14,7 @@ struct ReadmeTests {
     }
 
     @Test func `The README's commands start a monitor that replies as shown`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let ports = (try CephMonitor.freePort(), try CephMonitor.freePort())
         let configuration = try Self.block(with: "admin_socket", of: "docs/operating.md")
             .joined(separator: "\n").replacingOccurrences(of: "/tmp/d", with: folder.path)

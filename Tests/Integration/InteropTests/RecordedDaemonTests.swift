@@ -54,7 +54,7 @@ struct RecordedDaemonTests {
             .joined(separator: "\n")
     }
 
-    private func start(_ recorded: RecordedCluster, in folder: TemporaryFolder) throws -> OwnMonitor {
+    private func start(_ recorded: RecordedCluster, in folder: TemporaryDirectory) throws -> OwnMonitor {
         let store = try folder.copy(of: recorded.store, as: "mon.a")
         let configuration = "\(folder.path)/ceph.conf"
         // Disable the timers that would change the recorded map, for example by marking the silent OSDs down.
@@ -78,7 +78,7 @@ struct RecordedDaemonTests {
 
     @Test func `every reply matches the recorded one, in plain text and JSON`() throws {
         let recorded = try RecordedCluster.shared.get()
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let monitor = try start(recorded, in: folder)
         #expect(try monitor.ceph("osd", "tree").text == recorded.answer("osd tree", asJSON: false))
         #expect(try monitor.ceph("fs", "ls", "-f", "json").text == recorded.answer("fs ls", asJSON: true))

@@ -5,11 +5,11 @@ import Testing
 /// Starts a real `ceph-mon` on stores that were corrupted and repaired.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RepairedStoreTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
     }
 
@@ -23,7 +23,7 @@ struct RepairedStoreTests {
         let repair = try tool("repair")
         #expect(repair.status == 0, "\(repair.text)\(repair.errorText)")
         let repaired = store + ".repaired"
-        let monitor = try CephMonitor(dataFolder: repaired)
+        let monitor = try CephMonitor(dataDirectory: repaired)
         #expect(try monitor.ceph("config-key", "set", "after", "repair").status == 0)
         #expect(try monitor.ceph("osd", "set", "noout").status == 0)
         #expect(try monitor.ceph("osd", "dump", "7").text.hasPrefix("epoch 7\n"))

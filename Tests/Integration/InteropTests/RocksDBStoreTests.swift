@@ -6,9 +6,9 @@ import Testing
 /// releases whose roots the environment names.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RocksDBStoreTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func tool(_ arguments: String...) throws -> ProgramResult {
         try Program.run(Program.built("monstore-tool"), arguments)
@@ -57,7 +57,7 @@ struct RocksDBStoreTests {
         let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
         let pools = try tool(store, "ask", "osd", "pool", "ls").text
         #expect(try tool(store, "convert", "--to", "rocksdb").status == 0)
-        let monitor = try CephMonitor(dataFolder: store, root: CephRoot.reef)
+        let monitor = try CephMonitor(dataDirectory: store, root: CephRoot.reef)
         #expect(try monitor.ceph("versions").text.contains("reef (stable)"))
         #expect(try monitor.ceph("osd", "pool", "ls").text == pools)
         #expect(try monitor.ceph("config-key", "set", "after", "conversion").status == 0)

@@ -5,11 +5,11 @@ import Testing
 /// Tests the store tools with a real `ceph-mon`.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RunningMonitorTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
     }
 
@@ -25,7 +25,7 @@ struct RunningMonitorTests {
         let before = try tool("list-crc").output
         #expect(try tool("compact").status == 0)
         #expect(try tool("list-crc").output == before)
-        let monitor = try CephMonitor(dataFolder: store)
+        let monitor = try CephMonitor(dataDirectory: store)
         #expect(try monitor.ceph("osd", "pool", "ls").status == 0)
         #expect(try monitor.ceph("config-key", "set", "after", "compaction").status == 0)
         monitor.stop()
@@ -35,12 +35,12 @@ struct RunningMonitorTests {
     @Test func `ceph-mon starts on a store that monstore-tool copied`() throws {
         let target = "\(folder.path)/copy"
         #expect(try tool("store-copy", target).status == 0)
-        let monitor = try CephMonitor(dataFolder: target)
+        let monitor = try CephMonitor(dataDirectory: target)
         #expect(try monitor.ceph("osd", "dump").text.hasPrefix("epoch "))
     }
 
     @Test func `A running monitor's store can be read while it commits, but not written`() async throws {
-        let monitor = try CephMonitor(dataFolder: store)
+        let monitor = try CephMonitor(dataDirectory: store)
         let writer = Task.detached { [conf = monitor.configuration] in
             var number = 0
             while !Task.isCancelled {

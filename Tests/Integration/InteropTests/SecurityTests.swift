@@ -7,7 +7,7 @@ import Testing
 struct SecurityTests {
     @Test func `a removed key is rejected even if it was in the mkfs keyring`() throws {
         let cluster = try OwnCluster()
-        let own = try String(contentsOfFile: "\(cluster.dataFolder())/keyring", encoding: .utf8)
+        let own = try String(contentsOfFile: "\(cluster.dataDirectory())/keyring", encoding: .utf8)
         #expect(own.contains("[mon.]") && !own.contains("[client"))
         let boss = "\(cluster.folder.path)/boss"
         let made = try cluster.ceph("auth", "get-or-create", "client.boss", "mon", "allow *", "-o", boss)
@@ -48,7 +48,7 @@ struct SecurityTests {
             let attributes = try files.attributesOfItem(atPath: path)
             return (attributes[.posixPermissions] as? NSNumber)?.intValue ?? 0
         }
-        let folder = cluster.dataFolder()
+        let folder = cluster.dataDirectory()
         for name in try files.subpathsOfDirectory(atPath: folder) + [""] {
             #expect(try mode("\(folder)/\(name)") & 0o77 == 0, "\(name)")
         }

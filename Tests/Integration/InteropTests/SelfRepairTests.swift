@@ -19,7 +19,7 @@ struct SelfRepairTests {
             fsid: fsid)
         try cluster.waitForQuorum()
         let ledger = try KeyLedger(of: cluster, fsid: fsid)
-        var timeout = Patience(60)
+        var timeout = Timeout(60)
         while await ledger.write((0..<40).map { "old/\($0)" }, via: names[0]) < 40 {
             try #require(timeout.isOver() == false)
         }
@@ -29,7 +29,7 @@ struct SelfRepairTests {
     private func files(of name: String, _ cluster: OwnCluster, endingIn suffixes: String...) throws
         -> [String]
     {
-        let database = "\(cluster.dataFolder(name))/store.db"
+        let database = "\(cluster.dataDirectory(name))/store.db"
         return try FileManager.default.contentsOfDirectory(atPath: database).sorted()
             .filter { suffixes.contains(where: $0.hasSuffix) }.map { "\(database)/\($0)" }
     }
@@ -42,9 +42,9 @@ struct SelfRepairTests {
 
     /// - Returns: true if all of `victims` wait for a self-repair; false if all monitors have formed a quorum.
     private func waitForQuorum(of cluster: OwnCluster, orRepairsOf victims: [String]) throws -> Bool {
-        var timeout = Patience(60)
+        var timeout = Timeout(60)
         while (try? cluster.waitForQuorum(limit: 0.3)) == nil {
-            let copies = victims.map { "\(cluster.dataFolder($0))/store.db.incoming" }
+            let copies = victims.map { "\(cluster.dataDirectory($0))/store.db.incoming" }
             if copies.allSatisfy({ access($0, F_OK) == 0 }) { return true }
             try #require(timeout.isOver() == false, "there is no quorum, though one of \(victims) is intact")
         }
@@ -67,7 +67,7 @@ struct SelfRepairTests {
             await ledger.write((0..<3).map { "new/\(round % 4)/\($0)" }, via: victim)
             let isRunning = round % 2 == 0
             if !isRunning { cluster.kill(victim) }
-            let corruption = try FileCorruption(in: cluster.dataFolder(victim), using: &random)
+            let corruption = try FileCorruption(in: cluster.dataDirectory(victim), using: &random)
             try corruption.apply()
             let context = "round \(round), \(corruption)"
             if isRunning {
@@ -99,8 +99,8 @@ struct SelfRepairTests {
             var context = "round \(round)"
             for name in ["a", "b"] { cluster.kill(name) }
             for name in ["a", "b"] {
-                _ = try cluster.folder.copy(of: cluster.dataFolder(name), as: "intact.\(name)")
-                let corruption = try FileCorruption(in: cluster.dataFolder(name), using: &random)
+                _ = try cluster.folder.copy(of: cluster.dataDirectory(name), as: "intact.\(name)")
+                let corruption = try FileCorruption(in: cluster.dataDirectory(name), using: &random)
                 try corruption.apply()
                 context += ", \(corruption)"
             }
@@ -114,9 +114,10 @@ struct SelfRepairTests {
                     try FileManager.default.removeItem(atPath: path)
                 }
                 if needsOperator { cluster.kill(name) }
-                try FileManager.default.removeItem(atPath: needsOperator ? cluster.dataFolder(name) : intact)
+                try FileManager.default.removeItem(
+                    atPath: needsOperator ? cluster.dataDirectory(name) : intact)
                 if needsOperator {
-                    try FileManager.default.moveItem(atPath: intact, toPath: cluster.dataFolder(name))
+                    try FileManager.default.moveItem(atPath: intact, toPath: cluster.dataDirectory(name))
                 }
             }
             for name in ["a", "b"] where needsOperator { try cluster.start(name) }
@@ -169,22 +170,22 @@ struct SelfRepairTests {
     {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
         try #require(try cluster.ceph("config", "set", "mon", "mon_self_repair", "false").status == 0)
-        try cluster.wait(["fsid"]) { _ in access("\(cluster.dataFolder("c"))/self_repair_off", F_OK) == 0 }
+        try cluster.wait(["fsid"]) { _ in access("\(cluster.dataDirectory("c"))/self_repair_off", F_OK) == 0 }
         for name in ["b", "c"] { cluster.stop(name) }
         try corruptTables(of: "c", cluster)
-        let before = try FileState.all(below: "\(cluster.dataFolder("c"))/store.db")
+        let before = try FileState.all(below: "\(cluster.dataDirectory("c"))/store.db")
 
         try cluster.start("c")
         #expect(cluster.exitStatus("c", limit: 60) == 1)
         #expect(try errors(of: "c", cluster).contains("mon_self_repair is off"))
 
         try cluster.start("c", "--force-sync", "--yes-i-really-mean-it")
-        var timeout = Patience(60)
+        var timeout = Timeout(60)
         while cluster.status("c") == nil, !timeout.isOver() { usleep(50_000) }
         sleep(1)
         #expect(cluster.status("c")?["state"] as? String == "probing")
-        #expect(cluster.log("c").contains("monstore-tool \(cluster.dataFolder("c")) repair"))
-        #expect(try FileState.all(below: "\(cluster.dataFolder("c"))/store.db") == before)
+        #expect(cluster.log("c").contains("monstore-tool \(cluster.dataDirectory("c")) repair"))
+        #expect(try FileState.all(below: "\(cluster.dataDirectory("c"))/store.db") == before)
 
         try cluster.start("b")
         try cluster.waitForQuorum()
@@ -204,13 +205,13 @@ struct SelfRepairTests {
         cluster.kill("a")
         try FileCorruption(kind, of: #require(try files(of: "a", cluster, endingIn: ".log").last), at: 10)
             .apply()
-        let before = try FileState.all(below: "\(cluster.dataFolder("a"))/store.db")
+        let before = try FileState.all(below: "\(cluster.dataDirectory("a"))/store.db")
         try cluster.start("a")
         #expect(cluster.exitStatus("a", limit: 60) == 1)
-        #expect(try errors(of: "a", cluster).contains("monstore-tool \(cluster.dataFolder("a")) repair"))
-        let check = try Program.run(Program.built("monstore-tool"), [cluster.dataFolder("a"), "check"])
+        #expect(try errors(of: "a", cluster).contains("monstore-tool \(cluster.dataDirectory("a")) repair"))
+        let check = try Program.run(Program.built("monstore-tool"), [cluster.dataDirectory("a"), "check"])
         #expect(check.status != 0)
         if kind == .truncation { #expect(check.text.contains("store_synced")) }
-        #expect(try FileState.all(below: "\(cluster.dataFolder("a"))/store.db") == before)
+        #expect(try FileState.all(below: "\(cluster.dataDirectory("a"))/store.db") == before)
     }
 }

@@ -7,7 +7,7 @@ import Testing
     private static let names = ["a", "b", "c"]
 
     @Test func `three monitors form a quorum, and keep a write when the first one is killed`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let configuration = try writeConfiguration(in: folder.path)
         let monitor = Program.built("swift-ceph-mon")
         try #require(try Program.run(monitor, ["--generate-keyring", "\(folder.path)/keyring"]).status == 0)
@@ -24,7 +24,7 @@ import Testing
             processes.append(process)
         }
         func ask(_ words: String..., until isWanted: (String) -> Bool = { _ in true }) throws -> String {
-            var timeout = Patience(90)
+            var timeout = Timeout(90)
             while true {
                 let reply = try Program.run(
                     Program.built("monctl"), ["-c", configuration] + words, limit: 90)

@@ -16,7 +16,7 @@ struct StoreExchangeTests {
     }
 
     /// Checks that Ceph's tools can read every full map in the store.
-    private func expectReadableMaps(_ store: String, _ folder: TemporaryFolder) throws {
+    private func expectReadableMaps(_ store: String, _ folder: TemporaryDirectory) throws {
         let copy = try folder.copy(of: store, as: "maps")
         let versions = try Program.run(
             "ceph-monstore-tool", [copy, "show-versions", "--", "--map-type", "osdmap"])
@@ -50,25 +50,25 @@ struct StoreExchangeTests {
         ]
         let before = try asked.map { try cluster.ceph($0).text }
         cluster.stop()
-        try expectClean(cluster.dataFolder())
-        try expectReadableMaps(cluster.dataFolder(), cluster.folder)
+        try expectClean(cluster.dataDirectory())
+        try expectReadableMaps(cluster.dataDirectory(), cluster.folder)
 
-        let original = try CephMonitor(dataFolder: cluster.dataFolder())
+        let original = try CephMonitor(dataDirectory: cluster.dataDirectory())
         #expect(try original.ceph("-s").text.contains("mon: 1 daemons, quorum a"))
         for (command, text) in zip(asked, before) where !["mon", "log"].contains(command[0]) {
             #expect(lines(try original.ceph(command).text) == lines(text), "\(command)")
         }
         #expect(try original.ceph("osd", "pool", "create", "there", "4").status == 0)
         original.stop()
-        try expectClean(cluster.dataFolder())
+        try expectClean(cluster.dataDirectory())
     }
 
     @Test func `a cluster of ceph-mon can be changed by swift-ceph-mon and handed back`() throws {
         // swift-ceph-mon only runs mkfs here; ceph-mon does the rest.
         let cluster = try OwnCluster(options: quick)
         cluster.stop()
-        let store = cluster.dataFolder()
-        let original = try CephMonitor(dataFolder: store)
+        let store = cluster.dataDirectory()
+        let original = try CephMonitor(dataDirectory: store)
         let admin = ["keyring=\(cluster.folder.path)/keyring"]
         let commands = try LibradosClient.commands("changes")
         let answers = try LibradosClient.ask(original.configuration, commands, options: admin, limit: 200)
@@ -89,7 +89,7 @@ struct StoreExchangeTests {
         own.stop()
         try expectClean(store)
 
-        let again = try CephMonitor(dataFolder: store)
+        let again = try CephMonitor(dataDirectory: store)
         #expect(try again.ceph("config-key", "get", "made").text == "here")
         #expect(try again.ceph("osd", "pool", "ls").text.contains("here\n"))
         #expect(try again.ceph("osd", "dump").text.contains("noscrub") == false)

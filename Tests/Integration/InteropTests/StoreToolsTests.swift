@@ -5,13 +5,13 @@ import Testing
 /// Compares `monstore-tool` with Ceph's store tools on the same stores.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct StoreToolsTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     /// A separate copy for Ceph's tools, which write to any store that they open.
     private let theirs: String
     private let ours = "\(Fixtures.folder)/stores/small"
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         theirs = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "theirs")
     }
 

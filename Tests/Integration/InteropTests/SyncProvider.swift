@@ -108,7 +108,7 @@ struct SyncProvider {
 
     /// The size of the store's tables and write-ahead logs in bytes.
     func storeSize() throws -> Int {
-        let directory = "\(cluster.dataFolder())/store.db"
+        let directory = "\(cluster.dataDirectory())/store.db"
         return try FileManager.default.contentsOfDirectory(atPath: directory)
             .filter { $0.hasSuffix(".sst") || $0.hasSuffix(".log") }
             .compactMap {
@@ -123,7 +123,7 @@ func waitUntil(
     _ condition: @autoclosure () -> String, seconds: Double = 60, pollMicroseconds: UInt32 = 100_000,
     sourceLocation: SourceLocation = #_sourceLocation, _ holds: () throws -> Bool
 ) throws {
-    var timeout = Patience(seconds)
+    var timeout = Timeout(seconds)
     while try !holds() {
         let hasExpired = timeout.isOver()
         try #require(!hasExpired, "timed out waiting until \(condition())", sourceLocation: sourceLocation)

@@ -35,8 +35,8 @@ struct TellTests {
         let answer = try cluster.ceph(["daemon", "mon.a", "sync_force"])
         #expect((answer.text + answer.errorText).contains("are you SURE?"))
         let line = "from='admin socket' entity='admin socket' cmd='sync_force' args=["
-        var (patience, log) = (Patience(60), "")
-        while !log.contains(line), !patience.isOver() {
+        var (timeout, log) = (Timeout(60), "")
+        while !log.contains(line), !timeout.isOver() {
             log = try cluster.ceph(["log", "last", "20", "info", "audit"]).text
         }
         #expect(log.contains(line), "\(log)")

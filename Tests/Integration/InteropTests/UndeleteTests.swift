@@ -17,10 +17,10 @@ struct UndeleteTests {
     ]
 
     @Test func `A key, an option, a config-key, the CRUSH map and a profile are restored`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let old = "\(Fixtures.folder)/stores/small"
         let store = try folder.copy(of: old, as: "mon")
-        let monitor = try CephMonitor(dataFolder: store)
+        let monitor = try CephMonitor(dataDirectory: store)
         let answers = try LibradosClient.ask(monitor.configuration, Self.losses, options: ["name=mon."])
         #expect(answers.allSatisfy { $0.hasPrefix("[0,") }, "\(answers)")
 

@@ -5,11 +5,11 @@ import Testing
 /// Runs commands on the archive in `Fixtures/compatibility`, in which the pool `old` was renamed to `new`,
 /// and the key of `client.nova` was created and removed.
 @Suite struct ArchiveCommandTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let archive: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         archive = "\(folder.path)/archive-1/plain"
         let packed = "\(Fixtures.folder)/compatibility/archive-1.tar.gz"
         let unpacked = try Program.run("tar", ["-xzf", packed, "-C", folder.path])

@@ -5,10 +5,10 @@ import Testing
 /// Tests the files and commands of earlier versions, from `Fixtures/compatibility`.
 @Suite struct CompatibilityTests {
     private static let fixtures = "\(Fixtures.folder)/compatibility"
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         let archive = "\(Self.fixtures)/8736822.tar.gz"
         let unpacked = try Program.run("tar", ["-xzf", archive, "-C", folder.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
@@ -89,7 +89,7 @@ import Testing
         #expect(recorded.count > 40)
         for record in recorded {
             let lines = record.split(separator: "\n").map(String.init)
-            let scratch = try TemporaryFolder()
+            let scratch = try TemporaryDirectory()
             _ = try scratch.copy(of: sample, as: "mon.a")
             _ = try scratch.copy(of: other, as: "other")
             // File names are relative to the directory of the stores.

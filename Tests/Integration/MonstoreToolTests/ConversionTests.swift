@@ -4,11 +4,11 @@ import Testing
 
 /// Conversions between LevelDB and RocksDB, and writing commands on RocksDB stores.
 @Suite struct ConversionTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try SmallStore.copy(in: folder)
     }
 

@@ -3,11 +3,11 @@ import TestSupport
 import Testing
 
 @Suite struct DamageTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try SmallStore.copy(in: folder)
         // Compact first, so that there are tables to corrupt and not only a log.
         try Tool.run(store, "compact")

@@ -33,7 +33,7 @@ import Testing
     @Test func `rebuild takes the monitors from ceph.conf, and rejects invalid monmap and keyring files`()
         throws
     {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try SmallStore.copy(in: folder)
         let (conf, keyring) = ("\(folder.path)/ceph.conf", "\(folder.path)/keyring")
         let text = "[global]\nfsid = 062ada58-4365-4029-9b20-10746b4db03b\nmon host = 10.0.0.1,10.0.0.2"
@@ -50,7 +50,7 @@ import Testing
     }
 
     /// The small store as `monctl backup` writes it: one file, without the monitor's private keys and values.
-    private func backup(in folder: TemporaryFolder) throws -> String {
+    private func backup(in folder: TemporaryDirectory) throws -> String {
         let path = "\(folder.path)/my backup"
         var copy = StoreTransaction()
         try SnapshotStore(path: Self.database).forEach { prefix, key, value in
@@ -67,7 +67,7 @@ import Testing
     }
 
     @Test func `Read-only commands accept a backup as a store`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = try backup(in: folder)
         for command in [
             ["list", "osdmap"], ["get", "osdmap", "--readable"], ["get", "paxos", "1"], ["history"],

@@ -4,11 +4,11 @@ import Testing
 
 /// Tests `monmap`, which edits the monmap in a stopped monitor's store.
 @Suite struct MonmapTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try SmallStore.copy(in: folder, as: "ceph-a")
     }
 

@@ -4,11 +4,11 @@ import Testing
 
 /// Archives and a backup that commit 5a026e0 wrote (`Fixtures/compatibility`).
 @Suite struct OldArchiveTests {
-    private let directory: TemporaryFolder
+    private let directory: TemporaryDirectory
     private var sample: String { "\(directory.path)/5a026e0" }
 
     init() throws {
-        directory = try TemporaryFolder()
+        directory = try TemporaryDirectory()
         let packed = "\(Fixtures.folder)/compatibility/5a026e0.tar.gz"
         let unpacked = try Program.run("tar", ["-xzf", packed, "-C", directory.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")

@@ -13,7 +13,7 @@ import Testing
 
     @Test(arguments: ["monmap", "osdmap", "mdsmap", "mgr", "crushmap"])
     func `A map and its versions equal what Ceph's tool gives`(_ map: String) throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let said = try Tool.run(SmallStore.path, "get", map, "--", "--out", "\(folder.path)/map")
         #expect(said.status == 0)
         #expect(said.text.hasPrefix("wrote \(map) version "))
@@ -33,7 +33,7 @@ import Testing
         ["summary", "-f", "json-pretty"], ["store-copy"], ["store-crc"],
     ])
     func `Reading changes no contents, names or timestamps in the directory`(_ command: [String]) throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try SmallStore.copy(in: folder)
         // Set each access time before the modification time, so that a read would update it even under
         // relatime.

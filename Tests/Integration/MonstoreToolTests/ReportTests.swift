@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct ReportTests {
     @Test func `A store's page shows its cluster and its corruption, and no keys`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try SmallStore.copy(in: folder)
         try Tool.run(store, "rm", "osdmap", "full_7", "--no-undo")
         let before = try FileState.all(below: store)

@@ -5,12 +5,12 @@ import Testing
 /// Tests `rescue`, which builds a store from OSD maps and the remains of old stores, and also `compare` and
 /// `summary`.
 @Suite struct RescueTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let old: String
     private let new: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         old = try SmallStore.copy(in: folder, as: "old")
         new = "\(folder.path)/ceph-a"
     }

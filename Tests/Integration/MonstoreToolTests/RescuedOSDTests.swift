@@ -5,7 +5,7 @@ import Testing
 /// `rescue` and `recover` with OSDs that have seen different maps.
 @Suite struct RescuedOSDTests {
     private let staged: StagedOSDs
-    private var folder: TemporaryFolder { staged.folder }
+    private var folder: TemporaryDirectory { staged.folder }
     private var old: String { staged.old }
 
     init() throws { staged = try StagedOSDs() }

@@ -4,11 +4,11 @@ import Testing
 
 /// An old store and OSDs that have seen different maps, with a stub for `ceph-objectstore-tool`.
 struct StagedOSDs {
-    let folder: TemporaryFolder
+    let folder: TemporaryDirectory
     let old: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         old = try SmallStore.copy(in: folder, as: "old")
         // The stub tool. Each OSD is a directory with the store that the real tool would produce, and its
         // newest map.

@@ -8,11 +8,11 @@ import Testing
 
 /// Tests how `check` reports the files and releases that decide whether ceph-mon starts.
 @Suite struct StartupCheckTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try folder.copy(of: "\(Fixtures.folder)/stores/small-reef", as: "mon")
     }
 

@@ -18,7 +18,7 @@ enum SmallStore {
     static func expected(_ name: String) throws -> Data { try Fixtures.data("stores/small.expected/\(name)") }
 
     /// A copy that may be changed.
-    static func copy(in folder: TemporaryFolder, as name: String = "mon") throws -> String {
+    static func copy(in folder: TemporaryDirectory, as name: String = "mon") throws -> String {
         try folder.copy(of: path, as: name)
     }
 }

@@ -3,11 +3,11 @@ import TestSupport
 import Testing
 
 @Suite struct WritingTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = try SmallStore.copy(in: folder)
     }
 

@@ -14,25 +14,25 @@ public final class CephMonitor {
     }
 
     public let configuration: String
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let process = Process()
     private let root: CephRoot?
 
     /// Starts the monitor `name` on a store, after changing its monmap to free ports.
     /// - Parameters:
-    ///   - dataFolder: the data directory, which the monitor modifies.
+    ///   - dataDirectory: the data directory, which the monitor modifies.
     ///   - known: the fsid and address of a store whose monmap already has free ports.
     ///   - root: a root with the `ceph-mon` and `ceph` of another release.
     public init(
-        name: String = "a", dataFolder: String, known: (fsid: String, address: String)? = nil,
+        name: String = "a", dataDirectory: String, known: (fsid: String, address: String)? = nil,
         root: CephRoot? = nil
     ) throws {
         self.root = root
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         configuration = "\(folder.path)/ceph.conf"
         let address =
             try known?.address ?? "[v2:127.0.0.1:\(Self.freePort()),v1:127.0.0.1:\(Self.freePort())]"
-        let fsid = try known?.fsid ?? Self.fsid(of: dataFolder, in: folder)
+        let fsid = try known?.fsid ?? Self.fsid(of: dataDirectory, in: folder)
         try """
         [global]
         fsid = \(fsid)
@@ -40,12 +40,12 @@ public final class CephMonitor {
         auth_cluster_required = cephx
         auth_service_required = cephx
         auth_client_required = cephx
-        keyring = \(dataFolder)/keyring
+        keyring = \(dataDirectory)/keyring
         mon_keyvaluedb = leveldb
         mon_allow_pool_delete = true
         paxos_propose_interval = 0.05
         paxos_min_wait = 0.02
-        mon_data = \(dataFolder)
+        mon_data = \(dataDirectory)
         run_dir = \(folder.path)
         log_file = \(folder.path)/mon.log
         mon_cluster_log_file = \(folder.path)/cluster.log
@@ -101,7 +101,8 @@ public final class CephMonitor {
     }
 
     private static func inject(
-        _ address: String, _ fsid: String, _ name: String, _ configuration: String, in folder: TemporaryFolder
+        _ address: String, _ fsid: String, _ name: String, _ configuration: String,
+        in folder: TemporaryDirectory
     ) throws {
         let monmap = "\(folder.path)/monmap"
         let make = ["--create", "--clobber", "--addv", name, address, "--fsid", fsid]
@@ -114,10 +115,10 @@ public final class CephMonitor {
         guard result.status == 0 else { throw Failure(description: result.errorText) }
     }
 
-    private static func fsid(of dataFolder: String, in folder: TemporaryFolder) throws -> String {
+    private static func fsid(of dataDirectory: String, in folder: TemporaryDirectory) throws -> String {
         let monmap = "\(folder.path)/old-monmap"
         try expect(
-            Program.run(Program.built("monstore-tool"), [dataFolder, "get", "monmap", "--out", monmap]))
+            Program.run(Program.built("monstore-tool"), [dataDirectory, "get", "monmap", "--out", monmap]))
         let text = try Program.run("monmaptool", ["--print", monmap]).text
         guard let line = text.split(separator: "\n").first(where: { $0.hasPrefix("fsid ") }) else {
             throw Failure(description: "no fsid in: \(text)")

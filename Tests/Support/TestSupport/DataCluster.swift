@@ -17,7 +17,7 @@ public final class DataCluster {
     private var daemons: [String: Process] = [:]
 
     public var osds: [Int] { hosts.flatMap(\.self) }
-    public var folder: TemporaryFolder { monitors.folder }
+    public var folder: TemporaryDirectory { monitors.folder }
 
     /// - Parameters:
     ///   - names: the names of the monitors.
@@ -165,10 +165,10 @@ public final class DataCluster {
     public func wait<Answer>(
         for what: String, limit: Double = 120, _ ask: () throws -> Answer?
     ) throws -> Answer {
-        var patience = Patience(limit)
+        var timeout = Timeout(limit)
         while true {
             if let answer = try ask() { return answer }
-            guard !patience.isOver() else {
+            guard !timeout.isOver() else {
                 throw Failure(description: "no \(what) after \(limit) s: \(try situation())")
             }
             usleep(200_000)

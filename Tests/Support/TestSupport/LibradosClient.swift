@@ -17,7 +17,7 @@ public enum LibradosClient {
     public static func ask(
         _ configuration: String, _ commands: [String], options: [String] = [], limit: Double = 120
     ) throws -> [String] {
-        let files = try TemporaryFolder()
+        let files = try TemporaryDirectory()
         try (commands.joined(separator: "\n") + "\n").write(
             toFile: "\(files.path)/commands", atomically: true, encoding: .utf8)
         // Redirect the input from a file, because a pipe would have to be fed while the replies are read.

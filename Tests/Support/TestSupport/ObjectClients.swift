@@ -33,7 +33,7 @@ public final class ObjectClients {
     private let errors: String
 
     /// - Parameter folder: a directory that has the same path inside `root`.
-    public init(_ configuration: String, in folder: TemporaryFolder, root: CephRoot?) throws {
+    public init(_ configuration: String, in folder: TemporaryDirectory, root: CephRoot?) throws {
         let script = "\(folder.path)/objects.py"
         try FileManager.default.copyItem(atPath: "\(Fixtures.folder)/interop/objects.py", toPath: script)
         errors = "\(folder.path)/clients.err"
@@ -65,7 +65,7 @@ public final class ObjectClients {
     }
 
     private func answer(to what: String, limit: Double) throws -> [String: Any] {
-        var patience = Patience(limit)
+        var timeout = Timeout(limit)
         let output = answers.fileHandleForReading.fileDescriptor
         while true {
             if let end = received.firstIndex(of: 0x0a) {
@@ -75,7 +75,7 @@ public final class ObjectClients {
             }
             var waited = pollfd(fd: output, events: Int16(POLLIN), revents: 0)
             guard poll(&waited, 1, 500) > 0 else {
-                if !patience.isOver() { continue }
+                if !timeout.isOver() { continue }
                 throw Failure(description: "the clients did not answer within \(limit) s: \(what)")
             }
             var chunk = [UInt8](repeating: 0, count: 1 << 16)
@@ -153,12 +153,12 @@ public final class ObjectClients {
     /// Waits until every pool has acknowledged `more` further writes.
     public func waitForWrites(_ more: Int = 5, limit: Double = 120) throws {
         let wanted = try progress().mapValues { $0 + more }
-        var patience = Patience(limit)
+        var timeout = Timeout(limit)
         while true {
             let done = try progress()
             let late = wanted.filter { done[$0.key, default: 0] < $0.value }
             guard !late.isEmpty, violations.isEmpty else { return }
-            guard !patience.isOver() else {
+            guard !timeout.isOver() else {
                 throw Failure(
                     description: "after \(limit) s no writes are acknowledged in \(late.keys.sorted())")
             }

@@ -12,7 +12,7 @@ public final class OwnCluster {
     public private(set) var names: [String]
     /// Each monitor's addresses, as `[v2:…,v1:…]`.
     public private(set) var addresses: [String]
-    public let folder: TemporaryFolder
+    public let folder: TemporaryDirectory
     /// The monitors that run `ceph-mon`. A change takes effect at a monitor's next start.
     public var originals: Set<String>
     private var processes: [String: Process] = [:]
@@ -34,7 +34,7 @@ public final class OwnCluster {
         environment: [String: String] = [:], network: NetworkLab? = nil,
         fsid: String = UUID().uuidString.lowercased()
     ) throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         self.names = names
         self.originals = originals
         self.root = root
@@ -124,7 +124,7 @@ public final class OwnCluster {
 
     /// Replaces a stopped monitor's store with an empty one.
     public func wipe(_ name: String) throws {
-        try FileManager.default.removeItem(atPath: dataFolder(name))
+        try FileManager.default.removeItem(atPath: dataDirectory(name))
         try makeStore(name)
     }
 
@@ -141,7 +141,7 @@ public final class OwnCluster {
         }
     }
 
-    public func dataFolder(_ name: String = "a") -> String { "\(folder.path)/mon.\(name)" }
+    public func dataDirectory(_ name: String = "a") -> String { "\(folder.path)/mon.\(name)" }
     public func socket(_ name: String = "a") -> String { "\(folder.path)/mon.\(name).asok" }
     public func log(_ name: String = "a") -> String {
         (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
@@ -212,9 +212,9 @@ public final class OwnCluster {
         let members = members ?? names
         let ranks = names.indices.filter { members.contains(names[$0]) }
         let began = Date()
-        var patience = Patience(limit)
+        var timeout = Timeout(limit)
         var seen: [String] = []
-        while !patience.isOver() {
+        while !timeout.isOver() {
             let all = members.map { ($0, status($0)) }
             let epochs = Set(all.map { $0.1?["election_epoch"] as? Int })
             if epochs.count == 1, all.allSatisfy({ ($0.1?["quorum"] as? [Int]) == ranks }) {
@@ -258,7 +258,7 @@ public final class OwnCluster {
 
     /// The `list-crc` output for the replicated keys.
     private func checksums(_ name: String) throws -> [String] {
-        let listed = try Program.run(Program.built("monstore-tool"), [dataFolder(name), "list-crc"])
+        let listed = try Program.run(Program.built("monstore-tool"), [dataDirectory(name), "list-crc"])
         guard listed.status == 0 else { throw Failure(description: listed.errorText) }
         // Exclude the keys that are local to each monitor: Paxos promises, election and sync state, and mkfs
         // data.

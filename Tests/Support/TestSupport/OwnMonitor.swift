@@ -5,9 +5,9 @@ public final class OwnMonitor {
     private let process = Process()
     public let configuration: String
 
-    public static func start(on store: String, in folder: TemporaryFolder) throws -> OwnMonitor? {
+    public static func start(on store: String, in folder: TemporaryDirectory) throws -> OwnMonitor? {
         // `CephMonitor` changes the monmap's addresses. It is stopped before swift-ceph-mon starts.
-        let original = try CephMonitor(dataFolder: store)
+        let original = try CephMonitor(dataDirectory: store)
         let configuration = "\(folder.path)/own.conf"
         try FileManager.default.copyItem(atPath: original.configuration, toPath: configuration)
         original.stop()
@@ -24,7 +24,7 @@ public final class OwnMonitor {
     }
 
     /// Starts mon.a with a configuration file.
-    public init(_ configuration: String, _ folder: TemporaryFolder) throws {
+    public init(_ configuration: String, _ folder: TemporaryDirectory) throws {
         self.configuration = configuration
         process.executableURL = URL(fileURLWithPath: Program.built("swift-ceph-mon"))
         process.arguments = ["-c", configuration, "-i", "a", "-f"]

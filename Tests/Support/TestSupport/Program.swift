@@ -47,7 +47,7 @@ public enum Program {
         process.arguments = arguments
         process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
         process.standardInput = FileHandle.nullDevice
-        let files = try TemporaryFolder()
+        let files = try TemporaryDirectory()
         let out = try files.file("out")
         let err = try files.file("err")
         process.standardOutput = out
@@ -65,7 +65,7 @@ public enum Program {
 }
 
 /// A temporary directory that is deleted when this object is released.
-public final class TemporaryFolder: Sendable {
+public final class TemporaryDirectory: Sendable {
     public let path: String
     public var url: URL { URL(fileURLWithPath: path) }
 

@@ -3,7 +3,7 @@ import Foundation
 /// The store of a real cluster's monitor and the monitor's recorded replies in that state, unpacked from
 /// `Fixtures/stores/NAME.tar.gz`.
 public struct RecordedCluster: Sendable {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let name: String
 
     /// The monitor's data directory.
@@ -17,7 +17,7 @@ public struct RecordedCluster: Sendable {
     /// - Parameter name: `pacific-rich`, `reef-rich` or `tentacle-rich`.
     public init(_ name: String = "pacific-rich") throws {
         self.name = name
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         let archive = "\(Fixtures.folder)/stores/\(name).tar.gz"
         let result = try Program.run("tar", ["-xzf", archive, "-C", folder.path])
         guard result.status == 0 else { throw OwnCluster.Failure(description: result.errorText) }

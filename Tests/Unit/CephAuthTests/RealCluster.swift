@@ -8,7 +8,7 @@ import Testing
 
 /// A new ceph-mon cluster, and its initial keys.
 final class RealCluster {
-    let folder: TemporaryFolder
+    let folder: TemporaryDirectory
     let store: String
     let keyring: KeyRing
     let port: UInt16
@@ -16,7 +16,7 @@ final class RealCluster {
     static let now: @Sendable () -> UTime = { UTime(seconds: UInt32(Date().timeIntervalSince1970)) }
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         store = "\(folder.path)/mon.a"
         port = try CephMonitor.freePort()
         var random = SystemRandomNumberGenerator()
@@ -64,7 +64,7 @@ final class RealCluster {
 
     func startMonitor() throws -> CephMonitor {
         try makeStore()
-        return try CephMonitor(dataFolder: store, known: (fsid, "[v2:127.0.0.1:\(port)]"))
+        return try CephMonitor(dataDirectory: store, known: (fsid, "[v2:127.0.0.1:\(port)]"))
     }
 
     /// The keys in the store of a stopped monitor.

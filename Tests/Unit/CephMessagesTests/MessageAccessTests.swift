@@ -33,7 +33,7 @@ import Testing
     }
 
     private static func senders(_ access: MessageAccess) -> String {
-        if access.isForStrangers { return "any peer, even unauthenticated" }
+        if access.allowsUnauthenticated { return "any peer, even unauthenticated" }
         if access.isForMembers { return "monitors in the monmap" }
         let kinds = [EntityType.mon, .osd, .mds, .mgr, .client].filter { access.admits($0) }.map(\.name)
         return kinds.count == 5 ? "any authenticated peer" : kinds.joined(separator: ", ")

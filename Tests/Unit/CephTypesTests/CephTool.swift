@@ -52,7 +52,7 @@ struct CephTool: Sendable, CustomStringConvertible {
 }
 
 /// A temporary directory in which a test runs a program.
-struct ToolFolder {
+struct ToolDirectory {
     let tool: CephTool
     let folder: URL
 

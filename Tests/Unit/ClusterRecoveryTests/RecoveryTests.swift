@@ -11,11 +11,11 @@ import Testing
 /// Recoveries on a host whose root is a temporary directory. The fixture store has mon.a, and ends at Paxos version 59.
 @Suite struct RecoveryTests {
     private static let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
-    private let host: TemporaryFolder
+    private let host: TemporaryDirectory
     private var settings = Recovery.Settings()
 
     init() throws {
-        host = try TemporaryFolder()
+        host = try TemporaryDirectory()
         settings.root = host.path
     }
 

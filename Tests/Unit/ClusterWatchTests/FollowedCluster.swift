@@ -12,7 +12,7 @@ import TestSupport
 final class FollowedCluster {
     let monitor: Monitor
     let environment: SteppedEnvironment
-    let folder: TemporaryFolder
+    let folder: TemporaryDirectory
     let writer: ArchiveWriter
 
     var path: String { folder.path }
@@ -21,7 +21,7 @@ final class FollowedCluster {
     /// - Parameter shared: the writer of another cluster, whose archive this one continues with `copyAll`.
     init(writer shared: ArchiveWriter? = nil) throws {
         (monitor, environment) = try SteppedEnvironment.newCluster()
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         writer = try shared ?? ArchiveWriter(path: folder.path)
         try environment.advance(by: .seconds(5))
         if shared == nil { try copyAll() }

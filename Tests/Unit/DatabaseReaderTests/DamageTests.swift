@@ -6,8 +6,8 @@ import Testing
 @Suite("Corrupt stores")
 struct DamageTests {
     /// A store with a few small tables in two levels, and a log.
-    private static func makeStore() throws -> TemporaryFolder {
-        let folder = TemporaryFolder()
+    private static func makeStore() throws -> TemporaryDirectory {
+        let folder = TemporaryDirectory()
         var random = SeededRandom(seed: 9)
         do {
             let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
@@ -22,18 +22,18 @@ struct DamageTests {
         return folder
     }
 
-    private static func manifest(_ folder: TemporaryFolder) throws -> String {
+    private static func manifest(_ folder: TemporaryDirectory) throws -> String {
         try #require(folder.names().first { $0.hasPrefix("MANIFEST-") })
     }
 
-    private func failure(_ folder: TemporaryFolder) throws -> DatabaseReaderError {
+    private func failure(_ folder: TemporaryDirectory) throws -> DatabaseReaderError {
         try #require(throws: DatabaseReaderError.self) {
             _ = try DatabaseSnapshot(path: folder.path).entries()
         }
     }
 
     private func damage(
-        _ name: String, in folder: TemporaryFolder, _ change: (inout [UInt8]) -> Void
+        _ name: String, in folder: TemporaryDirectory, _ change: (inout [UInt8]) -> Void
     ) throws -> DatabaseReaderError {
         let bytes = folder.read(name)
         var changed = bytes
@@ -45,7 +45,7 @@ struct DamageTests {
 
     @Test("Directories that are not stores are distinguished from corrupt stores")
     func noStore() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         #expect(try failure(folder).kind == .notADatabase)
         let absent = #expect(throws: DatabaseReaderError.self) {
             try DatabaseSnapshot(path: folder.path + "/absent")
@@ -91,7 +91,7 @@ struct DamageTests {
         #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
     }
 
-    private func rename(_ folder: TemporaryFolder, _ old: String, _ new: String) -> Bool {
+    private func rename(_ folder: TemporaryDirectory, _ old: String, _ new: String) -> Bool {
         let bytes = folder.read(old)
         folder.remove(old)
         folder.write(bytes, to: new)
@@ -178,7 +178,7 @@ struct DamageTests {
     }
 
     static func readAll(
-        _ folder: TemporaryFolder, _ verifyChecksums: Bool, _ random: inout SeededRandom
+        _ folder: TemporaryDirectory, _ verifyChecksums: Bool, _ random: inout SeededRandom
     ) throws -> [Entry] {
         let snapshot = try DatabaseSnapshot(path: folder.path, verifyChecksums: verifyChecksums)
         let key = Array("osdmap\0\(Int.random(in: 0..<200, using: &random))".utf8)

@@ -53,7 +53,7 @@ struct LiveWriterTests {
         "Every snapshot equals the result of some prefix of the batches", .timeLimit(.minutes(5)),
         arguments: Writer.allCases)
     func consistentPrefixes(kind: Writer) throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         _ = try kind.open(folder.path)
         let stop = StopFlag()
         let writer = StopFlag()
@@ -79,7 +79,7 @@ struct LiveWriterTests {
     }
 
     /// Checks a snapshot, and returns its counter.
-    private static func check(_ folder: TemporaryFolder, atLeast last: Int) throws -> Int {
+    private static func check(_ folder: TemporaryDirectory, atLeast last: Int) throws -> Int {
         let snapshot = try DatabaseSnapshot(path: folder.path)
         let counter = try snapshot.get(Array("counter".utf8)).flatMap(number) ?? 0
         #expect(counter >= last)

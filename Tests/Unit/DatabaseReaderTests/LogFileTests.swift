@@ -18,7 +18,7 @@ struct LogFileTests {
     }
 
     static func read(_ bytes: [UInt8], number: UInt64? = nil) throws -> [Record] {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         folder.write(bytes, to: "log")
         let file = try #require(try OpenDirectory(path: folder.path).openIfPresent("log"))
         var records: [Record] = []

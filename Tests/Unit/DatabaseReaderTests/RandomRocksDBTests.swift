@@ -13,7 +13,7 @@ struct RandomRocksDBTests {
     func randomStore(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed))
         let form = RocksDBForm(using: &random)
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var writer = RandomWriter(folder: folder, random: random)
         for _ in 0..<Int.random(in: 1...3, using: &random) {
             let database = try TestRocksDB(folder.path, form)
@@ -26,7 +26,7 @@ struct RandomRocksDBTests {
     }
 
     private static func compare(
-        _ folder: TemporaryFolder, _ database: TestRocksDB, _ random: inout SeededRandom, _ context: String
+        _ folder: TemporaryDirectory, _ database: TestRocksDB, _ random: inout SeededRandom, _ context: String
     ) throws {
         let snapshot = try DatabaseSnapshot(path: folder.path)
         #expect(snapshot.engine == .rocksDB)
@@ -45,7 +45,7 @@ struct RandomRocksDBTests {
 
     /// Truncates the last log at a random offset. RocksDB must read the same entries from it.
     private static func compareCut(
-        _ folder: TemporaryFolder, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
+        _ folder: TemporaryDirectory, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
     ) throws {
         let name = try #require(folder.names(ending: ".log").last, "\(context)")
         let log = folder.read(name)
@@ -58,11 +58,11 @@ struct RandomRocksDBTests {
 
 /// Applies every kind of write to a store.
 struct RandomWriter {
-    let folder: TemporaryFolder
+    let folder: TemporaryDirectory
     var random: SeededRandom
     private var onlyOnce = 0
 
-    init(folder: TemporaryFolder, random: SeededRandom) {
+    init(folder: TemporaryDirectory, random: SeededRandom) {
         self.folder = folder
         self.random = random
     }

@@ -8,7 +8,7 @@ import Testing
 struct ReadingTests {
     @Test("An empty store has no entries")
     func emptyStore() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         _ = try TestDatabase(folder.path)
         let snapshot = try DatabaseSnapshot(path: folder.path)
         #expect(try snapshot.entries().isEmpty)
@@ -20,7 +20,7 @@ struct ReadingTests {
 
     @Test("Entries that are only in the log are read")
     func onlyLog() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path)
         try database.put([], [7])
         try database.put([1], [])
@@ -38,7 +38,7 @@ struct ReadingTests {
 
     @Test("Cursor, look-ups and sizes agree with LevelDB", arguments: [true, false])
     func manyLevels(snappy: Bool) throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path, snappy: snappy, writeBuffer: 64 << 10)
         var random = SeededRandom(seed: snappy ? 1 : 2)
         for round in 0..<4 {
@@ -52,7 +52,7 @@ struct ReadingTests {
     }
 
     private func compare(
-        _ folder: TemporaryFolder, _ database: TestDatabase, _ random: inout SeededRandom
+        _ folder: TemporaryDirectory, _ database: TestDatabase, _ random: inout SeededRandom
     ) throws {
         let snapshot = try DatabaseSnapshot(path: folder.path)
         let expected = database.entries()
@@ -73,7 +73,7 @@ struct ReadingTests {
 
     @Test("Approximate sizes equal LevelDB's")
     func approximateSizes() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var random = SeededRandom(seed: 3)
         do {
             let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
@@ -96,7 +96,7 @@ struct ReadingTests {
 
     @Test("Large values cross the blocks of the log and fill blocks of their own in tables")
     func largeValues() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path)
         var random = SeededRandom(seed: 4)
         // Sizes from 32740 to 32775 make records end at every offset near the end of a block.
@@ -110,7 +110,7 @@ struct ReadingTests {
 
     @Test("A snapshot stays readable after its tables were deleted")
     func deletedTables() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
         var random = SeededRandom(seed: 5)
         try churn(database, &random, keys: 500, changes: 2000)
@@ -125,7 +125,7 @@ struct ReadingTests {
 
     @Test("Look-ups and cursor agree after LevelDB's repair")
     func repairedStore() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var random = SeededRandom(seed: 6)
         do {
             let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
@@ -145,7 +145,7 @@ struct ReadingTests {
 
     @Test("A cursor moves back and forth, and stays put after the end")
     func seeking() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path)
         for number in UInt8(0)..<100 { try database.put([number, 0], [number]) }
         database.compact()
@@ -167,7 +167,7 @@ struct ReadingTests {
 
     @Test("An unused store can be read with fewer descriptors than tables")
     func fewDescriptors() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var random = SeededRandom(seed: 7)
         do {
             let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)

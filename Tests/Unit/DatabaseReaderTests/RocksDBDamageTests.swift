@@ -12,7 +12,7 @@ struct RocksDBDamageTests {
         arguments: 0..<max(8, randomStores / 4))
     func randomDamage(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed) + 1 << 32)
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var writer = RandomWriter(folder: folder, random: random)
         let form = RocksDBForm(using: &random)
         for _ in 0..<2 {
@@ -36,7 +36,7 @@ struct RocksDBDamageTests {
         }
     }
 
-    private static func failure(_ folder: TemporaryFolder) -> DatabaseReaderError? {
+    private static func failure(_ folder: TemporaryDirectory) -> DatabaseReaderError? {
         #expect(throws: DatabaseReaderError.self) { _ = try DatabaseSnapshot(path: folder.path).entries() }
     }
 
@@ -44,7 +44,7 @@ struct RocksDBDamageTests {
         "A flipped bit in a block is a checksum mismatch at the block's offset, with every kind of checksum")
     func flippedBlock() throws {
         for checksum in Int8(1)...4 {
-            let folder = TemporaryFolder()
+            let folder = TemporaryDirectory()
             var form = RocksDBForm()
             form.checksum = checksum
             do {
@@ -64,7 +64,7 @@ struct RocksDBDamageTests {
 
     @Test("A merge operand is refused with its key, in the log and in a table")
     func merge() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestRocksDB(folder.path) { options in
             rocksdb_options_set_uint64add_merge_operator(options)
         }
@@ -88,7 +88,7 @@ struct RocksDBDamageTests {
 
     @Test("Further column families are refused by name, and forgotten when they are dropped")
     func columnFamilies() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestRocksDB(folder.path)
         try database.put([1], [2])
         let options = rocksdb_options_create()
@@ -106,7 +106,7 @@ struct RocksDBDamageTests {
 
     @Test("Values in blob files are refused by name")
     func blobFiles() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         let database = try TestRocksDB(folder.path) { rocksdb_options_set_enable_blob_files($0, 1) }
         try database.put([1], [2])
         try database.flush()
@@ -115,7 +115,7 @@ struct RocksDBDamageTests {
 
     @Test("Logs that are kept in another directory are reported as missing")
     func foreignLogs() throws {
-        let (folder, logs) = (TemporaryFolder(), TemporaryFolder())
+        let (folder, logs) = (TemporaryDirectory(), TemporaryDirectory())
         let database = try TestRocksDB(folder.path) { rocksdb_options_set_wal_dir($0, logs.path) }
         try database.put([1], [2])
         let error = Self.failure(folder)
@@ -125,7 +125,7 @@ struct RocksDBDamageTests {
 
     @Test("A truncated log is corruption only if the next log continues with later changes")
     func gapBetweenLogs() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var form = RocksDBForm()
         form.keepsLogs = true
         for round in UInt8(0)..<2 {
@@ -147,7 +147,7 @@ struct RocksDBDamageTests {
 
     @Test("A store that RocksDB encrypts is refused by name")
     func encryption() throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         _ = try TestRocksDB(folder.path)
         folder.write([UInt8](repeating: 0xa5, count: 4096 + 16), to: "CURRENT")
         let error = Self.failure(folder)

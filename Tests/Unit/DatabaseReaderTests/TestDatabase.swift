@@ -6,7 +6,7 @@ import Testing
 @testable import DatabaseReader
 
 /// A directory under /tmp that is deleted when this object is released.
-final class TemporaryFolder: Sendable {
+final class TemporaryDirectory: Sendable {
     let path: String
 
     init() {
@@ -46,8 +46,8 @@ final class TemporaryFolder: Sendable {
         fclose(file)
     }
 
-    func copy() -> TemporaryFolder {
-        let copy = TemporaryFolder()
+    func copy() -> TemporaryDirectory {
+        let copy = TemporaryDirectory()
         for name in names() { copy.write(read(name), to: name) }
         return copy
     }

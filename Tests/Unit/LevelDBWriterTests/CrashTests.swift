@@ -8,13 +8,13 @@ import Testing
 
 /// Interrupts a rewrite at each of its file operations.
 @Suite struct CrashTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let original: String
     private let model: Model
     private let expected: [Entry]
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         original = "\(folder.path)/original"
         var random = SeededRandom(seed: 30)
         model = try random.makeStore(at: original, changes: 1600, largest: 400)

@@ -10,11 +10,11 @@ final class SmallDisk: Sendable {
 
     struct NotPermitted: Error {}
 
-    let folder: TemporaryFolder
+    let folder: TemporaryDirectory
     var path: String { folder.path }
 
     init(megabytes: Int) throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         let options = ["-t", "tmpfs", "-o", "size=\(megabytes)m", "none", folder.path]
         guard try Program.run("mount", options).status == 0 else { throw NotPermitted() }
     }
@@ -38,9 +38,9 @@ final class SmallDisk: Sendable {
 
 /// Tests the tool when writes fail.
 @Suite struct FullDiskTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func makeStore(in folder: String, compressible: Bool) throws -> String {
         let store = "\(folder)/mon"

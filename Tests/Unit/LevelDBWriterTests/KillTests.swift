@@ -6,12 +6,12 @@ import Testing
 
 /// Kills the tool's process at arbitrary moments.
 @Suite struct KillTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let original: String
     private let expected: Data
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         original = "\(folder.path)/original"
         // The second half of the values is overwritten.
         for (seed, transactions) in [("1", "26"), ("2", "13")] {

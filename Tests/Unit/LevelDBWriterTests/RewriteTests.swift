@@ -8,11 +8,11 @@ import Testing
 
 /// Tests rewrites of stores that LevelDB created.
 @Suite struct RewriteTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         path = "\(folder.path)/store.db"
     }
 

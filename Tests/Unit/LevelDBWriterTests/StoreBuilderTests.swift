@@ -9,11 +9,11 @@ import Testing
 
 /// Tests the creation of new databases.
 @Suite struct StoreBuilderTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         path = "\(folder.path)/store.db"
     }
 

@@ -14,9 +14,9 @@ import Testing
 @Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 final class CephMonitorInteropTests {
     static func freshMonitor() throws -> (
-        CephMonitor, folder: TemporaryFolder, keyring: KeyRing, address: String
+        CephMonitor, folder: TemporaryDirectory, keyring: KeyRing, address: String
     ) {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let data = "\(folder.path)/mon"
         let keyring = "\(folder.path)/keyring"
         let fsid = "3b6f1f3a-6c4c-4f7d-9e53-7b0f5f0f9a11"
@@ -40,7 +40,7 @@ final class CephMonitorInteropTests {
             "ceph-mon",
             ["-c", conf, "--mkfs", "-i", "a", "--mon-data", data, "--monmap", map, "--keyring", keyring])
         try #require(made.status == 0, "\(made.errorText)")
-        let monitor = try CephMonitor(dataFolder: data, known: (fsid, address))
+        let monitor = try CephMonitor(dataDirectory: data, known: (fsid, address))
         let text = try String(contentsOfFile: keyring, encoding: .utf8)
         return (monitor, folder, try KeyRing(text: text), address)
     }
@@ -117,7 +117,7 @@ struct CephClientInteropTests {
         let addresses = TestAddress.only(kind == .legacy, of: monitor.ownAddresses)
         script.serve(at: addresses)
 
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let key = try #require(network.keys.keys.data.secrets[TestKeys.admin]?.key)
         try "[client.admin]\n\tkey = \(key)\n".write(
             toFile: "\(folder.path)/keyring", atomically: true, encoding: .utf8)
@@ -165,7 +165,7 @@ struct CephClientInteropTests {
 struct CephPeerInteropTests {
     @Test(arguments: [false, true])
     func `monitors of both kinds probe each other, over sockets that break`(isV1: Bool) async throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let keyringPath = "\(folder.path)/keyring"
         let made = try Program.run(
             "ceph-authtool",
@@ -254,12 +254,12 @@ struct CephPeerInteropTests {
     /// A ceph-mon that need not form a quorum.
     final class RawMonitor {
         private var process = Process()
-        private let folder: TemporaryFolder
+        private let folder: TemporaryDirectory
         private let arguments: [String]
         private let fsid = "3b6f1f3a-6c4c-4f7d-9e53-7b0f5f0f9a11"
 
         init(
-            folder: TemporaryFolder, keyring: String,
+            folder: TemporaryDirectory, keyring: String,
             monitors: [(name: String, addresses: EntityAddressVector)]
         ) throws {
             let map = "\(folder.path)/monmap"

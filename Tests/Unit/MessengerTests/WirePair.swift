@@ -12,7 +12,7 @@ struct WirePair {
     var server: any WireProtocol
     let authServer: any AuthServer
     /// The accepting side's replies to successive requests. After the last, it accepts the session.
-    var answers: [SessionAnswer] = []
+    var answers: [SessionReply] = []
     var opening: SessionOpening
     var acceptance = SessionAcceptance()
 
@@ -116,7 +116,7 @@ struct WirePair {
 
     var messagesToServer: [WireMessage] { serverEvents.messages }
     var messagesToClient: [WireMessage] { clientEvents.messages }
-    var sessionAnswers: [SessionAnswer] {
+    var sessionAnswers: [SessionReply] {
         clientEvents.compactMap { if case .sessionAnswered(let answer) = $0 { answer } else { nil } }
     }
 }

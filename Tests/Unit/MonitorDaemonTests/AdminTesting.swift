@@ -26,7 +26,7 @@ enum AdminTesting {
     static func withCommands(
         _ body: @escaping @Sendable (AdminCommands, StandaloneMonitor) throws -> Void
     ) throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let group = MultiThreadedEventLoopGroup.singleton
         let standalone = try StandaloneMonitor.create(
             in: "\(folder.path)/mon", on: group.next(), synced: false)

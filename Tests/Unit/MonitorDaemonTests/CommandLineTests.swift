@@ -88,7 +88,7 @@ import Testing
     }
 
     @Test func `a renamed log file is reopened under its original name`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = "\(folder.path)/log"
         let file = try LogFile(path)
         #expect(!file.isRenamed)

@@ -23,7 +23,7 @@ import Testing
     }
 
     /// Creates a monitor's store in which 50,000 keys were overwritten repeatedly.
-    private func overwrittenStore(in folder: TemporaryFolder, on loop: any EventLoop) throws -> String {
+    private func overwrittenStore(in folder: TemporaryDirectory, on loop: any EventLoop) throws -> String {
         let path = "\(folder.path)/mon"
         try StandaloneMonitor.create(in: path, on: loop, synced: false).stop()
         let store = try onceFree { try LevelDBStore(path: "\(path)/store.db") }
@@ -84,7 +84,7 @@ import Testing
     @Test func `a store with overwritten keys shrinks on bootstrap, if the option says so`() throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         defer { try? group.syncShutdownGracefully() }
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = try overwrittenStore(in: folder, on: group.next())
         // Opening the store turns LevelDB's log into a table, which is not a compaction.
         #expect(try run(path, on: group.next(), [:]) == [])

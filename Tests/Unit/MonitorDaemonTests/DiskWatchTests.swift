@@ -5,11 +5,11 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct DiskWatchTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let reserve: DiskReserve
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         reserve = DiskReserve(directory: folder.path)
     }
 

@@ -58,7 +58,7 @@ import Testing
     }
 
     @Test func `output goes to a new file, and never overwrites one`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = "\(folder.path)/answer"
         try AdminTesting.withCommands { commands, _ in
             let ask = #"{"prefix":"version","format":"json","output-file":"\#(path)"}"#

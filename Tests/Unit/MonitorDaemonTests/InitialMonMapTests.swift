@@ -49,7 +49,7 @@ import Testing
     }
 
     private func members(_ words: [String], file: String = "") throws -> [String] {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = "\(folder.path)/ceph.conf"
         try file.write(toFile: path, atomically: true, encoding: .utf8)
         let line = try MonitorCommandLine(

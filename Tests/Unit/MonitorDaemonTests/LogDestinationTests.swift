@@ -10,11 +10,11 @@ import Testing
 
 /// Tests the destinations of the daemon log and the cluster log.
 @Suite struct LogDestinationTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var options: MonitorOptions
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         options = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "a")))
         try set("log_file", "\(folder.path)/own")
         try set("mon_cluster_log_file", "\(folder.path)/$channel")

@@ -80,14 +80,14 @@ import Testing
 }
 
 @Suite struct RecentLinesTests {
-    private func log(in folder: TemporaryFolder, limit: Int = 10) -> FileLog {
+    private func log(in folder: TemporaryDirectory, limit: Int = 10) -> FileLog {
         var settings = AdminTesting.settings(logFile: "\(folder.path)/log")
         settings.recentLimit = limit
         return FileLog(settings)
     }
 
     @Test func `lines at the memory level are kept, and written on request`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let log = log(in: folder)
         #expect(log.isWanted(5, .mon) && !log.isWanted(6, .mon))
         log.write(1, .mon, "written", at: .zero)
@@ -104,7 +104,7 @@ import Testing
     }
 
     @Test func `no more lines are kept than the option says`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let log = log(in: folder, limit: 3)
         for number in 1...10 { log.write(4, .mon, "line \(number)", at: .zero) }
         log.dumpRecent()

@@ -8,11 +8,11 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct OwnAddressesTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
 
     /// Ignore this host's configuration files.
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         try "".write(toFile: "\(folder.path)/ceph.conf", atomically: true, encoding: .utf8)
     }
 

@@ -13,7 +13,7 @@ import WebPort
 /// Tests the data that a monitor exposes on disk and in its log.
 @Suite struct PrivacyTests {
     @Test func `mkfs keeps the monitors' key outside the store, and all other keys in it`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = "\(folder.path)/deep/mon"
         let admin =
             "[client.admin]\n\tkey = AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA==\n\tcaps mon = \"allow *\"\n"
@@ -55,7 +55,7 @@ import WebPort
         let long = LogText.line(String(repeating: "y", count: 1_000_000))
         #expect(long.utf8.count < 10_000 && long.hasSuffix("(1000000 bytes)"))
 
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let log = FileLog(AdminTesting.settings(logFile: "\(folder.path)/log"))
         log.write(0, .mon, "couldn't find entity name: client.x\n2026 0 all is well", at: .zero)
         let text = try String(contentsOfFile: "\(folder.path)/log", encoding: .utf8)

@@ -6,10 +6,10 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct RepairFilesTests {
-    private let directory: TemporaryFolder
+    private let directory: TemporaryDirectory
     private var files: RepairFiles { RepairFiles(directory: directory.path) }
 
-    init() throws { directory = try TemporaryFolder() }
+    init() throws { directory = try TemporaryDirectory() }
 
     private func makeStore(at path: String, engine: StoreEngine = .leveldb, keys: [StoreKey]) throws {
         var options = StoreOptions()

@@ -10,9 +10,9 @@ import Testing
 
 /// The files that a monitor shares with the `ceph-mon` that it replaces.
 @Suite struct ReplacedMonitorTests {
-    private let directory: TemporaryFolder
+    private let directory: TemporaryDirectory
 
-    init() throws { directory = try TemporaryFolder() }
+    init() throws { directory = try TemporaryDirectory() }
 
     @discardableResult
     private func write(_ bytes: some Sequence<UInt8>, to name: String) throws -> String {

@@ -9,7 +9,7 @@ import Testing
 @Suite struct SmallFileTests {
     @Test func `Closing the environment waits until the newest text of a small file is written`() async throws
     {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let path = folder.path
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let written = try await loop.submit {

@@ -7,12 +7,12 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct SyncWitnessTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var database: String { "\(folder.path)/store.db" }
 
     /// Creates a store with four synced writes, as a daemon leaves it.
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         var options = StoreOptions()
         options.createIfMissing = true
         let opened = try StoreEngine.leveldb.open(database, options: options)

@@ -7,10 +7,10 @@ import Testing
 
 /// Tests how the storage engines handle corrupt files when a store is open for writing.
 @Suite struct CorruptFileTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var path: String { "\(folder.path)/store.db" }
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func key(_ number: Int) -> StoreKey { StoreKey("test", "\(1000 + number)") }
 

@@ -10,7 +10,7 @@ import Testing
 @Suite struct KeyValueStoreTests {
     private func withAllBackends(_ body: (any KeyValueStore) throws -> Void) throws {
         try body(MemoryStore())
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         var options = StoreOptions()
         options.createIfMissing = true
         for engine in StoreEngine.allCases {
@@ -107,10 +107,10 @@ import Testing
 }
 
 @Suite struct LevelDBStoreTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var path: String { "\(folder.path)/store.db" }
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func open(_ change: (inout LevelDBOptions) -> Void = { _ in }) throws -> LevelDBStore {
         var options = LevelDBOptions()
@@ -198,7 +198,7 @@ import Testing
 
 @Suite struct MonitorDirectoryTests {
     @Test func `A path that is not a store's directory is rejected with the reason`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         for path in ["\(folder.path)/absent", folder.path, "/etc/hostname"] {
             let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: path) }
             #expect(error?.kind == .notAStore)
@@ -207,7 +207,7 @@ import Testing
     }
 
     @Test func `A store with an unsupported backend is rejected with the backend's name`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         _ = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
         try "memdb\n".write(toFile: "\(folder.path)/mon.a/kv_backend", atomically: false, encoding: .utf8)
         let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: "\(folder.path)/mon.a") }
@@ -216,7 +216,7 @@ import Testing
     }
 
     @Test func `A new directory records its backend, and never overwrites an old one`() throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let made = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
         #expect(made.backend == "leveldb")
         var options = LevelDBOptions()

@@ -7,10 +7,10 @@ import TestSupport
 import Testing
 
 @Suite struct RocksDBStoreTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var path: String { "\(folder.path)/store.db" }
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func open(_ change: (inout RocksDBOptions) -> Void = { _ in }) throws -> RocksDBStore {
         var options = RocksDBOptions()

@@ -6,11 +6,11 @@ import TestSupport
 import Testing
 
 @Suite struct SalvagedStoreTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryFolder()
+        folder = try TemporaryDirectory()
         path = "\(folder.path)/store.db"
     }
 

@@ -7,10 +7,10 @@ import Testing
 @testable import MonitorStore
 
 @Suite struct StoreExchangeTests {
-    private let folder: TemporaryFolder
+    private let folder: TemporaryDirectory
     private var path: String { "\(folder.path)/mon.a" }
 
-    init() throws { folder = try TemporaryFolder() }
+    init() throws { folder = try TemporaryDirectory() }
 
     private func makeStore(_ engine: StoreEngine) throws {
         let directory = try MonitorDirectory.create(path: path, engine: engine)

@@ -7,7 +7,7 @@ import Testing
 @Suite struct RepairTests {
     @Test(arguments: 0..<3)
     func `Repairing a corrupt store keeps intact values, and reports lost ones`(part: Int) throws {
-        let folder = try TemporaryFolder()
+        let folder = try TemporaryDirectory()
         let store = try PreparedStore("\(Fixtures.folder)/stores/small", in: "\(folder.path)/new")
         let trial = try RepairTrial(store, in: "\(folder.path)/damaged")
         for number in part * 15..<(part + 1) * 15 {

@@ -90,7 +90,7 @@ struct LostThingsTests {
         for text in texts {
             var script = RestoreScript()
             script.ceph("set", "k", input: .bytes(.init(name: "f", bytes: ByteBuffer(string: text))))
-            let folder = try TemporaryFolder()
+            let folder = try TemporaryDirectory()
             let commands = try script.text(
                 freePath: { $0 },
                 write: { file in

@@ -4,11 +4,11 @@ import TestSupport
 import Testing
 
 @Suite struct FileSystemTests {
-    private let directory: TemporaryFolder
+    private let directory: TemporaryDirectory
     private let path: String
 
     init() throws {
-        directory = try TemporaryFolder()
+        directory = try TemporaryDirectory()
         path = "\(directory.path)/file"
     }
 

@@ -15,7 +15,7 @@ import Testing
     }
 
     @Test func `a child gets its environment and redirections`() throws {
-        let directory = try TemporaryFolder()
+        let directory = try TemporaryDirectory()
         let (input, output) = ("\(directory.path)/input", "\(directory.path)/output")
         try FileSystem.write("in\n".utf8, to: input, mode: 0o600)
         try FileSystem.write([], to: output, mode: 0o600)

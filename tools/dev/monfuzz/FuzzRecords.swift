@@ -83,8 +83,8 @@ struct FuzzRecords: ParsableCommand {
         let object = target.seeds[Int.random(in: 0..<target.seeds.count, using: &random)]
         let bytes = target.damage(&random, object)
         watchdog.begin(name)
-        let began = ProcessorTime.ofThread
-        defer { statistics.noteTime(ProcessorTime.ofThread - began, name) }
+        let began = CPUTime.ofThread
+        defer { statistics.noteTime(CPUTime.ofThread - began, name) }
         statistics.inputs += 1
         counted_malloc_mark()
         do {

@@ -82,7 +82,7 @@ package struct StoreBackup {
                 guard try old.value(of: key) == value else { throw otherCluster }
                 if writer == nil { writer = try BackupWriter(continuing: old) }
             } else if version > last {
-                // A second monitor repeats the commits that a failed one has sent.
+                // After a switch to another monitor, commits up to `last` arrive again and are skipped.
                 try writer?.append(commit)
                 last = version
             }

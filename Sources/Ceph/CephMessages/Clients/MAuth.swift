@@ -5,7 +5,7 @@ import NIOCore
 /// renew tickets and rotating keys (src/messages/MAuth.h).
 public struct MAuth: PaxosServiceMessage, Equatable {
     public static let type = MessageType.auth
-    public static let access = MessageAccess.strangers
+    public static let access = MessageAccess.anyPeer
 
     public var paxos: PaxosServiceHeader
     /// `CEPH_AUTH_…`; 0 in the first step, whose payload lists the protocols that the client supports.

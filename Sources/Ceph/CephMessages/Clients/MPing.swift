@@ -4,7 +4,7 @@ import CephEncoding
 /// (src/messages/MPing.h).
 public struct MPing: CephMessage, Equatable {
     public static let type = MessageType.ping
-    public static let access = MessageAccess.strangers
+    public static let access = MessageAccess.anyPeer
 
     /// In a monitor's reply, its health and `mon_status` as JSON.
     public var status: String?

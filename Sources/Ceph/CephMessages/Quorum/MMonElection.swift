@@ -39,7 +39,7 @@ public struct MMonElection: CephMessage, Equatable {
     /// short lease length, or 0 if the sender does not support short leases. In ``Op/victory`` it is the
     /// largest value of all voters, or 0 if short leases are off. Ceph writes 0 here and in ``leaseLeft``,
     /// and reads neither.
-    public var patience: UInt64
+    public var shortLeaseLevel: UInt64
     /// In ``Op/ack``: the nanoseconds for which leases that depend on the sender's acknowledgments may still
     /// be valid.
     public var leaseLeft: UInt64
@@ -56,7 +56,8 @@ public struct MMonElection: CephMessage, Equatable {
 
     public init(
         fsid: CephUUID = .zero, op: Op = .propose, epoch: UInt32 = 0, monMap: ByteBuffer = ByteBuffer(),
-        quorum: CephSet<Int32> = [], quorumFeatures: UInt64 = 0, patience: UInt64 = 0, leaseLeft: UInt64 = 0,
+        quorum: CephSet<Int32> = [], quorumFeatures: UInt64 = 0, shortLeaseLevel: UInt64 = 0,
+        leaseLeft: UInt64 = 0,
         sharing: ByteBuffer = ByteBuffer(), monFeatures: MonFeatures = [],
         metadata: CephMap<String, String> = [:],
         monRelease: CephRelease = .unknown, scoring: ByteBuffer = ByteBuffer(),
@@ -68,7 +69,7 @@ public struct MMonElection: CephMessage, Equatable {
         self.monMap = monMap
         self.quorum = quorum
         self.quorumFeatures = quorumFeatures
-        self.patience = patience
+        self.shortLeaseLevel = shortLeaseLevel
         self.leaseLeft = leaseLeft
         self.sharing = sharing
         self.monFeatures = monFeatures
@@ -87,7 +88,7 @@ extension MMonElection {
         monMap = try decoder.decode("monmap_bl")
         quorum = try decoder.decode("quorum")
         quorumFeatures = version >= 3 ? try decoder.decode("quorum_features") : 0
-        patience = version >= 4 ? try decoder.decode("defunct_one") : 0
+        shortLeaseLevel = version >= 4 ? try decoder.decode("defunct_one") : 0
         leaseLeft = version >= 4 ? try decoder.decode("defunct_two") : 0
         sharing = version >= 5 ? try decoder.decode("sharing_bl") : ByteBuffer()
         monFeatures = version >= 6 ? try decoder.decode("mon_features") : []
@@ -105,7 +106,7 @@ extension MMonElection {
         encoder.monMap(monMap, unless: [.monNames, .monEnc, .serverNautilus])
         encoder.encode(quorum)
         encoder.integer(quorumFeatures)
-        encoder.integer(patience)
+        encoder.integer(shortLeaseLevel)
         encoder.integer(leaseLeft)
         encoder.encode(sharing)
         encoder.encode(monFeatures)

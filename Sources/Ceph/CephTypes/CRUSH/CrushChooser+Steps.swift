@@ -26,7 +26,7 @@ extension CrushChooser {
     ///   - room: the number of items that may still be placed.
     /// - Returns: the position after the last item.
     mutating func firstN(
-        _ start: Int, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32, room: Int32,
+        _ start: Int, wanted: Int32, type: Int32, places: CrushOutputBuffers, from first: Int32, room: Int32,
         tries: UInt32, leafTries: UInt32, parentR: Int32
     ) -> Int32 {
         var place = first
@@ -48,7 +48,7 @@ extension CrushChooser {
 
     /// Chooses one item that is neither taken nor out; nil if all tries fail.
     private mutating func firstNItem(
-        _ start: Int, replica: Int32, type: Int32, places: CrushPlaces, place: Int32, room: Int32,
+        _ start: Int, replica: Int32, type: Int32, places: CrushOutputBuffers, place: Int32, room: Int32,
         tries: UInt32, leafTries: UInt32
     ) -> Int32? {
         var failures: UInt32 = 0
@@ -96,7 +96,7 @@ extension CrushChooser {
 
     /// For `chooseleaf` steps, finds a device below an item that `firstn` chose.
     private mutating func placeLeaf(
-        _ item: Int32, r: Int32, places: CrushPlaces, place: Int32, room: Int32, tries: UInt32
+        _ item: Int32, r: Int32, places: CrushOutputBuffers, place: Int32, room: Int32, tries: UInt32
     ) -> Bool {
         guard let leaves = places.leaves else { return true }
         guard let index = index(of: item) else {
@@ -106,7 +106,8 @@ extension CrushChooser {
         // `vary_r` may be any number. Use a masking shift, which matches Ceph's compiled C.
         let parentR = varyR > 0 ? r &>> Int32(bitPattern: varyR &- 1) : 0
         return firstN(
-            index, wanted: stable ? 1 : place + 1, type: 0, places: CrushPlaces(output: leaves, leaves: nil),
+            index, wanted: stable ? 1 : place + 1, type: 0,
+            places: CrushOutputBuffers(output: leaves, leaves: nil),
             from: place, room: room, tries: tries, leafTries: 0, parentR: parentR) > place
     }
 
@@ -125,7 +126,7 @@ extension CrushChooser {
     /// - Parameter wanted: the number of items that the entire step chooses, which is the stride between
     ///   retries.
     mutating func indep(
-        _ start: Int, count: Int32, wanted: Int32, type: Int32, places: CrushPlaces, from first: Int32,
+        _ start: Int, count: Int32, wanted: Int32, type: Int32, places: CrushOutputBuffers, from first: Int32,
         tries: UInt32, leafTries: UInt32, parentR: Int32
     ) {
         let end = first + count
@@ -158,7 +159,8 @@ extension CrushChooser {
     /// One attempt for one position. Returns an item, ``CrushMapper/undefined`` if the item is taken or out, or
     /// ``CrushMapper/none`` if retrying cannot help.
     private mutating func indepItem(
-        _ start: Int, place: Int32, places: CrushPlaces, range: (Int32, Int32), wanted: Int32, type: Int32,
+        _ start: Int, place: Int32, places: CrushOutputBuffers, range: (Int32, Int32), wanted: Int32,
+        type: Int32,
         failures: UInt32, leafTries: UInt32, parentR: Int32
     ) -> Int32 {
         var bucket = start
@@ -188,7 +190,7 @@ extension CrushChooser {
                 if let index = index(of: item) {
                     indep(
                         index, count: 1, wanted: wanted, type: 0,
-                        places: CrushPlaces(output: leaves, leaves: nil),
+                        places: CrushOutputBuffers(output: leaves, leaves: nil),
                         from: place, tries: leafTries, leafTries: 0, parentR: r)
                     guard leaves[Int(place)] != CrushMapper.none else { return CrushMapper.undefined }
                 } else {

@@ -66,7 +66,7 @@ struct CrushChooser {
         stable = mapper.tunables.chooseLeafStable != 0
         msrDescents = mapper.tunables.msrDescents
         msrCollisionTries = mapper.tunables.msrCollisionTries
-        effort = workspace.patience
+        effort = workspace.effortLimit
     }
 
     /// Runs a rule's steps. `work` holds the input of the next step, and `emit` appends it to the result.
@@ -142,7 +142,7 @@ struct CrushChooser {
             // A count of zero or less is relative to the result size.
             let wanted = step.argument1 > 0 ? step.argument1 : step.argument1 &+ resultMax
             guard wanted > 0, let bucket = self.index(of: work[index]) else { continue }
-            let place = CrushPlaces(
+            let place = CrushOutputBuffers(
                 output: output + Int(size), leaves: wantsLeaves ? leaves + Int(size) : nil)
             if isFirstN {
                 let leafTries = leafTries > 0 ? leafTries : descendsOnce ? 1 : chooseTries
@@ -173,7 +173,7 @@ struct CrushChooser {
 }
 
 /// The output buffers of a choose step.
-struct CrushPlaces {
+struct CrushOutputBuffers {
     let output: UnsafeMutablePointer<Int32>
     /// The buffer for the devices below the chosen items; nil unless the step is `chooseleaf`.
     let leaves: UnsafeMutablePointer<Int32>?

@@ -14,7 +14,7 @@ public final class CrushWorkspace {
     private(set) var width = 0
     /// The number of items that the next mapping may examine. It shrinks each time a mapping gives up; otherwise a
     /// hostile map could take a second for every PG.
-    private(set) var patience = 0
+    private(set) var effortLimit = 0
     /// The total number of items that all mappings have examined.
     private(set) var spent = 0
 
@@ -46,8 +46,8 @@ public final class CrushWorkspace {
     /// Records that a mapping has finished with a remaining budget of `left` items.
     @inline(__always)
     func finish(left: Int) {
-        spent &+= patience &- left
-        if left <= 0 { patience = max(min(patience, 1 << 12), patience / 16) }
+        spent &+= effortLimit &- left
+        if left <= 0 { effortLimit = max(min(effortLimit, 1 << 12), effortLimit / 16) }
     }
 
     private func grow(for mapper: CrushMapper, width: Int) {
@@ -63,7 +63,7 @@ public final class CrushWorkspace {
         hashes.initialize(repeating: 0, count: max(1, mapper.largestBucket))
         vectors = .allocate(capacity: max(1, mapper.vectorCount * width))
         vectors.initialize(repeating: 0, count: max(1, mapper.vectorCount * width))
-        if self.mapper !== mapper { patience = mapper.effortLimit }
+        if self.mapper !== mapper { effortLimit = mapper.effortLimit }
         self.mapper = mapper
         self.width = width
     }

@@ -87,7 +87,7 @@ extension CommandTable {
         """
 
     /// Commands for an individual monitor, sent to its admin socket or with `ceph tell`.
-    static let told = """
+    static let tellCommands = """
         !noforward !hidden injectargs injected_args:String*
          mon rw change options of this monitor until it restarts, given as --NAME=VALUE
         !noforward !hidden smart devid:String?

@@ -19,7 +19,7 @@ import CephEncoding
 public enum CommandTable {
     /// All commands of a release, starting with the manager's.
     public static let all = PerRelease { level in
-        [managers, cluster, fileSystems, monitorMap, placement, osds, settings, told].flatMap {
+        [managers, cluster, fileSystems, monitorMap, placement, osds, settings, tellCommands].flatMap {
             parse($0, at: level)
         }
     }

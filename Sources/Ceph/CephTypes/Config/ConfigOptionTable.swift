@@ -38,7 +38,7 @@ public final class ConfigOptionTable: Sendable {
     /// The string options that have a check of their own, which may normalize their defaults.
     var checked: [ConfigOption] { Self.checks.keys.compactMap(option(named:)).filter { $0.type == .str } }
 
-    private var declared: [ConfigOption] { Self.texts.flatMap { Self.parse($0, at: level) } }
+    private var declared: [ConfigOption] { OptionDeclarations.all.flatMap { Self.parse($0, at: level) } }
 
     /// An option's definition; nil if this release does not have it.
     @Sendable
@@ -64,13 +64,7 @@ public final class ConfigOptionTable: Sendable {
         return option.type == .bool ? option : nil
     }
 
-    private static let index = DeclarationIndex(texts)
-
-    static let texts = [
-        common, messenger, monitor, monitorServices, osd, osdQueues, osdServices, osdDebugging, blueStore,
-        blueStoreCaches, fileStore, manager, gateway, gatewayAccounts, gatewayIdentity, gatewayRequests,
-        gatewayServices, gatewayThreads, blockDevice, metadata, metadataBalancing, fileClient,
-    ]
+    private static let index = DeclarationIndex(OptionDeclarations.all)
 
     /// Options that only swift-ceph-mon has. Lists of all options leave them out.
     static let own = parse(

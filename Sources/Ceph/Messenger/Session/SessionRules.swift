@@ -36,7 +36,7 @@ enum SessionRules {
         /// msgr v1: resume the session. Both sides then report the last message that they received.
         case continueV1
         /// The peer has to ask again, or to wait for this side's own attempt, which `isWoken` begins at once.
-        case answer(SessionAnswer, isWoken: Bool = false)
+        case answer(SessionReply, isWoken: Bool = false)
         case refuse(String)
     }
 

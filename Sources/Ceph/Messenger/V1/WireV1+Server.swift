@@ -100,7 +100,7 @@ extension WireV1 {
                     globalSeq: UInt64(connect.globalSeq))))
     }
 
-    mutating func answer(_ answer: SessionAnswer) throws(WireError) {
+    mutating func answer(_ answer: SessionReply) throws(WireError) {
         guard state == .sessionPending else {
             throw WireError("cannot answer a session request in state \(state)")
         }

@@ -115,7 +115,7 @@ extension WireV2 {
                 globalSeq: offer.globalSeq))
     }
 
-    mutating func answer(_ answer: SessionAnswer) throws(WireError) {
+    mutating func answer(_ answer: SessionReply) throws(WireError) {
         guard state == .sessionPending else {
             throw WireError("cannot answer a session request in state \(state)")
         }

@@ -44,7 +44,7 @@ public protocol Environment: AnyObject {
     /// Closes a connection.
     func close(_ connection: ConnectionID)
     /// Reports that a connection's peer has authenticated through messages (msgr v1).
-    func proved(_ connection: ConnectionID)
+    func didAuthenticate(_ connection: ConnectionID)
     /// The time since the last keepalive from a connection's peer; nil if unknown.
     func silence(of connection: ConnectionID) -> Duration?
     /// Makes a new attempt to connect to a monitor, even if a connection already exists. The attempt begins
@@ -113,7 +113,7 @@ extension Environment {
     public func leaveFormerAddresses() {}
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
     public func writeFile(_ name: String, _ text: String) {}
-    public func proved(_ connection: ConnectionID) {}
+    public func didAuthenticate(_ connection: ConnectionID) {}
     public func silence(of connection: ConnectionID) -> Duration? { nil }
     public func shouldContinue(afterViolating invariant: String) -> Bool { false }
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }

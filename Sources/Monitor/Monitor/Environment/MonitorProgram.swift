@@ -6,16 +6,16 @@ public struct MonitorProgram: Hashable, Sendable {
     /// The newest release that the program supports.
     public var newest: CephRelease
     /// Whether the program is ceph-mon, whose release the cluster follows.
-    public var isCephs: Bool
+    public var isCephMon: Bool
 
-    public static let own = MonitorProgram(newest: .newest, isCephs: false)
+    public static let own = MonitorProgram(newest: .newest, isCephMon: false)
 
-    public init(newest: CephRelease, isCephs: Bool) {
+    public init(newest: CephRelease, isCephMon: Bool) {
         self.newest = newest
-        self.isCephs = isCephs
+        self.isCephMon = isCephMon
     }
 
     /// The feature bits of the program's connections.
-    public var features: CephFeatures { isCephs ? .all(of: newest) : .own }
+    public var features: CephFeatures { isCephMon ? .all(of: newest) : .own }
     var monFeatures: MonFeatures { .supported(by: newest) }
 }

@@ -31,7 +31,7 @@ extension ManagerClient {
         if link != nil {
             send(command, lastCommand)
         } else {
-            environment.log(5, .mon, "a command waits for a manager: \(message.command)")
+            environment.log(5, .mon, "no manager session; queuing the command \(message.command)")
         }
     }
 
@@ -72,7 +72,9 @@ extension ManagerClient {
     /// - Parameter own: the monitor's command of the same name.
     func command(for call: CommandCall, insteadOf own: Command?) -> Command? {
         // While OSDs report PG statistics to the monitors, the monitors have better data than a manager.
-        if let own, !own.flags.contains(.manager) || monitor.service(PGMapService.self).isAwake { return nil }
+        if let own, !own.flags.contains(.manager) || monitor.service(PGMapService.self).hasStatistics {
+            return nil
+        }
         guard !call.request.isLocal, !call.prefix.isEmpty else { return nil }
         let ofMonitor = monitor.commands.commands.lazy.filter { !$0.flags.contains(.manager) }
         guard !ofMonitor.contains(where: { $0.description.signature.hasPrefix(call.prefix) }) else {

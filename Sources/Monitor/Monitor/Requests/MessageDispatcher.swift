@@ -142,7 +142,7 @@ struct MessageDispatcher: MonitorComponent {
     /// never from its own claims or from a message header.
     func maySend(_ kind: any CephMessage.Type, _ session: Session) -> Bool {
         let access = kind.access
-        if access.isForStrangers { return true }
+        if access.allowsUnauthenticated { return true }
         return session.isAuthenticated && access.admits(session.name.type)
             && (access.service.isEmpty || session.isCapable(access.service, access.permissions))
             && (!access.isForMembers || monitor.rank(of: session) != nil)

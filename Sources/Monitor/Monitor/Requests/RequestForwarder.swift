@@ -78,7 +78,7 @@ final class RequestForwarder: MonitorComponent {
         if lastRequestNumber == 0 {
             // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            lastRequestNumber = random << 24 | (monitor.program.isCephs ? 0 : RequestMark.readByPeonBit)
+            lastRequestNumber = random << 24 | (monitor.program.isCephMon ? 0 : RequestMark.readByPeonBit)
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)

@@ -57,7 +57,7 @@ final class SessionTable: MonitorComponent {
     /// Handles a client that has authenticated through messages. Sends the monmap if the client's is outdated,
     /// because starting clients wait for it.
     func authenticated(_ session: Session, withMonMap epoch: UInt32) {
-        environment.proved(session.connection)
+        environment.didAuthenticate(session.connection)
         monitor.service(AuthService.self).noteKey(of: session)
         monitor.formerAddressKeeper.noteArrival(of: session)
         if epoch < monmap.epoch { monitor.sendMonMap(to: session) }

@@ -35,7 +35,7 @@ struct RecentLines {
 /// The highest debug levels that are written to the log and kept in memory, as in Ceph's `1/5`.
 struct LogLevels: Hashable, Sendable {
     var written: Int
-    /// Never less than ``written``: written lines are kept as well.
+    /// The highest level that is kept in memory. It is at least ``written``.
     var kept: Int
 
     /// - Parameter text: `N` or `N/M`. As in Ceph, a single level counts for both.

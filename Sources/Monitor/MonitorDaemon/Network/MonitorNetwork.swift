@@ -51,7 +51,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         connections.withLockedValue { $0.removeValue(forKey: connection.rawValue) }?.markDown()
     }
 
-    func proved(_ connection: ConnectionID) {
+    func didAuthenticate(_ connection: ConnectionID) {
         connections.withLockedValue { $0[connection.rawValue] }?.markAuthenticated()
     }
 

@@ -9,7 +9,7 @@ public struct BlamedChange: Hashable, Sendable {
         case command(LoggedCommand)
         /// Any of these commands could have made the change, but their arguments do not show it.
         case oneOf([LoggedCommand])
-        /// No command matches. The associated commands finished near that time.
+        /// No logged command explains the change. `near` lists the commands that finished around that time.
         case nobody(near: [LoggedCommand])
         /// The log begins later, or the change's time is unknown.
         case notInLog

@@ -128,7 +128,7 @@ struct CrushEditingTests {
 
     @Test("An edit gives crushtool's map", arguments: allEdits, Variant.allCases)
     func editsAsCrushtool(_ edit: Edit, variant: Variant) throws {
-        let tool = try ToolFolder(#require(CrushTool.installed))
+        let tool = try ToolDirectory(#require(CrushTool.installed))
         defer { tool.remove() }
         var map = try CrushMap(text: variant.text)
         try tool.write(map.encoded(), to: "map.bin")

@@ -12,7 +12,7 @@ struct CrushToolTests {
         "Random maps compile, decompile, dump and map as in crushtool",
         arguments: CrushTool.all, 0..<RandomMaps.count(usually: 24))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
-        let tool = try ToolFolder(program)
+        let tool = try ToolDirectory(program)
         let level = program.level
         defer { tool.remove() }
         let text = RandomCrushText(seed: seed, level: level).text
@@ -35,7 +35,7 @@ struct CrushToolTests {
         try compareMappings(of: map, in: "map.bin", with: tool, seed: seed)
     }
 
-    private func compareMappings(of map: CrushMap, in file: String, with tool: ToolFolder, seed: UInt64)
+    private func compareMappings(of map: CrushMap, in file: String, with tool: ToolDirectory, seed: UInt64)
         throws
     {
         var random = SeededRandom(seed: seed &+ 1000)
@@ -86,7 +86,7 @@ struct CrushToolTests {
 
     @Test("Odd texts compile as in crushtool, or not at all", arguments: oddTexts)
     func compilesOddText(_ text: String) throws {
-        let tool = try ToolFolder(#require(CrushTool.installed))
+        let tool = try ToolDirectory(#require(CrushTool.installed))
         defer { tool.remove() }
         try tool.write(text + "\n", to: "map.txt")
         let status = try tool.run(["-c", "map.txt", "-o", "map.bin"]).status
@@ -110,7 +110,7 @@ struct CrushToolTests {
     func compilesRealText(_ name: String) throws {
         let level = CrushFixtures.level(of: name)
         let program = try #require(CrushTool.all.first { $0.level == level })
-        let tool = try ToolFolder(program)
+        let tool = try ToolDirectory(program)
         defer { tool.remove() }
         let text = try CrushFixtures.text("\(name).txt")
         try tool.write(text, to: "map.txt")
@@ -120,7 +120,7 @@ struct CrushToolTests {
 
     @Test("Maps that crushtool builds map as in crushtool", arguments: CrushBucket.Algorithm.allCases)
     func builtMaps(_ algorithm: CrushBucket.Algorithm) throws {
-        let tool = try ToolFolder(#require(CrushTool.installed))
+        let tool = try ToolDirectory(#require(CrushTool.installed))
         defer { tool.remove() }
         for (number, other) in CrushBucket.Algorithm.allCases.enumerated() {
             try tool.run([

@@ -15,7 +15,7 @@ struct OSDMapToolTests {
         "osdmaptool reads random maps and finds the same placements, dump and text",
         arguments: osdMapTools, 0..<RandomMaps.count(usually: 12))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
-        let tool = try ToolFolder(program)
+        let tool = try ToolDirectory(program)
         let level = program.level
         defer { tool.remove() }
         var random = SeededRandom(seed: seed)

@@ -9,14 +9,14 @@ import Testing
 /// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
 @Suite struct LevelTests {
     private func voter(_ program: MonitorProgram) -> Voter {
-        let marker: CephMap<String, String> = program.isCephs ? [:] : [Monitor.programKey: "x"]
+        let marker: CephMap<String, String> = program.isCephMon ? [:] : [Monitor.programKey: "x"]
         return Voter(
             features: program.features, monFeatures: program.monFeatures, release: program.newest,
             metadata: marker)
     }
 
     private func terms(_ releases: [CephRelease?], at level: CephRelease) -> QuorumTerms {
-        let voters = releases.map { voter($0.map { MonitorProgram(newest: $0, isCephs: true) } ?? .own) }
+        let voters = releases.map { voter($0.map { MonitorProgram(newest: $0, isCephMon: true) } ?? .own) }
         return QuorumTerms(of: voters, at: level)
     }
 

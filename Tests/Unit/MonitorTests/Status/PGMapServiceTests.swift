@@ -55,7 +55,7 @@ import Testing
     }
 
     @Test func `the service is idle and writes nothing while managers report`() throws {
-        #expect(!service.isAwake && service.digest == nil)
+        #expect(!service.hasStatistics && service.digest == nil)
         try environment.advance(by: .seconds(30))
         #expect(try environment.memory.keys(of: "pgmap").isEmpty)
         let answer = try monitor.ask("pg stat")
@@ -65,7 +65,7 @@ import Testing
     @Test func `the first OSD report activates the service, with all PGs of the OSD map`() throws {
         let session = osd(1)
         try send(report(bytes: 4096), from: session)
-        #expect(service.isAwake && service.map.pgStats.count == 93)
+        #expect(service.hasStatistics && service.map.pgStats.count == 93)
         #expect(service.map.pgStats[group]?.state == [.active, .clean])
         #expect(service.map.lastOSDMapEpoch == 70 && service.map.digest.osdSum.statfs.total == 1 << 30)
         let ack = try #require(environment.sent.last { $0.connection == session.connection }?.message)
@@ -115,7 +115,7 @@ import Testing
         var strange = report(bytes: 1)
         strange.fsid = .zero
         try send(strange, from: osd(1))
-        #expect(!service.isAwake)
+        #expect(!service.hasStatistics)
     }
 
     @Test func `a report without changes is acknowledged at once and commits nothing`() throws {

@@ -15,7 +15,7 @@ import Testing
         var options = MonitorOptions()
         if let engineOption { try options.set("mon_keyvaluedb", to: engineOption, at: .file) }
         let monitor = try TestEnvironment.start(
-            environment, options: options, program: MonitorProgram(newest: level, isCephs: withCephMon))
+            environment, options: options, program: MonitorProgram(newest: level, isCephMon: withCephMon))
         let health = monitor.service(HealthService.self)
         if isLevelDB {
             health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: release)

@@ -28,7 +28,7 @@ enum RecordedStore {
         environment.hostMetadata = metadata.monitors[0] ?? DaemonMetadata()
         // swift-ceph-mon would otherwise add its program name to the metadata.
         let monitor = try TestEnvironment.start(
-            environment, program: MonitorProgram(newest: .pacific, isCephs: true))
+            environment, program: MonitorProgram(newest: .pacific, isCephMon: true))
         // The recorded monitor had not been restarted.
         monitor.elector.epoch = 3
         environment.monotonicTime = monitor.quorumSince + .seconds(2571)

@@ -200,7 +200,7 @@ final class Elector {
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
         reply.metadata = host.ownMetadata.values
-        reply.patience = shortLeaseOffer
+        reply.shortLeaseLevel = shortLeaseOffer
         reply.leaseLeft = UInt64(clamping: paxos.remainingPromise.nanosecondCount)
         send(reply, to: candidate)
     }
@@ -302,7 +302,7 @@ final class Elector {
         }
         let voter = Voter(
             features: features, monFeatures: message.monFeatures, release: message.monRelease,
-            metadata: message.metadata, shortLeaseOffer: message.patience)
+            metadata: message.metadata, shortLeaseOffer: message.shortLeaseLevel)
         voters[sender] = voter
         let longest = paxos.leasePromise.longestLease(monLease: host.tunables.lease)
         let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
@@ -333,7 +333,7 @@ final class Elector {
         var terms = QuorumTerms(
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
             release: message.monRelease, reach: message.monRelease)
-        if message.patience > 0 { terms.leaseDoublings = Int(clamping: message.patience - 1) }
+        if message.shortLeaseLevel > 0 { terms.leaseDoublings = Int(clamping: message.shortLeaseLevel - 1) }
         host.electionEnded(
             ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
     }
@@ -367,7 +367,7 @@ final class Elector {
             message.quorumFeatures = terms.features.rawValue
             message.monFeatures = terms.monFeatures
             message.monRelease = terms.release
-            message.patience = terms.leaseDoublings.map { UInt64(clamping: $0) &+ 1 } ?? 0
+            message.shortLeaseLevel = terms.leaseDoublings.map { UInt64(clamping: $0) &+ 1 } ?? 0
             message.sharing = host.encodedCommandDescriptions
             send(message, to: peer)
         }

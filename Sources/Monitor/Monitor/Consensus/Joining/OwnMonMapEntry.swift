@@ -94,7 +94,8 @@ final class OwnMonMapEntry: MonitorComponent {
     func requestUpdateIfOutdated() {
         guard !listeningAddresses.addresses.isEmpty, let memberName, let info = monmap.monitors[memberName]
         else { return }
-        let hasNewLocation = monitor.ownPlace.isDue && info.crushLocation != monitor.ownPlace.location
+        let hasNewLocation =
+            monitor.requestedLocation.isDue && info.crushLocation != monitor.requestedLocation.location
         guard memberName != monitor.name || info.publicAddresses != listeningAddresses || hasNewLocation
         else {
             return
@@ -110,7 +111,7 @@ final class OwnMonMapEntry: MonitorComponent {
     func requestJoin(from leader: Int, forcingLocation: Bool) {
         let join = MMonJoin(
             fsid: monmap.fsid, name: monitor.name, addresses: listeningAddresses,
-            crushLocation: monitor.ownPlace.location, forceLocation: forcingLocation)
+            crushLocation: monitor.requestedLocation.location, forceLocation: forcingLocation)
         monitor.send(join, toRank: leader)
     }
 }

@@ -238,7 +238,8 @@ final class Prober: MonitorComponent {
             return monitor.startElection()
         }
         environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")
-        monitor.ownEntry.requestJoin(from: Int(message.leader), forcingLocation: monitor.ownPlace.isDue)
+        monitor.ownEntry.requestJoin(
+            from: Int(message.leader), forcingLocation: monitor.requestedLocation.isDue)
     }
 
     /// Adopts the peer's monmap if it is committed and newer. Returns false if the probe reply must not be

@@ -3,7 +3,7 @@ import CephMessages
 import CephTypes
 
 /// The CRUSH location given at startup. The monmap adopts it once; after that `mon set_location` applies.
-struct OwnPlace {
+struct RequestedLocation {
     var location: CephMap<String, String> = [:]
     /// Whether the monmap has yet to adopt the location.
     var isDue = false
@@ -11,9 +11,10 @@ struct OwnPlace {
 
 extension Monitor {
     /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
-    public func takePlace(_ words: [String]) throws {
-        ownPlace.location = words.isEmpty ? [:] : try MonMemberCommands.location(words)
-        ownPlace.isDue = !words.isEmpty && monmap.monitors[name]?.crushLocation != ownPlace.location
+    public func requestCrushLocation(_ words: [String]) throws {
+        requestedLocation.location = words.isEmpty ? [:] : try MonMemberCommands.location(words)
+        requestedLocation.isDue =
+            !words.isEmpty && monmap.monitors[name]?.crushLocation != requestedLocation.location
     }
 
     /// Updates the monitor's state after its monmap has changed.
@@ -21,7 +22,9 @@ extension Monitor {
         if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { levelChanged() }
         // The map may come from a peer's probe reply, without a commit.
         service(AuthService.self).ciphersChanged()
-        if monmap.monitors[name]?.crushLocation == ownPlace.location { ownPlace.isDue = false }
+        if monmap.monitors[name]?.crushLocation == requestedLocation.location {
+            requestedLocation.isDue = false
+        }
     }
 }
 

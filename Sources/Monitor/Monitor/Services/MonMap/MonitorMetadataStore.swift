@@ -15,7 +15,7 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version"] = monitor.version.pretty
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
-        if !monitor.program.isCephs { values[Monitor.programKey] = "swift-ceph-mon" }
+        if !monitor.program.isCephMon { values[Monitor.programKey] = "swift-ceph-mon" }
         values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
         return DaemonMetadata(values)
     }

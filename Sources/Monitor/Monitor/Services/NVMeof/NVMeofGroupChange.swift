@@ -38,8 +38,8 @@ struct NVMeofGroupChange {
         self.blocklist = blocklist
     }
 
-    private static let blocklistPatience: UInt8 = 30
-    private static let returnPatience: UInt8 = 3
+    private static let blocklistTimeout: UInt8 = 30
+    private static let failbackTimeout: UInt8 = 3
 
     // MARK: States
 
@@ -147,7 +147,7 @@ extension NVMeofGroupChange {
         }
         set(.awaitsBlocklist, of: next, group)
         gateways[next]?.blocklistings[group] = NVMeofGateway.Blocklisting(osdEpoch: epoch)
-        startTimer(of: next, group, seconds: Self.blocklistPatience)
+        startTimer(of: next, group, seconds: Self.blocklistTimeout)
     }
 
     /// The available gateway with the fewest ANA groups, the first by name among several. Gateways whose groups are
@@ -215,7 +215,7 @@ extension NVMeofGroupChange {
     private mutating func beginReturn(of group: UInt32, from holder: String, to name: String) {
         set(.returns, of: holder, group)
         set(.awaitsReturn, of: name, group)
-        startTimer(of: holder, group, seconds: Self.returnPatience)
+        startTimer(of: holder, group, seconds: Self.failbackTimeout)
         notifyGateways()
     }
 

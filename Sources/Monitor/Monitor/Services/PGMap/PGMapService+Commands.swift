@@ -45,7 +45,7 @@ extension PGMapService {
     ) -> Command {
         .read(prefix) {
             (service: PGMapService, call) in
-            guard service.isAwake else {
+            guard service.hasStatistics else {
                 throw CommandError(
                     .again, "no OSD reports to the monitors: the active manager answers this command")
             }

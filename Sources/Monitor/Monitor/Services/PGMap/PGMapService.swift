@@ -22,11 +22,11 @@ public final class PGMapService: ServiceState, PaxosService {
     public func shouldStashFull() -> Bool { false }
 
     /// Whether this cluster's OSDs report to the monitors.
-    var isAwake: Bool { lastCommitted > 0 }
+    var hasStatistics: Bool { lastCommitted > 0 }
 
     /// The sums over all PGs; nil while the service is dormant.
     var digest: PGMapDigest? {
-        guard isAwake else { return nil }
+        guard hasStatistics else { return nil }
         let epoch = monitor.osdMap.epoch
         if let knownDigest, knownDigest.version == map.version, knownDigest.osdEpoch == epoch {
             return knownDigest.digest
@@ -41,7 +41,7 @@ public final class PGMapService: ServiceState, PaxosService {
     public func forgetState() { (map, knownDigest) = (PGMap(), nil) }
 
     public func updateFromPaxos() throws {
-        guard isAwake, map.version != lastCommitted else { return }
+        guard hasStatistics, map.version != lastCommitted else { return }
         let source = StoredReports(store: store)
         let first = map.version + 1
         guard map.version > 0, map.version < lastCommitted, first >= firstCommitted else {
@@ -59,7 +59,7 @@ public final class PGMapService: ServiceState, PaxosService {
     }
 
     public func checkNewest() throws {
-        guard isAwake, let value = try value(lastCommitted) else { return }
+        guard hasStatistics, let value = try value(lastCommitted) else { return }
         _ = try CephDecoder.decode(PGMapStorage.Change.self, from: value, named: "pgmap/\(lastCommitted)")
     }
 
@@ -117,14 +117,14 @@ public final class PGMapService: ServiceState, PaxosService {
     // MARK: OSD map
 
     public func postPaxosUpdate() {
-        guard isAwake, monitor.isLeader, map.lastOSDMapEpoch != monitor.osdMap.epoch else { return }
+        guard hasStatistics, monitor.isLeader, map.lastOSDMapEpoch != monitor.osdMap.epoch else { return }
         monitor.atEndOfTurn(.encode) { [weak self] in self?.tick() }
     }
 
     /// Applies the changes of the OSD map to the PG map.
     public func tick() {
         let osdMap = monitor.osdMap
-        guard isAwake, isWriteable, map.lastOSDMapEpoch < osdMap.epoch,
+        guard hasStatistics, isWriteable, map.lastOSDMapEpoch < osdMap.epoch,
             pending.osdMapEpoch < osdMap.epoch
         else { return }
         pending.follow(osdMap, from: map)
@@ -163,11 +163,11 @@ public final class PGMapService: ServiceState, PaxosService {
         for (id, stat) in message.pgStat {
             ack.pgStat[id] = Pair(stat.reportedSeq, stat.reportedEpoch)
         }
-        guard !isAwake || PGMap.Incremental.isNews(report, in: map) else {
+        guard !hasStatistics || PGMap.Incremental.isNews(report, in: map) else {
             monitor.reply(to: request, ack)
             return .answered
         }
-        if !isAwake, pending.osdMapEpoch == 0 { pending.follow(monitor.osdMap, from: map) }
+        if !hasStatistics, pending.osdMapEpoch == 0 { pending.follow(monitor.osdMap, from: map) }
         pending.take(report, into: map, osdMap: monitor.osdMap)
         return .changed { [monitor] in monitor.reply(to: request, ack) }
     }

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for KStore, FileStore and its journal, librados and manager modules.
     static let fileStore = """
         kstore_max_ops uint advanced =512

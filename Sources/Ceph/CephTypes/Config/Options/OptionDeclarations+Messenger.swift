@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the messenger, Ceph's network layer.
     static let messenger = """
         ms_type str advanced !startup =async+posix

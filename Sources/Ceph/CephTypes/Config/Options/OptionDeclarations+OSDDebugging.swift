@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for debugging and limiting the OSD, and the options of LevelDB and RocksDB.
     static let osdDebugging = """
         osd_debug_shutdown bool dev

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for request limits, APIs and lifecycle processing.
     static let gateway = """
         rgw_acl_grants_max_num int advanced @rgw =100

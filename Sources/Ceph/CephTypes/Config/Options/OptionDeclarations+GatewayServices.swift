@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for multisite sync, resharding, encryption and torrents.
     static let gatewayServices = """
         rgw_objexp_hints_num_shards uint advanced @rgw =127

@@ -5,9 +5,9 @@ import Testing
 @testable import DatabaseReader
 
 @Suite("Reading leaves the directory unchanged")
-struct UntouchedFolderTests {
+struct UntouchedDirectoryTests {
     /// The size and timestamps of the directory, followed by those of each file.
-    private func times(of folder: TemporaryFolder) -> [[Int]] {
+    private func times(of folder: TemporaryDirectory) -> [[Int]] {
         ([""] + folder.names()).map { name in
             var status = stat()
             lstat("\(folder.path)/\(name)", &status)
@@ -17,7 +17,7 @@ struct UntouchedFolderTests {
     }
 
     /// Sets every access time before the modification time, so that an ordinary read would update it.
-    private func ageAccessTimes(of folder: TemporaryFolder) {
+    private func ageAccessTimes(of folder: TemporaryDirectory) {
         for name in [""] + folder.names() {
             let old = timespec(tv_sec: 1000, tv_nsec: 0)
             // UTIME_OMIT leaves the modification time alone.
@@ -28,7 +28,7 @@ struct UntouchedFolderTests {
 
     @Test("Neither bytes nor names nor times change when a store is read", arguments: [false, true])
     func nothingChanges(isRocksDB: Bool) throws {
-        let folder = TemporaryFolder()
+        let folder = TemporaryDirectory()
         var random = SeededRandom(seed: 8)
         if isRocksDB {
             var writer = RandomWriter(folder: folder, random: random)

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the OSD: placement, pool defaults, cache tiering and osdmaps.
     static let osd = """
         osd_calc_pg_upmaps_aggressively bool advanced !runtime =true

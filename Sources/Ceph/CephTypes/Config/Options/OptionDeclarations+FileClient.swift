@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for CephFS clients, cephfs-mirror and ceph-exporter.
     static let fileClient = """
         client_cache_size size basic @mds_client =16384

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for STS, request scheduling, data caches, storage drivers and notifications.
     static let gatewayThreads = """
         rgw_s3_auth_use_sts bool advanced @rgw

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the monitor: elections, OSD failure handling, health checks and trimming.
     static let monitor = """
         mon_enable_op_tracker bool advanced @mon =true

@@ -1,7 +1,7 @@
 import Foundation
 
 /// A timeout that stretches under CPU pressure, because the awaited processes then run more slowly.
-public struct Patience {
+public struct Timeout {
     private var left: Double
     private var last = Date()
     private var waited = Self.secondsWaited()

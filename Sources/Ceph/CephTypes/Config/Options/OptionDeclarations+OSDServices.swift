@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the OSD: heartbeats, recovery, scrubbing and object classes.
     static let osdServices = """
         osd_heartbeat_stale int advanced =600

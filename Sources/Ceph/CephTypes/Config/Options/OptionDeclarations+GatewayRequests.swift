@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for request handling, outgoing HTTP, frontends and quotas.
     static let gatewayRequests = """
         rgw_s3_success_create_obj_status int advanced @rgw

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for NFS, zones and realms, logging and garbage collection.
     static let gatewayIdentity = """
         rgw_num_control_oids int advanced @rgw =8

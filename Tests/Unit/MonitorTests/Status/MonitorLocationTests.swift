@@ -6,7 +6,7 @@ import Testing
 @testable import Monitor
 
 /// Tests the CRUSH locations of monitors, which define the sites of a stretch cluster.
-@Suite struct MonitorPlaceTests {
+@Suite struct MonitorLocationTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
     init() throws { (monitor, environment) = try TestEnvironment.newCluster() }
@@ -18,15 +18,16 @@ import Testing
     }
 
     @Test func `a monitor's startup location applies until it is given another`() throws {
-        try monitor.takePlace(["datacenter=east"])
-        #expect(monitor.ownPlace.isDue)
+        try monitor.requestCrushLocation(["datacenter=east"])
+        #expect(monitor.requestedLocation.isDue)
         try setLocation("east")
-        #expect(!monitor.ownPlace.isDue)
+        #expect(!monitor.requestedLocation.isDue)
         try setLocation("west")
         #expect(
-            !monitor.ownPlace.isDue && monitor.monmap.monitors["a"]?.crushLocation == ["datacenter": "west"])
-        try monitor.takePlace([])
-        #expect(!monitor.ownPlace.isDue)
+            !monitor.requestedLocation.isDue
+                && monitor.monmap.monitors["a"]?.crushLocation == ["datacenter": "west"])
+        try monitor.requestCrushLocation([])
+        #expect(!monitor.requestedLocation.isDue)
     }
 
     private func join(_ change: (inout MMonJoin) -> Void) throws -> MonInfo? {

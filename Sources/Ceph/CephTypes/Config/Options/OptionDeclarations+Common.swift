@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options that all programs share: addresses, paths, logging, compression and keys.
     static let common = """
         host str basic !no_mon_update @common #network

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for RBD, rbd-mirror and the immutable object cache.
     static let blockDevice = """
         rbd_default_pool str advanced @rbd =rbd

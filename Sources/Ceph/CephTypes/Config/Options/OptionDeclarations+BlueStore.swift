@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for BlueStore's block devices, BlueFS, allocation and compression.
     static let blueStore = """
         bdev_debug_inflight_ios bool dev

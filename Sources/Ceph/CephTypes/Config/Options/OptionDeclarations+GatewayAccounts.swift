@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// RGW options for authentication and authorization: Swift, Keystone, LDAP and Open Policy Agent.
     static let gatewayAccounts = """
         rgw_swift_auth_entry str advanced @rgw &rgw_swift_url =auth

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the manager, and of smaller components such as NVMe-oF, Crimson and SeaStore.
     static let manager = """
         mgr_data str advanced !no_mon_update @mgr =/var/lib/ceph/mgr/$cluster-$id

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the MDS: balancing, fragmentation, limits and fault injection.
     static let metadataBalancing = """
         mds_bal_export_pin bool advanced @mds =true

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the OSD's operation queues, schedulers and throttles.
     static let osdQueues = """
         osd_op_pq_max_tokens_per_priority uint advanced =4194304

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of the MDS: cache, client sessions and journal.
     static let metadata = """
         mds_alternate_name_max size advanced !runtime @mds =8192

@@ -4,7 +4,7 @@ import WebPort
 
 /// The endpoints of the metrics port: `/metrics` for Prometheus, `/healthz` (the process is alive), `/readyz`
 /// (the monitor is in a quorum), and `/`, the status page.
-final class WebAnswers {
+final class WebEndpoints {
     private let monitor: Monitor
     private let metrics: Metrics
     private let page: LivePage?

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options for BlueStore's caches, throttles, consistency checks and health warnings.
     static let blueStoreCaches = """
         bluestore_cache_trim_interval float advanced =0.05

@@ -1,5 +1,5 @@
 // ConfigOptionTable+Parsing.swift documents the format of these declarations.
-extension ConfigOptionTable {
+extension OptionDeclarations {
     /// Options of Paxos, authentication and the monitor client, and further options of the monitor.
     static let monitorServices = """
         mon_mds_skip_sanity bool advanced @mon

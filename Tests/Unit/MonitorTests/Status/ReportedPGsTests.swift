@@ -10,7 +10,7 @@ import Testing
 
 /// Reports that OSDs of 0.52 to 11.2 sent (`MPGStats` in Ceph's object corpus), stored as jewel stored them.
 @Suite(.enabled(if: PGReportCorpus.root != nil, "CEPH_OBJECT_CORPUS is not set"))
-struct ReportedGroupsTests {
+struct ReportedPGsTests {
     @Test func `what OSDs reported is committed, read back after a restart, and shown`() throws {
         let reports = try PGReportCorpus.reports()
         #expect(reports.count >= 7)
@@ -36,7 +36,7 @@ struct ReportedGroupsTests {
             try environment.advance(by: .seconds(3))
 
             let service = monitor.service(PGMapService.self)
-            #expect(service.isAwake, "\(name)")
+            #expect(service.hasStatistics, "\(name)")
             #expect(service.map.osdStats[1] == report.osdStat, "\(name)")
             for (id, stat) in groups where stat.reportedEpoch > 0 {
                 groupCount += 1

@@ -4,7 +4,7 @@ import MonitorStore
 import StoreAnalysis
 import Testing
 
-@Suite struct RescuedLoginsTests {
+@Suite struct RescuedKeysTests {
     private static let administrator = AuthEntityName(.client, "admin")
 
     /// A store whose newest auth data lacks `client.admin`.
