@@ -43,6 +43,7 @@ package final class ArchiveWriter {
         keys = ArchiveKeys(path, secret)
         key = try Self.key(keys, of: archive, secret, recipients)
         number = archive.allSegments.last?.number ?? 0
+        Self.removeUnfinishedCopies(in: path, after: number)
         guard let name = archive.allSegments.last else { return }
         do {
             guard archive.segments.last == name else {
@@ -53,6 +54,21 @@ package final class ArchiveWriter {
             (last, copied, warnings) = (found.last, found.first.time, segment?.warnings ?? [])
         } catch let error as StoreError where error.kind == .corruption {
             warnings = ["\(error); starting a new segment"]
+        }
+    }
+
+    /// Removes the partial copies of killed writers. Each has its own name, so they would pile up.
+    private static func removeUnfinishedCopies(in path: String, after number: Int) {
+        guard let directory = opendir(path) else { return }
+        defer { closedir(directory) }
+        while let entry = readdir(directory) {
+            let file = withUnsafePointer(to: &entry.pointee.d_name) {
+                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
+            }
+            guard let name = SegmentName(directory: path, file: file, suffix: ".part"),
+                name.text.hasSuffix("Z"), name.number > number
+            else { continue }
+            unlink(name.unfinishedPath)
         }
     }
 

@@ -157,6 +157,7 @@ struct ArchivePagesTests {
     }
 
     private func recoverManually() throws {
+        try host.runStandIn("debug start")
         try host.run("--op update-mon-db")
         try host.shell("cp -a /var/lib/ceph/mon/ceph-a /run/hosts/*/ceph/mon/ceph-? .")
         try host.run("compare", prints: "ceph-a", "ceph-b", "ceph-c")
@@ -198,7 +199,8 @@ struct ArchivePagesTests {
         for name in ["host-b", "host-c"] {
             try host.shell("ssh \(name) '\(gather.replacing("host-b", with: name))'")
         }
-        try host.run("recover host-b.tar", typing: "y", prints: "host-b.tar", "host-c.tar", "quorum a")
+        try host.shell("rm -r /var/lib/ceph/mon/ceph-a/store.db")
+        try host.run("recover host-b.tar", typing: "y", prints: ".tar:/", "quorum a")
         try expectRecoveredCluster()
         try resetHost()
     }

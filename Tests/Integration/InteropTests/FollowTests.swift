@@ -46,7 +46,7 @@ struct FollowTests {
     }
 
     @Test(arguments: roots)
-    func `The archive has every commit although the follower and monitors are killed`(root: CephRoot?)
+    func `No commit is lost when the follower and monitors are killed`(root: CephRoot?)
         async throws
     {
         let names = ["a", "b", "c"]

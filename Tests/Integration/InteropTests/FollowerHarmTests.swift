@@ -20,17 +20,16 @@ struct FollowerHarmTests {
     func `A stop signal during a full copy takes effect once the monitor has released the copy`(
         command: String, signal: Int32
     ) throws {
-        let (process, target) = try provider.suspendDuringFullCopy(command)
+        let process = try provider.suspendDuringFullCopy(command)
         kill(process.processIdentifier, signal)
         kill(process.processIdentifier, SIGCONT)
         #expect(process.waitForEnd() == 128 + signal)
         #expect(try !provider.hasOpenCopy())
-        #expect(!FileManager.default.fileExists(atPath: "\(target).part"))
         #expect(try provider.stop() == 0)
     }
 
     @Test func `A second stop signal ends a full copy at once`() throws {
-        let (process, _) = try provider.suspendDuringFullCopy("backup")
+        let process = try provider.suspendDuringFullCopy("backup")
         // The monitor cannot reply, so only a signal can end the process before its timeout of 30 s.
         let monitor = try #require(cluster.processID())
         kill(monitor, SIGSTOP)

@@ -22,7 +22,6 @@ struct FollowerLeakTests {
         let storeSize: Int
 
         init(of provider: SyncProvider) throws {
-            // The monitor commits an audit log entry for each poll.
             try waitUntil("the monitor has released all copies", pollMicroseconds: 1_000_000) {
                 try !provider.hasOpenCopy()
             }
@@ -69,7 +68,13 @@ struct FollowerLeakTests {
         let timeout = Self.longRounds == nil ? 2 : 10
         let provider = try SyncProvider(
             root: root,
-            options: "mon_sync_max_payload_keys = 8\nmon_sync_timeout = \(timeout)\nmon_tick_interval = 1")
+            options: """
+                mon_sync_max_payload_keys = 8
+                mon_sync_timeout = \(timeout)
+                mon_tick_interval = 1
+                # Each poll of the admin socket would commit an audit log entry.
+                clog_to_monitors = false
+                """)
         let initialSessions = try provider.monitorSessions()
         let follower = try FollowingProcess(provider.cluster)
         try record("first", provider, in: follower.archive)
@@ -117,15 +122,15 @@ struct FollowerLeakTests {
         }
     }
 
-    /// Ceph 16.2 and 18.2 close their store before the iterator of an open copy, and abort. No client can prevent this.
+    /// Ceph 16.2 and 18.2 close their store before the iterator of an open copy, and crash. No client can prevent this.
     @Test(.enabled(if: longRounds != nil, "FOLLOW_CONNECTS is not set"), arguments: roots)
     func `A monitor that is stopped during a full copy starts again with its data`(root: CephRoot?) throws {
         let provider = try SyncProvider(root: root)
         try provider.monctl("config-key", "set", "kept", "x")
-        try provider.suspendDuringFullCopy("backup").process.crash()
+        try provider.suspendDuringFullCopy("backup").crash()
         let status = try provider.stop()
         print("\(root?.release ?? "pacific"), stopped during a full copy: \(status ?? -1)")
-        #expect(status == 0 || status == SIGABRT && root?.release != "tentacle")
+        #expect(status == 0 || [SIGABRT, SIGSEGV].contains(status) && root?.release != "tentacle")
         try provider.cluster.start()
         try provider.monctl("config-key", "get", "kept")
     }

@@ -38,7 +38,7 @@ struct SyncProvider {
     }
 
     /// Starts `monctl follow` or `monctl backup` with a new target, and suspends it with SIGSTOP in its full copy.
-    func suspendDuringFullCopy(_ command: String) throws -> (process: Process, target: String) {
+    func suspendDuringFullCopy(_ command: String) throws -> Process {
         // On a busy host, a copy can begin and end between two polls.
         for _ in 0..<5 {
             let target = "\(cluster.folder.path)/\(UUID())"
@@ -52,7 +52,7 @@ struct SyncProvider {
             while !isCopying(), process.isRunning, Date() < deadline { usleep(1000) }
             while isCopying(), Date() < deadline {
                 kill(process.processIdentifier, SIGSTOP)
-                if try hasOpenCopy() { return (process, target) }
+                if try hasOpenCopy() { return process }
                 kill(process.processIdentifier, SIGCONT)
                 usleep(3000)
             }
@@ -80,8 +80,11 @@ struct SyncProvider {
         return try !#require(status["sync_provider"] as? [Any]).isEmpty
     }
 
-    /// The sessions of peers that authenticated as monitors. The monitor has one with itself.
-    func monitorSessions() throws -> Int { try reply(to: "sessions").ranges(of: #""con_type":"mon""#).count }
+    /// The sessions of peers that authenticated as monitors, without the one that the monitor may have with itself.
+    func monitorSessions() throws -> Int {
+        let sessions = try reply(to: "sessions")
+        return sessions.ranges(of: #""con_type":"mon""#).count - sessions.ranges(of: #""name":"mon.0""#).count
+    }
 
     /// The number of messages that the monitor has received over the network.
     func receivedMessages() throws -> Int {

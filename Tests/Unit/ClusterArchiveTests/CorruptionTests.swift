@@ -134,6 +134,15 @@ import Testing
         #expect(try scratch.files(suffix: ".zst").count == 2)
     }
 
+    @Test func `A writer removes the unfinished copy of a killed writer, and no other file`() throws {
+        _ = try record(segments: 1)
+        try write(Data([1]), "\(scratch.path)/2-notes.part")
+        let files = try scratch.files(suffix: "")
+        try write(Data([1]), SegmentName(directory: scratch.path, number: 2, time: .zero).unfinishedPath)
+        _ = try ArchiveWriter(path: scratch.path)
+        #expect(try scratch.files(suffix: "") == files)
+    }
+
     @Test func `A writer continues after zeros at the end of a tail`() throws {
         var cluster = try record(segments: 1)
         let path = try #require(scratch.files(suffix: ".tail").last)
