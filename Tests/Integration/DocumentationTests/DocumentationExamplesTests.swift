@@ -116,10 +116,10 @@ import Testing
 
     @Test func `The newest OSD map can be read from a store`() async throws {
         let path = small
-        let directory = try MonitorDirectory(path: path)
-        let store = try SnapshotStore(path: directory.database)
         // The example may return early, which must fail the test.
         try await confirmation { reachedEnd in
+            let directory = try MonitorDirectory(path: path)
+            let store = try SnapshotStore(path: directory.database)
             guard let epoch = try store.version("osdmap", "last_committed"),
                 let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
             else { return }
