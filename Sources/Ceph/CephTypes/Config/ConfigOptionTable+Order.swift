@@ -22,7 +22,7 @@ extension ConfigOptionTable {
         func append(_ name: Substring) {
             if let name = missing.remove(String(name)) { ordered.append(name) }
         }
-        for text in texts {
+        for text in OptionDeclarations.all {
             for line in text.split(separator: "\n") where line.first?.isLowercase == true {
                 let name = line.prefix { $0 != " " }
                 guard !isMoved.contains(name) else { continue }
