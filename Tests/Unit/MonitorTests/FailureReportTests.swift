@@ -119,7 +119,9 @@ import Testing
         session.osdEpoch = 0
         cluster.quorum.isolated = 0
         peon.receive(MessageEnvelope(MOSDPGCreated(pgid: PGID(pool: 1, seed: 0))), on: session.connection)
-        let route = MRoute(sessionMonTid: try #require(peon.routed.keys.max()), sendOSDMapFirst: 2)
+        let sent = try #require(peon.environment as? TestEnvironment).sentToMonitors
+        let forward = try #require(sent.compactMap { $0.message.body as? MForward }.last)
+        let route = MRoute(sessionMonTid: forward.tid, sendOSDMapFirst: 2)
         peon.receive(MessageEnvelope(route), on: ConnectionID(0))
         try cluster.quorum.advance(seconds: 1)
         let last = cluster.quorum.sent.last { $0.connection == session.connection }?.message.body as? MOSDMap

@@ -46,7 +46,7 @@ import Testing
         var value = StoreTransaction()
         value.put("kv-test", "key", version: 7)
         try environment.memory.apply(
-            Paxos(monitor: first).accepting(CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
+            Paxos(host: first).accepting(CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
         let second = try TestEnvironment.start(environment)
         #expect(second.paxos.lastCommitted >= next)
         #expect(try environment.memory.version("kv-test", "key") == 7)

@@ -47,7 +47,7 @@ import Testing
             (environment.memory.value(of: StoreKey("logm", "cluster/00000000")) != nil) == (level >= .quincy))
         monitor.shutDown()
         let again = try TestEnvironment.start(environment)
-        #expect(again.features.hasSameFeatures(as: .monitorSupported(by: level)))
+        #expect(again.featureRequirements.store.hasSameFeatures(as: .monitorSupported(by: level)))
     }
 
     @Test func `an operator raises the release of a swift-ceph-mon cluster, and its log is converted`() throws
