@@ -29,6 +29,13 @@ struct MessageDispatcher: MonitorComponent {
 
     func dispatch(_ request: Request) {
         guard !monitor.gate.isStale(request), !request.isAnswered else { return }
+        // The client may have resent the request to another monitor long ago. Running it now could undo later
+        // changes, so it is dropped, as in `PaxosService::dispatch`.
+        guard !request.isAbandoned else {
+            environment.log(
+                10, .mon, "dropping \(request.message.logged): \(request.session.name) has disconnected")
+            return monitor.endWithoutReply(request)
+        }
         if request.command != nil { return CommandDispatcher(monitor: monitor).resume(request) }
         guard isAdmitted(request) else { return monitor.endWithoutReply(request) }
         guard !monitor.isFromOtherSite(request.session) else {
@@ -93,7 +100,7 @@ struct MessageDispatcher: MonitorComponent {
             if let sender = monitor.rank(of: request.session) {
                 monitor.elector.handlePing(message, from: sender)
             }
-        // The acknowledgement is not needed: a monitor resends its log entries until it sees them committed.
+        // The acknowledgement is not needed: a monitor sends its log entries only once.
         case is MLogAck: break
         default: return false
         }

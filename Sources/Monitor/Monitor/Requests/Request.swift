@@ -51,6 +51,10 @@ public final class Request {
     /// Whether the request came from within this process.
     var isLocal: Bool { localReply != nil }
 
+    /// Whether the sender has disconnected, so that a request that is still waiting must not run any more.
+    /// Monitors do not resend their messages after a reconnect, so theirs are never abandoned.
+    var isAbandoned: Bool { session.isClosed && !isLocal && session.name.type != .mon }
+
     func mark(_ what: String, at time: Duration) { events.append((time, what)) }
 
     /// Claims the right to reply. Returns true only on the first call.

@@ -22,6 +22,8 @@ public final class Session {
     public var globalID: UInt64 = 0
     /// Whether the peer has authenticated.
     public var isAuthenticated = false
+    /// Whether the session has been closed. The peer resends its unanswered requests in its next session.
+    var isClosed = false
     /// The key with which the peer authenticated; nil for monitors, and if cephx is disabled.
     private(set) var provenKey: CryptoKey?
     /// The encoding from which ``caps`` was last parsed.

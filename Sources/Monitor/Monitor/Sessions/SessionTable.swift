@@ -38,6 +38,7 @@ final class SessionTable: MonitorComponent {
     func open(_ session: Session) {
         monitor.turn {
             session.timeout = environment.monotonicTime + monitor.tunables.sessionTimeout
+            session.isClosed = false
             sessions[session.connection] = session
             monitor.counters.sessionsAdded += 1
             environment.log(
@@ -66,6 +67,7 @@ final class SessionTable: MonitorComponent {
 
     private func forget(_ connection: ConnectionID) {
         guard let session = sessions.removeValue(forKey: connection) else { return }
+        session.isClosed = true
         monitor.counters.sessionsRemoved += 1
         environment.log(
             10, .mon, "session \(connection.rawValue) of \(session.name) (\(session.authName)) closed")
