@@ -1,15 +1,18 @@
-/// The syntax of an MDS capability in Ceph 16.2 (src/mds/MDSAuthCaps.cc):
+import CephEncoding
+
+/// The syntax of an MDS capability (src/mds/MDSAuthCaps.cc):
 ///
 ///     allow * | all | r | rw[f][p][s]  WHERE  [network NET]
 ///
-/// separated by `,` or `;`, where WHERE is `[path=PATH] uid=N [gids=N,N…]` or
-/// `[fsname=NAME] [path=PATH] [root_squash]`. The single word `allow` is also valid.
+/// separated by `,` or `;`. The single word `allow` is also valid. Since 18.2, WHERE is
+/// `[fsname=NAME] [path=PATH] [root_squash] [uid=N] [gids=N,N…]`. In 16.2 it is either
+/// `[path=PATH] uid=N [gids=N,N…]` or `[fsname=NAME] [path=PATH] [root_squash]`.
 enum MDSCapSyntax {
-    static func check(_ text: String) throws(CapSyntaxError) {
+    static func check(_ text: String, release: CephRelease) throws(CapSyntaxError) {
         guard text != "allow" else { return }
         var scanner = CapScanner(text)
         scanner.skip(while: CapScanner.isSpace)
-        let isList = scanner.list { $0.mdsGrant() ? true : nil } != nil
+        let isList = scanner.list { $0.mdsGrant(release) ? true : nil } != nil
         if isList { scanner.skip(while: CapScanner.isSpace) }
         guard isList, scanner.isAtEnd else {
             throw CapSyntaxError(service: "mds", stoppedAt: scanner.rest, of: text, namesEnd: false)
@@ -18,16 +21,26 @@ enum MDSCapSyntax {
 }
 
 extension CapScanner {
-    fileprivate mutating func mdsGrant() -> Bool {
+    fileprivate mutating func mdsGrant(_ release: CephRelease) -> Bool {
         guard literal("allow"), spaces(), mdsPermissions() else { return false }
-        let isByUser = test { $0.mdsUser() } || test { $0.mdsPath() && $0.mdsUser() }
-        if !isByUser {
-            _ = test { $0.mdsKey("fsname") && $0.skip(while: CapScanner.isFileSystemName) }
-            _ = test { $0.mdsPath() }
-            _ = test { $0.spaces() && $0.literal("root_squash") }
+        if release >= .reef {
+            skipMDSDirectory()
+            _ = test { $0.mdsUID() }
+            _ = test { $0.mdsGIDs() }
+        } else if test({ $0.mdsUID() }) || test({ $0.mdsPath() && $0.mdsUID() }) {
+            _ = test { $0.mdsGIDs() }
+        } else {
+            skipMDSDirectory()
         }
         _ = network()
         return true
+    }
+
+    /// Consumes `[fsname=NAME] [path=PATH] [root_squash]`.
+    private mutating func skipMDSDirectory() {
+        _ = test { $0.mdsKey("fsname") && $0.skip(while: CapScanner.isFileSystemName) }
+        _ = test { $0.mdsPath() }
+        _ = test { $0.spaces() && $0.literal("root_squash") }
     }
 
     private mutating func mdsPermissions() -> Bool {
@@ -44,13 +57,11 @@ extension CapScanner {
 
     private mutating func mdsPath() -> Bool { mdsKey("path") && string(allowsEmpty: true) != nil }
 
-    private mutating func mdsUser() -> Bool {
-        guard mdsKey("uid"), number() else { return false }
-        _ = test { scanner in
-            guard scanner.mdsKey("gids"), scanner.number() else { return false }
-            while scanner.test({ $0.literal(",") && $0.number() }) {}
-            return true
-        }
+    private mutating func mdsUID() -> Bool { mdsKey("uid") && number() }
+
+    private mutating func mdsGIDs() -> Bool {
+        guard mdsKey("gids"), number() else { return false }
+        while test({ $0.literal(",") && $0.number() }) {}
         return true
     }
 

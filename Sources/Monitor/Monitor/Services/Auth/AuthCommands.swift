@@ -20,7 +20,7 @@ extension AuthCommands {
     func checkedCaps(_ list: [String]) throws -> CephMap<String, ByteBuffer> {
         do throws(CapSyntaxError) {
             let all = monitor.options.bool("mon_auth_validate_all_caps")
-            try CapsValidation.validate(list, allServices: all)
+            try CapsValidation.validate(list, release: monitor.level, allServices: all)
         } catch {
             throw CommandError(.invalid, "\(error)")
         }
