@@ -24,7 +24,12 @@ extension AuthCommands {
         } catch {
             throw CommandError(.invalid, "\(error)")
         }
-        return CephMap(
-            stride(from: 0, to: list.count, by: 2).map { (list[$0], EntityAuth.encodeCap(list[$0 + 1])) })
+        var caps: CephMap<String, ByteBuffer> = [:]
+        for start in stride(from: 0, to: list.count, by: 2) {
+            // If a service is named twice, 20.2 keeps the first value, and earlier releases the last.
+            if monitor.level >= .tentacle, caps.contains(list[start]) { continue }
+            caps[list[start]] = EntityAuth.encodeCap(list[start + 1])
+        }
+        return caps
     }
 }
