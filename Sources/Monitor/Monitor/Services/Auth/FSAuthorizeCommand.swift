@@ -52,9 +52,11 @@ struct FSAuthorizeCommand: AuthCommands {
         let known = service.auth(of: name)
         var new = known ?? EntityAuth(key: service.newKey(kind))
         for (service, text) in EntityAuth(caps: caps).capTexts {
-            let old = new.cap(for: service) ?? ""
+            var old = new.cap(for: service) ?? ""
+            // The legacy MDS capability is valid only alone.
+            if service == "mds", old == "allow" { old = "allow rwps" }
             if let merged = FileSystemGrants.merge(text, into: old, isLeast: service == "mon") {
-                new.caps[service] = EntityAuth.encodeCap(merged)
+                new.caps[service] = try checkedCaps([service, merged])[service]
             }
         }
         guard new != known else {
@@ -83,19 +85,35 @@ enum FileSystemGrants {
                 if !grants.contains(grant) { grants.append(grant) }
                 continue
             }
-            if !isLeast { grants[index] = grant }
+            guard !isLeast else { continue }
+            // `fs authorize` can add `root_squash`, but never removes it.
+            let keepsSquash = grants[index].hasSuffix(" root_squash") && !grant.hasSuffix(" root_squash")
+            grants[index] = keepsSquash ? grant + " root_squash" : grant
         }
         return grants == before ? nil : grants.joined(separator: ", ")
     }
 
     /// Splits a capability into grants. Paths lose their leading slash, as they do when Ceph merges grants.
     private static func split(_ text: String) -> [String] {
-        text.split(separator: ",").map { grant in
-            grant.split(separator: " ").map {
-                $0.hasPrefix("path=/") ? "path=" + $0.dropFirst(6) : String($0)
+        var grants: [String] = []
+        for piece in text.split(separator: ",") {
+            // A comma before a digit separates gids, not grants.
+            if piece.first?.isNumber == true, let start = grants.popLast() {
+                grants.append("\(start),\(piece)")
+            } else {
+                grants.append(String(piece))
             }
-            .joined(separator: " ")
+        }
+        return grants.map { grant in
+            grant.split(whereSeparator: \.isWhitespace).compactMap(normalized).joined(separator: " ")
         }.filter { !$0.isEmpty }
+    }
+
+    /// A word of a grant, with a path made relative; nil for the root path, which restricts nothing.
+    private static func normalized(_ word: Substring) -> String? {
+        guard word.hasPrefix("path=/") else { return String(word) }
+        let path = word.dropFirst("path=".count).drop { $0 == "/" }
+        return path.isEmpty ? nil : "path=\(path)"
     }
 
     /// The subject of a grant: a file system, a directory in it, or its pools.
