@@ -66,10 +66,10 @@ public final class HealthService: ServiceState, PaxosService {
 
     public func updateFromPaxos() throws {
         storedChecks = [:]
-        quorumChecks = try stored("quorum", QuorumHealth())
-        leaderChecks = try stored("leader", HealthCheckMap())
+        committedChecks = (try stored("quorum", QuorumHealth()), try stored("leader", HealthCheckMap()))
         mutes = try stored("mutes", HealthMutes()).mutes
-        committedChecks = (quorumChecks, leaderChecks)
+        // Other services' commits also write under this prefix, and must not discard the leader's pending checks.
+        if !hasPending { (quorumChecks, leaderChecks) = committedChecks }
     }
 
     private func stored<T: CephRecord>(_ key: String, _ absent: T) throws -> T {
@@ -95,7 +95,10 @@ public final class HealthService: ServiceState, PaxosService {
     /// The first version has no checks and no mutes.
     public func createInitial() throws {}
 
-    public func createPending() throws { pendingMutes = mutes }
+    public func createPending() throws {
+        (quorumChecks, leaderChecks) = committedChecks
+        pendingMutes = mutes
+    }
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
         putLastCommitted(lastCommitted + 1, into: &transaction)
