@@ -14,6 +14,7 @@ extension PaxosService {
         isProposalDue = false
         isProposing = false
         hasPending = false
+        (isTickDue, isTickWaiting) = (false, false)
         (marks, changers, singleRounds) = ([], [], 0)
         for action in waitingForFinishedProposal.takeAll() + waitingForCommit.takeAll() { action(.again) }
         onRestart()
@@ -45,6 +46,7 @@ extension PaxosService {
         } else {
             hasPending = false
         }
+        runSkippedTick()
         for action in waitingForFinishedProposal.takeAll() { action(.ready) }
         if isActive { onActive() }
     }

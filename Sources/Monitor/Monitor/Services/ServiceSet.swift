@@ -68,7 +68,7 @@ final class ServiceSet: MonitorComponent {
 
     func tick() {
         for service in all {
-            if monitor.isLeader { service.tick() }
+            if monitor.isLeader { service.tickAsLeader() }
             service.tickAsMember()
             service.trimIfDueOnTick()
         }

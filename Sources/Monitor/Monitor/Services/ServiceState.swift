@@ -31,6 +31,10 @@ open class ServiceState {
     var changers: [Request] = []
     /// How many more rounds are limited to one request each, to find the request that made a batch fail.
     var singleRounds = 0
+    /// Whether a tick was skipped because of a proposal, and must run when the proposal is committed.
+    var isTickDue = false
+    /// Whether a tick will be repeated when another service becomes writeable.
+    var isTickWaiting = false
 
     public required init(monitor: Monitor, name: String) {
         self.monitor = monitor

@@ -6,6 +6,8 @@ import CephTypes
 extension MDSMapService {
     public func tick() {
         guard monitor.isLeader, isWriteable else { return }
+        // Replacing an MDS blocklists it.
+        if !osdMaps.isWriteable { repeatTick(whenWriteable: osdMaps) }
         var work = TickWork()
         if pending.wantStandbys() { work.isChanged = true }
         checkBeacons(&work)

@@ -27,8 +27,8 @@ extension MgrService {
 
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
-        if silent.contains(pending.activeGID), canBlocklist {
-            replaceActive()
+        if silent.contains(pending.activeGID) {
+            if canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMapService) }
         } else if pending.activeGID == 0 {
             promoteStandby()
         }

@@ -34,7 +34,10 @@ extension NVMeofService {
     }
 
     public func tick() {
-        guard isWriteable, hasInitialState, monitor.service(OSDMapService.self).isWriteable else { return }
+        guard isWriteable, hasInitialState else { return }
+        // A failover blocklists the gateway's clients.
+        let osdMaps = monitor.service(OSDMapService.self)
+        guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
         let now = environment.monotonicTime
         if let lastTick, now - lastTick > monitor.options.duration("mon_tick_interval") * 2 {
             // The delay was caused by this monitor or by a long election, not by the gateways.

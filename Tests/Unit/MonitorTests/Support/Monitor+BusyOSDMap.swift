@@ -1,0 +1,24 @@
+import CephTypes
+import MonitorHarness
+import Testing
+
+@testable import Monitor
+
+extension Monitor {
+    /// Lets one tick pass while an osdmap proposal is in progress, and then commits the proposal.
+    func tickDuringOSDMapProposal() throws {
+        let environment = try #require(environment as? SteppedEnvironment)
+        let osdMaps = service(OSDMapService.self)
+        try environment.completeWrites()
+        environment.holdsWrites = true
+        turn {
+            osdMaps.pending.newMaxOSD = osdMaps.map.maxOSD + 1
+            osdMaps.proposeNow()
+        }
+        try #require(osdMaps.isProposing)
+        try environment.advance(by: options.duration("mon_tick_interval"))
+        try #require(osdMaps.isProposing)
+        environment.holdsWrites = false
+        try environment.completeWrites()
+    }
+}
