@@ -1,6 +1,8 @@
 import CephAuth
 import CephEncoding
+import CephMessages
 import CephTypes
+import NIOCore
 import Testing
 
 @testable import Monitor
@@ -100,6 +102,37 @@ import Testing
         #expect(try monitor.ask("auth rotate", entity).code == 0)
         #expect(service.state.keys.secrets[name]?.key.kind == .aes256k)
         #expect(!session.isAuthenticated)
+    }
+
+    @Test func `a pending key replaces the old key when an open session renews its ticket with it`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster(release: .tentacle)
+        let (service, name) = (monitor.service(AuthService.self), AuthEntityName(.client, "x"))
+        let caps = CommandValue.strings(["mon", "allow r"])
+        try #require(try monitor.ask("auth get-or-create", ["entity": "client.x", "caps": caps]).code == 0)
+        try #require(try monitor.ask("auth get-or-create-pending", ["entity": "client.x"]).code == 0)
+        let old = try #require(service.auth(of: name))
+        let session = Session(connection: ConnectionID(7), name: EntityName(.client, -1))
+        monitor.sessionOpened(session)
+        func send(_ payload: ByteBuffer, _ method: AuthMethod) throws -> ByteBuffer {
+            let message = MAuth(protocolNumber: method.rawValue, authPayload: payload)
+            monitor.receive(MessageEnvelope(message), on: session.connection)
+            try environment.advance(by: .seconds(1))
+            let reply = try #require(environment.sent.compactMap { $0.message.body as? MAuthReply }.last)
+            try #require(reply.result == 0)
+            return reply.resultPayload
+        }
+        let challenge = try send(AuthIntroduction(methods: [.cephx], name: name).message, .unknown)
+        var random = SystemRandomNumberGenerator()
+        var tickets = TicketHolder()
+        for key in [old.key, old.pendingKey] {
+            var client = CephXClientSession(name: name, key: key, wanted: 0, tickets: tickets)
+            _ = try client.handle(challenge, now: environment.now)
+            let reply = try send(try client.request(now: environment.now, using: &random), .cephx)
+            _ = try client.handle(reply, now: environment.now)
+            tickets = client.tickets
+            try environment.advance(by: .seconds(15))
+            #expect(service.auth(of: name)?.key == key)
+        }
     }
 
     @Test func `wiping regenerates the service keys, and keeps the monitors' own`() throws {

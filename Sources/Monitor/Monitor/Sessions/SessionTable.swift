@@ -59,7 +59,6 @@ final class SessionTable: MonitorComponent {
     /// because starting clients wait for it.
     func authenticated(_ session: Session, withMonMap epoch: UInt32) {
         environment.didAuthenticate(session.connection)
-        monitor.service(AuthService.self).noteKey(of: session)
         monitor.formerAddressKeeper.noteArrival(of: session)
         if epoch < monmap.epoch { monitor.sendMonMap(to: session) }
         environment.log(10, .mon, "session \(session.name) authenticated as \(session.authName)")

@@ -55,7 +55,10 @@ extension AuthService {
         message.globalID = reply.globalID
         message.resultPayload = reply.payload
         monitor.reply(to: request, message)
-        if reply.authenticated != nil, !wasAuthenticated {
+        guard reply.authenticated != nil else { return }
+        // A running daemon first uses its rotated key when it renews its ticket.
+        noteKey(of: request.session)
+        if !wasAuthenticated {
             monitor.sessionAuthenticated(request.session, withMonMap: monMapEpoch)
         }
     }
