@@ -95,6 +95,19 @@ import Testing
         #expect(group.blocklisted.count == 1)
     }
 
+    @Test func `an ANA group waits for a busy gateway of its location instead of moving to another`() throws {
+        let group = try Group(["a", "b", "c", "d"], locations: ["east", "east", "west", "east"])
+        group.change { $0.gatewayWentDown("d") }
+        group.serve("a")
+        try #require(group.places == "a b c a")
+        group.change { $0.gatewayWentDown("a") }
+        #expect(group.gateways["c"]?.states[3] == .standby)
+        group.serve("b")
+        group.settle()
+        group.serve("b")
+        #expect(group.places == "b b c b")
+    }
+
     @Test func `a failback waits until the gateway has the newest map`() throws {
         let group = try Group(["a", "b"])
         group.change { $0.gatewayWentDown("a") }

@@ -136,9 +136,15 @@ extension NVMeofGroupChange {
     private mutating func moveGroup(_ group: UInt32, from name: String) {
         guard allowsFailover, let old = gateways[name] else { return }
         guard gateway(.awaitsBlocklist, group) == nil else { return set(.standby, of: name, group) }
-        let next =
-            leastBusy(except: name) { $0.administration.location == old.administration.location }
-            ?? leastBusy(except: name) { _ in true }
+        // While the gateways of the same location are only busy, the group waits for `tidyUp` to retry.
+        let location = old.administration.location
+        let hasLocalGateway =
+            !disasters.contains(location)
+            && gateways.contains { other, gateway in
+                other != name && gateway.availability == .available
+                    && gateway.administration.location == location
+            }
+        let next = leastBusy(except: name) { !hasLocalGateway || $0.administration.location == location }
         set(.standby, of: name, group)
         guard let next else { return }
         notifyGateways()
