@@ -84,6 +84,28 @@ import Testing
         #expect(service.healthChecks().isEmpty)
     }
 
+    @Test func `a tick that waits for the osdmap runs as soon as the osdmap is writeable`() throws {
+        try pass(30, [a, b])
+        let gatewayID = NVMeofService.GatewayID(group: PlayedGateway.key, name: "a")
+        service.leaderStates[gatewayID]?.lastBeacon = environment.monotonicTime - .seconds(100)
+        try monitor.tickDuringOSDMapProposal()
+        #expect(service.pending.groups[PlayedGateway.key]?.gateways["a"]?.availability == .unavailable)
+    }
+
+    @Test func `a restarted gateway gets its group back only after the failback delay`() throws {
+        let option: [String: CommandValue] = [
+            "who": "mon", "name": "mon_nvmeofgw_failback_delay", "value": "30",
+        ]
+        try pass(30, [a, b])
+        try #require(try monitor.ask("config set", option).code == 0)
+        try pass(20, [b])
+        let restarted = try PlayedGateway("a", number: 3, monitor: monitor)
+        try pass(25, [restarted, b])
+        #expect(places == ["b", "b"])
+        try pass(25, [restarted, b])
+        #expect(places == ["a", "b"])
+    }
+
     @Test func `a disabled gateway is notified at once, and blocklisted before its group moves`() throws {
         try pass(30, [a, b])
         try #require(try monitor.ask("nvme-gw disable", Self.place("a")).code == 0)

@@ -14,7 +14,7 @@ extension ConfigOption {
         mon_con_tracker_persist_interval mon_cpu_threads mon_debug_dump_json mon_debug_dump_location
         mon_debug_dump_transactions mon_debug_extra_checks mon_fsmap_prune_threshold
         mon_inject_pg_merge_bounce_probability mon_inject_sync_get_chunk_delay mon_inject_transaction_delay_max
-        mon_inject_transaction_delay_probability mon_memory_autotune mon_memory_target mon_nvmeofgw_failback_delay
+        mon_inject_transaction_delay_probability mon_memory_autotune mon_memory_target
         mon_op_log_threshold mon_osd_cache_size mon_osd_cache_size_min
         mon_osd_mapping_pgs_per_chunk mon_osd_prime_pg_temp_max_estimate mon_osd_prime_pg_temp_max_time
         mon_scrub_inject_crc_mismatch mon_scrub_inject_missing_keys mon_sync_debug mon_sync_provider_kill_at

@@ -16,6 +16,8 @@ struct NVMeofGroupChange {
     let now: UInt64
     /// Whether failover is allowed. It is suspended during rolling restarts.
     var allowsFailover: Bool
+    /// The gateways that became available too recently to get their own ANA groups.
+    var delayedFailbacks: Set<String> = []
     /// Blocklists clients.
     /// - Returns: the epoch of the OSD map with the blocklist entries.
     let blocklist: ([EntityAddress]) -> UInt32
@@ -204,7 +206,7 @@ extension NVMeofGroupChange {
 
     /// Gives a gateway its own ANA group back (`find_failback_gw`).
     private mutating func returnGroup(to name: String) {
-        guard let owner = gateways[name] else { return }
+        guard let owner = gateways[name], !delayedFailbacks.contains(name) else { return }
         let group = owner.groupID
         let location = owner.administration.location
         guard gateways.contains(where: { $0.value.states[group] ?? .standby != .standby }) else {

@@ -131,6 +131,10 @@ extension NVMeofService {
     ) {
         if availability == .available {
             watch(beacon) { $0.lastBeacon = environment.monotonicTime }
+            if pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.availability != .available {
+                let time = environment.monotonicTime + monitor.options.duration("mon_nvmeofgw_failback_delay")
+                watch(beacon) { $0.failbackAfter = time }
+            }
             change(gatewayID.group) { $0.gatewayIsAlive(gatewayID.name, osdEpoch: beacon.osdEpoch) }
         } else if leaderStates[gatewayID]?.lastBeacon != nil {
             watch(beacon) { $0.lastBeacon = nil }

@@ -22,6 +22,8 @@ public final class NVMeofService: ServiceState, PaxosService {
         var lastBeacon: Duration?
         var wentDown: Duration?
         var beganDeletion: Duration?
+        /// The time before which the gateway does not get its ANA group back (`mon_nvmeofgw_failback_delay`).
+        var failbackAfter: Duration?
         var sequence = BeaconSequence()
     }
 
@@ -101,6 +103,10 @@ public final class NVMeofService: ServiceState, PaxosService {
             defer { osdMaps.proposeNow() }
             return osdMaps.blocklist(
                 EntityAddressVector(addresses), until: now.advanced(by: Duration(seconds: seconds)))
+        }
+        for name in change.gateways.keys {
+            guard let time = leaderStates[GatewayID(group: key, name: name)]?.failbackAfter else { continue }
+            if environment.monotonicTime < time { change.delayedFailbacks.insert(name) }
         }
         let result = try body(&change)
         pending.groups[key, default: NVMeofGroup()].gateways = change.gateways
