@@ -105,6 +105,13 @@ import Testing
 }
 
 @Suite struct LogServiceTests {
+    @Test func `log writes at the level that the command names`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        #expect(try monitor.ask(json: #"{"prefix":"log","level":"warn","logtext":["from rgw"]}"#).code == 0)
+        try environment.advance(by: .seconds(2))
+        #expect(environment.clusterLog.first { $0.message == "from rgw" }?.priority == .warn)
+    }
+
     @Test func `log and log last answer as Ceph's monitor does`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         var recorded = try RecordedAnswers("log").answers

@@ -10,13 +10,15 @@ extension LogService {
                 throw CommandError(.invalid, "bad or missing field 'logtext'")
             }
             let words = try call.arguments.strings("logtext")
+            // The signature does not list `level`, but RGW sends it with its warnings.
+            let level = try call.arguments.string("level").flatMap { ClogType(level: $0) } ?? .info
             let (session, environment) = (call.session, service.environment)
             // Use the arrival time, so that the entry precedes this monitor's other log lines about the command.
             let stamp = environment.now.advanced(by: call.request.received - environment.monotonicTime)
             service.addAnyway(
                 LogEntry(
                     name: session.authName, rank: session.name, addresses: session.addresses,
-                    stamp: stamp, priority: .info, message: words.joined(separator: " "),
+                    stamp: stamp, priority: level, message: words.joined(separator: " "),
                     channel: LogChannel.cluster))
             return .propose(CommandReply())
         },
