@@ -90,6 +90,28 @@ import Testing
         #expect(String(buffer: log).hasSuffix(" --- reset to 1 ---\n- mon/mon_lease = 7.000000\n"))
     }
 
+    @Test(arguments: [["1", ""], ["1", "", "2"], ["1", "2", ""]])
+    func `Changes of one option that arrive together apply in order`(values: [String]) throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
+        session.caps = .allowAll
+        var codes: [Int32] = []
+        monitor.turn {
+            for value in values {
+                var arguments: [String: CommandValue] = ["who": "osd", "name": "osd_max_backfills"]
+                if !value.isEmpty { arguments["value"] = .string(value) }
+                let command = CommandArguments(prefix: value.isEmpty ? "config rm" : "config set", arguments)
+                monitor.execute(command, session: session) { codes.append($0.code) }
+            }
+        }
+        try environment.advance(by: .seconds(3))
+        #expect(codes == values.map { _ in 0 })
+        let stored = try environment.store.value(
+            of: StoreKey("mon_config_key", "config/osd/osd_max_backfills"))
+        let text = stored.map { String(buffer: $0) } ?? ""
+        #expect(text == values.last)
+    }
+
     @Test func `Outdated keys are migrated on a tick`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
         monitor.shutDown()

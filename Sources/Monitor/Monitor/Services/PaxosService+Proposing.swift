@@ -118,6 +118,13 @@ extension PaxosService {
         monitor.proposeDueServices()
     }
 
+    /// Makes the current request, and all later ones, wait in order until the due proposal is committed.
+    func waitForDueProposal() throws(Retry) {
+        guard isProposalDue else { return }
+        singleRounds = max(singleRounds, 1)
+        throw .whenWriteable(self)
+    }
+
     /// Records that the current request has changed the pending state.
     private func noteChanger() {
         guard let request = monitor.handledRequest, changers.last !== request else { return }

@@ -18,6 +18,13 @@ extension ConfigService {
         return .propose(reply, now: true)
     }
 
+    /// Sets or removes an option in the pending state.
+    private func change(_ key: String, to value: ByteBuffer?) throws {
+        // The key/value service already has the earlier change, and `reducePending` could not take it back.
+        if pending.contains(key) { try waitForDueProposal() }
+        pending[key] = .some(value)
+    }
+
     /// The key of an option for `who`.
     private static func key(_ call: CommandCall, _ name: String) throws -> String {
         var who = try call.arguments.string("who") ?? ""
@@ -40,7 +47,7 @@ extension ConfigService {
         let name = MonitorOptions.normalized(try call.arguments.string("name") ?? "")
         var value = try call.arguments.string("value") ?? ""
         if try !call.arguments.bool("force") { value = try service.check(value, for: name) }
-        service.pending[try key(call, name)] = .some(ByteBuffer(bytes: value.cephBytes))
+        try service.change(try key(call, name), to: ByteBuffer(bytes: value.cephBytes))
         let who = try call.arguments.string("who") ?? ""
         return finish(service, CommandReply(status: service.warning(about: name, for: who)))
     }
@@ -77,7 +84,7 @@ extension ConfigService {
         service, call in
         try service.keys.mustBeWriteable()
         let name = MonitorOptions.normalized(try call.arguments.string("name") ?? "")
-        service.pending[try key(call, name)] = .some(nil)
+        try service.change(try key(call, name), to: nil)
         return finish(service, CommandReply())
     }
 
