@@ -41,6 +41,23 @@ import Testing
         #expect(map.erasureCodeProfiles["k2"]?["m"] == "2")
     }
 
+    @Test(arguments: [CephRelease.reef, .tentacle])
+    func `Since 20.2 overwrites can be set to false on a pool that never had them`(release: CephRelease)
+        throws
+    {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
+        let create = #"{"prefix":"osd pool create","pool":"ec","pg_num":8,"pool_type":"erasure"}"#
+        try #require(try monitor.ask(json: create).code == 0)
+        func set(_ value: String) throws -> Int32 {
+            try monitor.ask(
+                "osd pool set", ["pool": "ec", "var": "allow_ec_overwrites", "val": .string(value)]
+            ).code
+        }
+        #expect(try set("false") == (release == .tentacle ? 0 : -22))
+        #expect(try set("true") == 0)
+        #expect(try set("false") == -22)
+    }
+
     @Test func `a cluster of 16 refuses a profile with which a pool could not be read`() throws {
         #expect(
             try setProfile(["k=2", "m=2"], ["force": .bool(true)]).hasPrefix(

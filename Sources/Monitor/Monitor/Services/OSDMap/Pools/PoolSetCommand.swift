@@ -178,6 +178,7 @@ struct PoolSetCommand: OSDMapCommands {
                 .invalid, "pool must only be stored on bluestore for scrubbing to work: \(other)")
         }
         guard try change.bool() else {
+            if monitor.level >= .tentacle, !pool.flags.contains(.ecOverwrites) { return }
             throw CommandError(.invalid, "ec overwrites cannot be disabled once enabled")
         }
         pool.flags.insert(.ecOverwrites)
