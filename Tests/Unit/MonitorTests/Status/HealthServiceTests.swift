@@ -83,6 +83,21 @@ import Testing
                 """)
     }
 
+    @Test(arguments: [CephRelease.reef, .tentacle])
+    func `since 20.2 only the clearing of a muted check is logged`(release: CephRelease) throws {
+        let (monitor, environment) = try TestEnvironment.newCluster(release: release)
+        for command in [
+            #"{"prefix":"health mute","code":"OSDMAP_FLAGS","sticky":true}"#,
+            #"{"prefix":"osd set","key":"noout"}"#, #"{"prefix":"osd unset","key":"noout"}"#,
+        ] {
+            try #require(try monitor.ask(json: command).code == 0)
+            try environment.advance(by: .seconds(6))
+        }
+        let lines = environment.clusterLog.map(\.message).filter { $0.contains("OSDMAP_FLAGS") }
+        #expect(lines.contains { $0.hasPrefix("Health check cleared") })
+        #expect(lines.contains { $0.hasPrefix("Health check failed") } == (release == .reef))
+    }
+
     @Test func `a failed check is written to the cluster log`() throws {
         try environment.advance(by: .seconds(10))
         #expect(

@@ -23,6 +23,9 @@ public struct HealthLog: Sendable {
     /// The last logged state of each code.
     private var entries: CephMap<String, Entry> = [:]
 
+    /// The codes for which only the clearing is logged, because they are muted.
+    public var mutedCodes: Set<String> = []
+
     public init() {}
 
     /// The lines for a service's checks that change from `previous` to `updated`.
@@ -35,7 +38,7 @@ public struct HealthLog: Sendable {
         othersAreHealthy: Bool
     ) -> [Line] {
         var lines: [Line] = []
-        for (code, check) in updated.checks {
+        for (code, check) in updated.checks where !mutedCodes.contains(code) {
             if let old = previous.checks[code] {
                 guard old.summary != check.summary || old.severity != check.severity else { continue }
                 let isRecent = entries[code].map { now.minus($0.time) < UTime(seconds: period) } ?? false
@@ -58,7 +61,7 @@ public struct HealthLog: Sendable {
     /// The lines for summary changes that were held back by the update period. Called from a periodic tick.
     public mutating func overdue(in checks: HealthCheckMap, now: UTime, period: UInt32) -> [Line] {
         var lines: [Line] = []
-        for (code, check) in checks.checks {
+        for (code, check) in checks.checks where !mutedCodes.contains(code) {
             guard let entry = entries[code], entry.summary != check.summary,
                 now.minus(entry.time) >= UTime(seconds: period)
             else { continue }

@@ -183,10 +183,14 @@ public final class HealthService: ServiceState, PaxosService {
         monitor.options.int("mon_health_log_update_period")
     }
 
+    /// The checks that are not logged while they fail. Releases before 20.2 log muted checks too.
+    private var unloggedCodes: Set<String> { monitor.level >= .tentacle ? Set(mutes.keys) : [] }
+
     /// Logs the transitions when a service's checks change to `updated`.
     func logTransition(to updated: HealthCheckMap, of service: any PaxosService) {
         guard logs else { return }
         let others = monitor.services.filter { $0 !== service }
+        log.mutedCodes = unloggedCodes
         let lines = log.lines(
             from: stored(of: service.name), to: updated, now: environment.now, period: logPeriod,
             othersAreHealthy: others.allSatisfy { $0.healthChecks().isEmpty })
@@ -202,6 +206,7 @@ public final class HealthService: ServiceState, PaxosService {
     private func logPeriodically() {
         guard logs else { return }
         let (report, now, options) = (report, environment.now, monitor.options)
+        log.mutedCodes = unloggedCodes
         writeToClusterLog(log.overdue(in: report.checks, now: now, period: logPeriod))
         let interval: Int64 = options.int("mon_health_to_clog_interval")
         // A single monitor logs only changes (`Monitor::win_election`).
