@@ -146,6 +146,19 @@ import Testing
         #expect(try environment.store.value(of: StoreKey("mon_config_key", "late")) == nil)
     }
 
+    @Test(arguments: [CephRelease.reef, .tentacle])
+    func `Since 20.2 an osdmap subscription needs only its own capability`(release: CephRelease) throws {
+        let (monitor, environment) = try TestEnvironment.newCluster(release: release)
+        let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
+        (session.caps, session.isAuthenticated) = (try MonCap("allow service osd r"), true)
+        monitor.sessionOpened(session)
+        let item = MMonSubscribe.Item(start: 0)
+        let message = MMonSubscribe(what: ["osdmap": item, "mgrmap": item, "log-info": item])
+        monitor.receive(MessageEnvelope(message), on: session.connection)
+        try environment.completeWrites()
+        #expect(Array(session.subscriptions.keys) == (release == .tentacle ? ["osdmap"] : []))
+    }
+
     @Test func `An idle client stays connected with keepalives, and is closed without them`() throws {
         let (idle, silent) = (
             try client("idle", caps: "allow r"), try client("gone", caps: "allow r", number: 8)

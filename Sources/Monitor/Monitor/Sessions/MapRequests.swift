@@ -13,7 +13,7 @@ struct MapRequests: MonitorComponent {
         let session = request.session
         if !message.hostname.isEmpty { session.remoteHost = message.hostname }
         environment.log(10, .mon, "\(session.name) subscribes: \(message)")
-        for (name, item) in message.what where session.maySubscribe(to: name) {
+        for (name, item) in message.what where session.maySubscribe(to: name, at: monitor.level) {
             // A session subscribes to one log level at a time, and the last request wins.
             if ClogType(subscription: name) != nil {
                 session.subscriptions = session.subscriptions.filter { ClogType(subscription: $0.key) == nil }
@@ -65,17 +65,19 @@ struct MapRequests: MonitorComponent {
 
 extension Session {
     /// Whether this session may receive updates for the named subscription.
-    func maySubscribe(to name: String) -> Bool {
+    func maySubscribe(to name: String, at release: CephRelease) -> Bool {
         guard name != "monmap", name != "config" else { return true }
-        guard name.utf8.count <= 1024, isCapable("mon", .read) else { return false }
+        // Since 20.2, a subscription that has a capability of its own does not need `mon r` as well.
+        let mayReadMon = isCapable("mon", .read)
+        guard name.utf8.count <= 1024, mayReadMon || release >= .tentacle else { return false }
         switch name {
         case "osdmap": return isCapable("osd", .read)
         case "osd_pg_creates": return isCapable("osd", .write)
-        case "mgrmap", "mgrdigest", "servicemap", NVMeofService.subscription: return true
+        case "mgrmap", "mgrdigest", "servicemap", NVMeofService.subscription: return mayReadMon
         case _ where name.hasPrefix("mdsmap") || name.hasPrefix("fsmap"):
             return isCapable("mds", .read)
         case _ where name.hasPrefix("kv:"): return isCapable("config-key", .read)
-        default: return ClogType(subscription: name) != nil
+        default: return mayReadMon && ClogType(subscription: name) != nil
         }
     }
 }

@@ -152,7 +152,9 @@ final class SessionTable: MonitorComponent {
             auth.key.secret == key.secret || !key.isEmpty && auth.pendingKey.secret == key.secret
         else { return revoke(session) }
         guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
-        session.subscriptions = session.subscriptions.filter { session.maySubscribe(to: $0.key) }
+        session.subscriptions = session.subscriptions.filter {
+            session.maySubscribe(to: $0.key, at: monitor.level)
+        }
     }
 
     private func revoke(_ session: Session) {
