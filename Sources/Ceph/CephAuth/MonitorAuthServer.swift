@@ -260,7 +260,7 @@ extension MonitorAuthServer {
 }
 
 extension AuthResult {
-    /// The result, completed with the peer information from the connection.
+    /// Returns this authentication result with the connection's peer information added.
     /// - Parameter isReconnect: whether the peer has reclaimed the global id of an earlier session.
     /// - Throws: if the peer claims an entity type that its key does not allow.
     fileprivate func from(_ request: AuthServerRequest, isReconnect: Bool = false) throws(AuthError)

@@ -47,7 +47,7 @@ struct FrameCipher: Sendable {
     private mutating func nextNonce() throws(WireError) -> GCMContext.Nonce {
         // Using a nonce twice would break the encryption.
         if counter == initialCounter {
-            guard !isUsed else { throw WireError("a connection has used up its nonces") }
+            guard !isUsed else { throw WireError("the connection has exhausted its encryption nonces") }
             isUsed = true
         }
         defer { counter &+= 1 }

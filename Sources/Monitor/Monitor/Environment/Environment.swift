@@ -70,8 +70,7 @@ public protocol Environment: AnyObject {
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String)
     /// Writes committed lines of the cluster log to its file and to syslog.
     func writeClusterLog(_ entries: [LogEntry])
-    /// Writes one of the small files in the data directory from which a monitor reads earlier state at
-    /// startup.
+    /// Writes a small file in the data directory, such as `min_mon_release`, which is read at the next start.
     func writeFile(_ name: String, _ text: String)
     /// The metadata of this process and its host, for `ceph mon metadata`.
     func metadata() -> DaemonMetadata

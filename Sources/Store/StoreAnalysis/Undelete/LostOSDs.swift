@@ -174,5 +174,5 @@ enum LostOSDSettings {
     }
 }
 
-/// A 16.16 fixed point weight with all its digits: monitors truncate it to a multiple of 1/65536.
+/// Formats a 16.16 fixed point weight without rounding, because monitors truncate to a multiple of 1/65536.
 func exactText(_ weight: UInt32) -> String { "\(Double(weight) / 65536)" }

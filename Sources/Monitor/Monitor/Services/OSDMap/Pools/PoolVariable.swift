@@ -53,7 +53,7 @@ struct PoolVariable: Sendable {
         return variable
     }
 
-    /// One of ``PoolOptions``, which most pools do not set.
+    /// A variable that is stored in ``PoolOptions``. Most pools leave these unset.
     static func option(_ name: String) -> PoolVariable {
         PoolVariable(name) { pool, _ in
             switch PoolOptions.Key(name: name).flatMap({ pool.options[$0] }) {
