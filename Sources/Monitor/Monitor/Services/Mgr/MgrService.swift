@@ -141,8 +141,8 @@ public final class MgrService: ServiceState, PaxosService {
         guard monitor.osdMap.osdCount > 0, now > monitor.monmap.created.advanced(by: grace) else {
             return .ok
         }
-        let grace = options.duration("mon_mgr_inactive_grace")
-        return inactiveSince.map { now.since($0) > grace } ?? false ? .error : .warning
+        let inactiveGrace = options.duration("mon_mgr_inactive_grace")
+        return inactiveSince.map { now.since($0) > inactiveGrace } ?? false ? .error : .warning
     }
 
     /// As many maps as `mon_max_mgrmap_epochs` are kept.
