@@ -130,7 +130,8 @@ let package = Package(
             name: "ClusterClient",
             dependencies: [
                 "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
-                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix, system,
+                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
+                system,
             ], path: "Sources/Archive/ClusterClient"),
         .target(
             name: "MonitorSimulation",

@@ -64,7 +64,8 @@ public struct TicketHolder: Hashable, Sendable {
             let blob: ByteBuffer
             if try decoder.read("ticket_enc", as: Bool.self) {
                 guard let old = held[service]?.sessionKey else {
-                    throw .denied("the ticket for \(service.name) needs the previous session key, which is missing")
+                    throw .denied(
+                        "the ticket for \(service.name) needs the previous session key, which is missing")
                 }
                 blob = try decoder.open(sealedWith: old, for: .ticketBlob, "sealed ticket")
             } else {

@@ -6,7 +6,8 @@ import Testing
 /// track acknowledged writes. Also runs with 18.2 if `CEPH_REEF_ROOT` is set (`tools/dev/ceph-root reef`).
 @Suite(
     .enabled(
-        if: !CephRoot.all.isEmpty, "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"
+        if: !CephRoot.all.isEmpty,
+        "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"
     ),
     .serialized)
 struct DataStoryTests {

@@ -71,7 +71,7 @@ import Testing
         let count = groups.count { Set($0) == Set(pair) }
         #expect(rescue.lastHolders.missing[number] == count)
         #expect(rescue.lastHolders.holders == [pair[1]])
-        let named = "\(history.last.poolNames[number] ?? "") (\(count) of 8 groups)"
+        let named = "\(history.last.poolNames[number] ?? "") (\(count) of 8 PGs)"
         #expect(rescue.losses.contains { $0.what.contains(named) }, "\(rescue.losses)")
         #expect(
             try self.rescue([store], first.osdNumbers.map { SeenMap(osd: $0, map: history.last) }).lastHolders

@@ -9,7 +9,9 @@ extension Rules {
             guard let size = sizes[block.name], size > largestClass else { return nil }
             return Untidy(
                 path: block.path, line: block.line,
-                reason: "\(block.name) has \(size) lines with its extensions: move a job and its state into a new type")
+                reason:
+                    "\(block.name) has \(size) lines with its extensions: move a job and its state into a new type"
+            )
         }
     }
 }
@@ -28,7 +30,8 @@ private struct TopLevelBlock {
             let words = line.code.split { " :<{".contains($0) }
             guard let keyword = words.firstIndex(where: { $0 == "class" || $0 == "extension" }),
                 let name = words.dropFirst(keyword + 1).first,
-                let end = line.code.hasSuffix("}") ? start : file.lines[start...].firstIndex(where: { $0.code == "}" })
+                let end = line.code.hasSuffix("}")
+                    ? start : file.lines[start...].firstIndex(where: { $0.code == "}" })
             else { return nil }
             return TopLevelBlock(
                 name: String(name), isClass: words[keyword] == "class", path: file.path, line: start + 1,
