@@ -71,7 +71,7 @@ struct BadPeersTests {
         }
         try expectHealthy(cluster, "200 half handshakes")
         #expect(half.allSatisfy { $0.isEnded(within: 20) })
-        #expect(cluster.log().contains("no session after 10000 ms"))
+        #expect(cluster.log().contains("the handshake timed out after 10000 ms"))
         try expectHealthy(cluster, "afterwards")
     }
 
