@@ -41,7 +41,7 @@ struct MonbenchTests {
         defer { cluster.stop() }
         let result = try Program.run(
             Program.built("monbench"), ["logins", cluster.configuration, "--keyring", "/no/keyring"])
-        #expect(result.errorText.contains("there is no /no/keyring"))
+        #expect(result.errorText.contains("no keyring found for client.admin (tried /no/keyring)"))
     }
 
     @Test func `monbench fails instead of hanging if no monitor is running`() async throws {
