@@ -1,6 +1,6 @@
 import ArgumentParser
-import FoundationEssentials
 import NIOCore
+import SystemSupport
 
 /// The options for a command's input data and for the format and destination of its output.
 struct InputOutputOptions: ParsableArguments {
@@ -35,9 +35,10 @@ struct InputOutputOptions: ParsableArguments {
 
     func readInput() throws -> ByteBuffer {
         guard let input else { return ByteBuffer() }
-        guard let data = FileManager.default.contents(atPath: input == "-" ? "/dev/stdin" : input) else {
-            throw ValidationError("cannot read --in-file \(input): missing or unreadable")
+        do throws(SystemError) {
+            return ByteBuffer(bytes: try FileSystem.contents(of: input == "-" ? "/dev/stdin" : input))
+        } catch {
+            throw ValidationError("cannot read --in-file \(input): \(error.code)")
         }
-        return ByteBuffer(bytes: data)
     }
 }
