@@ -90,6 +90,28 @@ import Testing
         #expect(String(buffer: log).hasSuffix(" --- reset to 1 ---\n- mon/mon_lease = 7.000000\n"))
     }
 
+    @Test func `A reset undoes a change that arrives just before it`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
+        session.caps = .allowAll
+        let version = Int64(monitor.service(ConfigService.self).lastCommitted)
+        var codes: [Int32] = []
+        monitor.turn {
+            for command in [
+                CommandArguments(
+                    prefix: "config set", ["who": "osd", "name": "osd_max_backfills", "value": "2"]),
+                CommandArguments(prefix: "config reset", ["num": .int(version)]),
+            ] {
+                monitor.execute(command, session: session) { codes.append($0.code) }
+            }
+        }
+        try environment.advance(by: .seconds(3))
+        #expect(codes == [0, 0])
+        #expect(
+            try environment.store.value(of: StoreKey("mon_config_key", "config/osd/osd_max_backfills")) == nil
+        )
+    }
+
     @Test(arguments: [["1", ""], ["1", "", "2"], ["1", "2", ""]])
     func `Changes of one option that arrive together apply in order`(values: [String]) throws {
         let (monitor, environment) = try TestEnvironment.newCluster()

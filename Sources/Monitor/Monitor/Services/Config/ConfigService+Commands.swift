@@ -91,6 +91,8 @@ extension ConfigService {
     private static let reset: @Sendable (ConfigService, CommandCall) throws -> RequestOutcome = {
         service, call in
         try service.keys.mustBeWriteable()
+        // This command and the next compare with the committed options, so earlier changes must be committed.
+        try service.waitForDueProposal()
         let target = try call.arguments.int("num") ?? -1
         guard target >= 0, target <= Int64(clamping: service.lastCommitted) else {
             throw CommandError(
@@ -115,6 +117,7 @@ extension ConfigService {
     private static let assimilate: @Sendable (ConfigService, CommandCall) throws -> RequestOutcome = {
         service, call in
         try service.keys.mustBeWriteable()
+        try service.waitForDueProposal()
         let file: ConfigFile
         do throws(ConfigFileError) {
             file = try ConfigFile(bytes: call.input.readableBytesView)
