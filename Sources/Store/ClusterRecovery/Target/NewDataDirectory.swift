@@ -4,6 +4,7 @@ import FoundationEssentials
 import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// Writes the store and the other files of a recovered monitor's data directory.
 package struct NewDataDirectory {
@@ -33,6 +34,7 @@ package struct NewDataDirectory {
             try adoptOwner(unfinished)
             rmdir(path)
             guard rename(unfinished, path) == 0 else { throw RecoveryError.file(path) }
+            try translated { try FileSystem.syncDirectory("\(path)/..") }
         } catch {
             try? FileManager.default.removeItem(atPath: unfinished)
             throw error
@@ -68,18 +70,15 @@ package struct NewDataDirectory {
     }
 
     private static func write(_ text: String, to path: String) throws {
-        let file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw RecoveryError.file(path) }
-        // The file gets the directory's owner, because the monitor may run as another user.
-        var parent = stat()
-        if stat(String(path.prefix(upTo: path.lastIndex(of: "/") ?? path.endIndex)), &parent) == 0 {
-            _ = fchown(file, parent.st_uid, parent.st_gid)
-        }
-        let bytes = Array(text.utf8)
-        let count = Glibc.write(file, bytes, bytes.count)
-        let code = count < 0 ? errno : ENOSPC
-        guard fsync(file) == 0, close(file) == 0, count == bytes.count else {
-            throw RecoveryError.file(path, code)
+        try translated {
+            let file = try OpenFile(overwriting: path, mode: 0o600)
+            // The file gets the directory's owner, because the monitor may run as another user.
+            if let parent = try? FileStatus(of: FileSystem.parent(of: path)) {
+                try? file.setOwner(parent.owner)
+            }
+            try file.write(text.utf8)
+            try file.sync()
+            try file.close()
         }
     }
 

@@ -155,6 +155,7 @@ public final class BackupWriter {
         }
         try translated { try FileSystem.rename(temporary, to: path) }
         isUnfinished = false
+        try translated { try FileSystem.syncDirectory(FileSystem.parent(of: path)) }
     }
 
     private static func failure(_ action: String, _ path: String) -> StoreError {
