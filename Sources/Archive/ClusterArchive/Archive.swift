@@ -3,6 +3,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
@@ -78,13 +79,8 @@ package final class Archive {
     }
 
     private static func segments(in path: String) throws -> (withStates: [SegmentName], all: [SegmentName]) {
-        guard let directory = opendir(path) else { throw ArchiveError.system(path) }
-        defer { closedir(directory) }
         var (found, withEvents): ([SegmentName], [SegmentName]) = ([], [])
-        while let entry = readdir(directory) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
+        for name in try translated({ try FileSystem.names(in: path) }) {
             // A tail without its segment file is listed too, so that readers report the loss.
             if let segment = SegmentName(directory: path, file: name, suffix: SegmentName.suffix)
                 ?? SegmentName(directory: path, file: name, suffix: SegmentName.tailSuffix)
@@ -110,12 +106,7 @@ package final class Archive {
     /// - Parameter path: a directory that is empty or does not exist.
     static func create(_ path: String) throws {
         guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw ArchiveError.system(path) }
-        guard let directory = opendir(path) else { throw ArchiveError.system(path) }
-        defer { closedir(directory) }
-        while let entry = readdir(directory) {
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
+        for name in try translated({ try FileSystem.names(in: path) }) {
             guard name.hasPrefix(".") || ["lost+found", "\(markerFile).part"].contains(name) else {
                 throw StoreError(.notAStore, "\(path) is not empty and not an archive; use a new directory")
             }

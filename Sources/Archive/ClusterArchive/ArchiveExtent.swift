@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import MonitorStore
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
@@ -41,18 +42,9 @@ extension Archive {
 
     /// The total size of an archive's files in bytes.
     package static func size(of path: String) -> UInt64 {
-        guard let directory = opendir(path) else { return 0 }
-        defer { closedir(directory) }
-        var total: UInt64 = 0
-        while let entry = readdir(directory) {
-            var status = stat()
-            let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
-            if stat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG {
-                total += UInt64(max(0, status.st_size))
-            }
+        let files = ((try? FileSystem.names(in: path)) ?? []).compactMap {
+            try? FileStatus(of: "\(path)/\($0)")
         }
-        return total
+        return files.filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
     }
 }

@@ -3,6 +3,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
@@ -59,12 +60,7 @@ package final class ArchiveWriter {
 
     /// Removes the partial copies of killed writers. Each has its own name, so they would pile up.
     private static func removeUnfinishedCopies(in path: String, after number: Int) {
-        guard let directory = opendir(path) else { return }
-        defer { closedir(directory) }
-        while let entry = readdir(directory) {
-            let file = withUnsafePointer(to: &entry.pointee.d_name) {
-                $0.withMemoryRebound(to: CChar.self, capacity: 256) { String(cString: $0) }
-            }
+        for file in (try? FileSystem.names(in: path)) ?? [] {
             guard let name = SegmentName(directory: path, file: file, suffix: ".part"),
                 name.text.hasSuffix("Z"), name.number > number
             else { continue }
