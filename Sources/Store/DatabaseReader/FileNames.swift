@@ -6,7 +6,7 @@ package enum FileNames {
     private static let manifestPrefix = "MANIFEST-"
 
     /// The number in "000042.log"; nil for any other name.
-    static func logNumber(_ name: String) -> UInt64? {
+    package static func logNumber(_ name: String) -> UInt64? {
         guard name.hasSuffix(".log") else { return nil }
         return number(name.dropLast(4))
     }

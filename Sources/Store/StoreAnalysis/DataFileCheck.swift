@@ -23,11 +23,9 @@ extension StoreChecker {
         public var minMonRelease: String?
         /// The engine that wrote the database, if its files show that.
         public private(set) var detectedEngine: StoreEngine?
-        private var isDataDirectory = false
+        private var directory: MonitorDirectory?
         private var externalLogTo: [UInt8]?
         private var keyring: [UInt8]?
-        /// A description of the synced writes that the database has lost.
-        private var loss: String?
 
         public init(backend: String?, minMonRelease: String?) {
             self.backend = backend
@@ -37,28 +35,25 @@ extension StoreChecker {
         public init(_ directory: MonitorDirectory) {
             self.init(backend: directory.backend, minMonRelease: directory.minMonRelease)
             guard let path = directory.path else { return }
-            isDataDirectory = true
+            self.directory = directory
             detectedEngine = Self.engine(of: directory.database)
             externalLogTo = contentsIfReadable(of: "\(path)/external_log_to", limit: 4096)
             keyring = contentsIfReadable(of: "\(path)/keyring", limit: 1 << 20)
-            // Other checks report a database that cannot be opened.
-            if let synced = SyncedWrites(in: path, database: directory.database),
-                let files = try? DatabaseSnapshot(path: directory.database)
-            {
-                loss = synced.loss(in: files)
-            }
         }
 
         /// Returns the changes to these files that ceph-mon needs in order to start on `store`.
         public func repairs(for store: any KeyValueReader) throws -> [FileRepair] {
             guard try NewerRelease.finding(in: store, files: self) == nil else { return [] }
-            return findings(release: try store.minMonRelease()).compactMap(\.fileRepair)
+            return fileFindings(release: try store.minMonRelease()).compactMap(\.fileRepair)
         }
 
         /// - Parameter release: `min_mon_release` of the newest monmap.
         func findings(release: CephRelease) -> [Finding] {
-            [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring(), checkSyncedWrites()]
-                .compactMap(\.self)
+            fileFindings(release: release) + [checkSyncedWrites()].compactMap(\.self)
+        }
+
+        private func fileFindings(release: CephRelease) -> [Finding] {
+            [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring()].compactMap(\.self)
         }
 
         /// The release in `min_mon_release`. Before Ceph 15, the file contains a number instead of a name.
@@ -125,14 +120,19 @@ extension StoreChecker {
         }
 
         private func checkSyncedWrites() -> Finding? {
+            // Other checks report a database that cannot be opened.
+            guard let directory, let path = directory.path,
+                let synced = SyncedWrites(in: path, database: directory.database),
+                let files = try? DatabaseSnapshot(path: directory.database), let loss = synced.loss(in: files)
+            else { return nil }
             let advice =
                 "start the monitor while the others have a quorum, and it copies their store; "
                 + "to accept the loss instead, remove \(SyncedWrites.fileName)"
-            return loss.map { Finding(.error, SyncedWrites.fileName, $0, fix: .advice(advice)) }
+            return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
         }
 
         private func checkKeyring() -> Finding? {
-            guard isDataDirectory else { return nil }
+            guard directory != nil else { return nil }
             let advice = "copy the keyring file from another monitor's data directory"
             guard let keyring else {
                 // A cluster without cephx has no keyring, and the store does not record whether cephx is enabled.

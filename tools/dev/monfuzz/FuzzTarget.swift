@@ -128,7 +128,9 @@ extension FuzzTarget {
         for (service, seeds) in SeedTexts.capabilities {
             targets.append(
                 FuzzTarget(text: "\(service) capability", seeds: seeds) { text in
-                    try CapsValidation.validate(service: service, text: text)
+                    // Only the newest grammar must accept the text; the oldest must not trap.
+                    try? CapsValidation.validate(service: service, text: text, release: .pacific)
+                    try CapsValidation.validate(service: service, text: text, release: .newest)
                     guard service == "mon" else { return {} }
                     let cap = try MonCap(text)
                     return {

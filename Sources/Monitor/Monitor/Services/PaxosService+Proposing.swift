@@ -94,7 +94,7 @@ extension PaxosService {
     /// How long changes wait to be batched with others (``VersionPace``).
     public var gatheringDelay: Duration {
         guard lastCommitted > 1 else { return .zero }
-        return pace.delay(at: environment.monotonicTime, &monitor.tunables, isAdaptive: isAwaited)
+        return pace.delay(at: environment.monotonicTime, monitor.tunables, isAdaptive: isAwaited)
     }
 
     /// Proposes after the service's proposal delay.

@@ -33,7 +33,7 @@ struct VersionPace {
 
     /// How long a change that arrives now waits to be batched with others.
     /// - Parameter isAdaptive: whether the interval adapts to the cost.
-    func delay(at now: Duration, _ tunables: inout MonitorTunables, isAdaptive: Bool) -> Duration {
+    func delay(at now: Duration, _ tunables: MonitorTunables, isAdaptive: Bool) -> Duration {
         let longest = tunables.proposeInterval
         let adapts = isAdaptive && !tunables.proposeIntervalIsSet
         let interval = adapts ? min(longest, publishingTime + subscriberCost) : longest

@@ -20,8 +20,8 @@ struct CurrentLog {
         }
         (number, path, size) = (0, "", 0)
         // A compaction may have started a newer log since the write, so empty logs do not count.
-        for name in (try? namesOfFiles(in: database)) ?? [] where name.hasSuffix(".log") {
-            guard let candidate = UInt64(name.dropLast(".log".count)), candidate > number else { continue }
+        for name in (try? namesOfFiles(in: database)) ?? [] {
+            guard let candidate = FileNames.logNumber(name), candidate > number else { continue }
             let bytes = Self.size(of: "\(database)/\(name)")
             if bytes > 0 { (number, path, size) = (candidate, "\(database)/\(name)", bytes) }
         }

@@ -8,9 +8,9 @@ import Testing
 /// Tests the proposal interval, during which changes are batched.
 @Suite struct VersionPaceTests {
     private func delays(of pace: VersionPace, _ options: MonitorOptions = MonitorOptions()) -> [Duration] {
-        var tunables = MonitorTunables(options)
+        let tunables = MonitorTunables(options)
         return [0, 500, 5000].map {
-            pace.delay(at: .seconds(10) + .milliseconds($0), &tunables, isAdaptive: true)
+            pace.delay(at: .seconds(10) + .milliseconds($0), tunables, isAdaptive: true)
         }
     }
 

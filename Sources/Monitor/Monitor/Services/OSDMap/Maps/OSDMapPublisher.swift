@@ -13,7 +13,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// The last epoch that was sent to a random OSD.
     private var sharedEpoch: UInt32 = 0
     /// Whether a timer will send more maps to subscribers that lag.
-    private var isCatchUpScheduled = false
+    private lazy var catchUpTimer = OneShotTimer(monitor)
 
     init(service: OSDMapService) { self.service = service }
 
@@ -100,10 +100,8 @@ final class OSDMapPublisher: OSDMapComponent {
 
     /// Sends the next batch to all subscribers that still lack maps, after a pause in which they can read the last one.
     private func scheduleCatchUp() {
-        guard !isCatchUpScheduled else { return }
-        isCatchUpScheduled = true
-        _ = monitor.schedule(after: .milliseconds(500)) { [self] in
-            isCatchUpScheduled = false
+        guard !catchUpTimer.isRunning else { return }
+        catchUpTimer.start(after: .milliseconds(500)) { [self] in
             guard monitor.state != .shutdown else { return }
             for session in monitor.sessionsInOrder { checkSubscriptions(of: session) }
         }
