@@ -7,8 +7,8 @@ import StoreAnalysis
     import Glibc
 #endif
 
-/// The events of a segment, which outlive its states. The file has one compressed line per event, so `zstd
-/// -dc < FILE | grep …` can search it.
+/// The events of a segment, which outlive its states. The file is compressed text with one line per event, so
+/// `zstd -dc < FILE | grep …` can search it.
 struct EventsFile {
     let events: [HistoryEvent]
 

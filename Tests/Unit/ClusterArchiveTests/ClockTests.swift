@@ -28,7 +28,7 @@ import Testing
         #expect(seconds(clock.times(of: [StoreTransaction()], uptime: 100, isLive: true)) == [100])
     }
 
-    @Test func `A commit without a timestamp waits for one while the clock is in warning`() {
+    @Test func `A commit without a timestamp waits for one while the clock is in doubt`() {
         var clock = CommitTimes(
             after: UTime(seconds: Self.start), wall: UTime(seconds: Self.start + 86400), uptime: 0)
         #expect(clock.times(of: [StoreTransaction()], uptime: 1, isLive: true) == nil)

@@ -25,7 +25,7 @@ package struct Daemon: Sendable {
     }
 }
 
-/// Resolves a ``TellTarget`` to daemons, using the cluster's decodedReply.
+/// Resolves a ``TellTarget`` to daemons, using the cluster's maps.
 package struct DaemonSearch {
     private let session: CommandSession
 

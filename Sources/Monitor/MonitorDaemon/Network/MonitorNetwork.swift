@@ -12,8 +12,7 @@ import SystemSupport
 /// routed to their connections.
 final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `isPollingPaused` are only touched on `loop`; the rest is locked or set before
-    // the first
-    // connection.
+    // the first connection.
     private let loop: any EventLoop
     private let group: any EventLoopGroup
     private let connections = NIOLockedValueBox<[UInt64: Connection]>([:])

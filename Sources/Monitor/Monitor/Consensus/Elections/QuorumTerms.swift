@@ -8,7 +8,7 @@ struct Voter {
     var release: CephRelease
     var metadata: CephMap<String, String>
     /// How often the voter has doubled its short lease, plus one; 0 if it does not use short leases. It is sent in
-    /// `MMonElection.patience`.
+    /// `MMonElection.shortLeaseLevel`.
     var shortLeaseOffer: UInt64 = 0
 
     /// Whether the voter runs swift-ceph-mon, which supports every release and so does not determine the

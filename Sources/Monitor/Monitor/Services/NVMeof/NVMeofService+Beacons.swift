@@ -184,7 +184,8 @@ extension NVMeofService {
         guard isPlausible, gateway.isPlausible else {
             return environment.log(
                 0, .mon,
-                "nvmeofgw: \(beacon.gateway) reports too many subsystems or namespaces; beacon ignored")
+                "nvmeofgw: \(beacon.gateway) reports too many subsystems or namespaces; keeping its previous subsystem list"
+            )
         }
         // With differential beacons, the client addresses are taken from the subsystems instead.
         gateway.nonces = beacon.isDifferential ? [:] : gateway.noncesByGroup
