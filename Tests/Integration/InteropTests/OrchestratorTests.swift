@@ -10,7 +10,8 @@ private let canMount: Bool = {
 
 /// Runs the daemon with the command lines and paths that Rook and cephadm use for `ceph-mon`.
 @Suite(
-    .enabled(if: CephMonitor.isInstalled && canMount, "requires Ceph's programs and permission to mount"),
+    .enabled(
+        if: CephMonitor.isInstalled && canMount, "Ceph's programs are not installed, or mounts need root"),
     .serialized)
 struct OrchestratorTests {
     /// The results of running a monitor with an orchestrator's command lines.

@@ -97,7 +97,7 @@ import Testing
             "\(missing.errorText)")
     }
 
-    @Test(.enabled(if: NetworkLab.isPossible, "cannot create namespaces on this host"))
+    @Test(.enabled(if: NetworkLab.isPossible, "network namespaces need root"))
     func `With kubectl, Rook's settings are updated and the monitor starts`()
         throws
     {

@@ -62,7 +62,7 @@ final class SmallDisk: Sendable {
     }
 
     @Test(
-        .enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"),
+        .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"),
         arguments: [0, 100_000, 1_000_000, 3_000_000])
     func `A compaction that runs out of space leaves the store unchanged`(free: Int) throws {
         let disk = try SmallDisk(megabytes: 24)
@@ -80,7 +80,7 @@ final class SmallDisk: Sendable {
         #expect(try Tool.checksums(store) == expected)
     }
 
-    @Test(.enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"))
+    @Test(.enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"))
     func `A disk that fills up sooner than estimated leaves the store unchanged`() throws {
         let disk = try SmallDisk(megabytes: 60)
         let store = try makeStore(in: folder.path, compressible: true)
@@ -101,7 +101,7 @@ final class SmallDisk: Sendable {
     }
 
     @Test(
-        .enabled(if: SmallDisk.canBeMade, "cannot mount a tmpfs on this host"),
+        .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"),
         arguments: [0, 4096, 100_000, 2_000_000], ["", "/store.db"])
     func `A copy that runs out of space leaves nothing behind`(free: Int, part: String) throws {
         let store = try makeStore(in: folder.path, compressible: false)
