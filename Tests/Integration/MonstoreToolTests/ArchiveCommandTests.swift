@@ -65,6 +65,14 @@ import Testing
         #expect(result.status == 0 && result.errorText.contains("ends at 2026-12-24T"), "\(result.errorText)")
     }
 
+    @Test func `monmap shows the monitors of an archive`() throws {
+        let shown = try Tool.run(archive, "monmap")
+        #expect(shown.status == 0, "\(shown.errorText)")
+        let fsid = try Tool.run(archive, "ask", "fsid").text
+        #expect(fsid.count == 37 && shown.text.contains("fsid \(fsid)"))
+        #expect(shown.text.contains("] mon.a\n"))
+    }
+
     @Test func `Check verifies the frames of an archive`() throws {
         #expect(try Tool.run(archive, "check").text.hasSuffix(": clean\n"))
         let name = try #require(
