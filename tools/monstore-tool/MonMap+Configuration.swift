@@ -1,16 +1,13 @@
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import NIOCore
 
 extension MonMap {
     /// Creates a monmap from `fsid` and `mon_host` in a `ceph.conf`.
     /// - Parameter names: the monitor names in the order of `mon_host`; if empty, `a`, `b`, `c` and so on.
     init(configurationFile path: String, names: [String]) throws {
-        guard let bytes = FileManager.default.contents(atPath: path) else {
-            throw ToolError.file(path, ENOENT)
-        }
+        let bytes = try readInputFile(path)
         var options = MonitorOptions(
             identity: MonitorOptions.Identity(name: AuthEntityName(.client, "admin")), isDaemon: false)
         for warning in options.read(try ConfigFile(saved: bytes)) { Terminal.note("\(path): \(warning)") }

@@ -21,9 +21,9 @@ package enum FileSystem {
         try check("access", path) { access(path, R_OK | X_OK) }
     }
 
-    /// Reads a file, a pipe or a device to its end.
+    /// Reads a file, a pipe or a device to its end. A pipe or a device may never end, so it fails after 256 MiB.
     package static func contents(of path: String) throws(SystemError) -> [UInt8] {
-        try OpenFile(reading: path).readToEnd()
+        try OpenFile(reading: path).readToEnd(limit: isRegularFile(path) ? .max : 256 << 20)
     }
 
     /// Reads a file; nil if it is missing, unreadable or not a regular file.

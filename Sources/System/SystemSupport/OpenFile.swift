@@ -48,12 +48,13 @@ package struct OpenFile: ~Copyable {
 
     /// Reads from the current offset to the end. The reported size is ignored, because it is 0 for pipes and
     /// for files in `/proc`.
-    func readToEnd() throws(SystemError) -> [UInt8] {
+    func readToEnd(limit: Int) throws(SystemError) -> [UInt8] {
         var contents: [UInt8] = []
         var block = [UInt8](repeating: 0, count: 64 << 10)
         while true {
             let count = try retrying("read", path) { read(raw, &block, block.count) }
             guard count > 0 else { return contents }
+            guard count <= limit - contents.count else { throw SystemError("read", path, .fileTooLarge) }
             contents += block[..<count]
         }
     }

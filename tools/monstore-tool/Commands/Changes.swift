@@ -1,6 +1,5 @@
 import ArgumentParser
 import CephEncoding
-import FoundationEssentials
 import Glibc
 import MonitorStore
 import NIOCore
@@ -33,14 +32,7 @@ struct SetKey: ParsableCommand {
             }
             bytes = CephEncoder.encode(number)
         case .file:
-            var status = stat()
-            guard stat(value, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
-                let contents = FileManager.default.contents(atPath: value)
-            else {
-                throw ToolError(
-                    status: 74, description: "error reading file: \(value): not a readable regular file")
-            }
-            bytes = ByteBuffer(bytes: contents)
+            bytes = ByteBuffer(bytes: try readInputFile(value))
         }
         var transaction = StoreTransaction()
         transaction.put(try URLEscape.unescape(prefix), try URLEscape.unescape(key), bytes)

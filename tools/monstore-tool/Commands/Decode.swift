@@ -76,13 +76,7 @@ struct Decode: ParsableCommand {
     }
 
     private static func contents(of path: String) throws -> Data {
-        if path == "-" { return try standardInput() }
-        do {
-            return try Data(contentsOf: URL(fileURLWithPath: path))
-        } catch {
-            throw ToolError(
-                status: 74, description: "cannot read \(path): missing, unreadable or not a regular file")
-        }
+        path == "-" ? try standardInput() : Data(try readInputFile(path))
     }
 
     private static func standardInput() throws -> Data {

@@ -42,9 +42,7 @@ struct Rebuild: ParsableCommand {
 
     private func readKeyring() throws -> KeyRing? {
         guard let keyring else { return nil }
-        guard let bytes = FileManager.default.contents(atPath: keyring) else {
-            throw ToolError.file(keyring, ENOENT)
-        }
+        let bytes = try readInputFile(keyring)
         let ring: KeyRing
         do {
             ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
@@ -57,9 +55,7 @@ struct Rebuild: ParsableCommand {
 
     private func makeMonMap() throws -> MonMap {
         if let monmap {
-            guard let bytes = FileManager.default.contents(atPath: monmap) else {
-                throw ToolError.file(monmap, ENOENT)
-            }
+            let bytes = try readInputFile(monmap)
             do {
                 return try MonMap.decode(from: ByteBuffer(bytes: bytes))
             } catch {
@@ -117,9 +113,7 @@ struct RewriteCrush: ParsableCommand {
 
     private func readCrushMap() throws -> CrushMap? {
         guard let crush else { return nil }
-        guard let bytes = FileManager.default.contents(atPath: crush) else {
-            throw ToolError.file(crush, ENOENT)
-        }
+        let bytes = try readInputFile(crush)
         // The file is a decompiled map, as written by crushtool -d.
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
             let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n")
