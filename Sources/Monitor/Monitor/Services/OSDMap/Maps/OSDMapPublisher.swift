@@ -12,7 +12,7 @@ final class OSDMapPublisher: OSDMapComponent {
     private var incrementalSize = 0
     /// The last epoch that was sent to a random OSD.
     private var sharedEpoch: UInt32 = 0
-    /// Whether a timer will send more maps to subscribers that lag.
+    /// Sends more maps to subscribers that lag.
     private lazy var catchUpTimer = OneShotTimer(monitor)
 
     init(service: OSDMapService) { self.service = service }
