@@ -26,6 +26,8 @@ public final class Command: Sendable {
     var module: String { description.module }
     /// Whether the command may change the cluster.
     public var changesSomething: Bool { kind == .write || kind == .monitor && needs.contains(.write) }
+    /// Whether the command changes a service's state through Paxos.
+    package var changesMaps: Bool { kind == .write }
 
     private init(
         _ description: CommandDescription, _ kind: Kind, _ owner: ObjectIdentifier?,

@@ -16,6 +16,11 @@ public struct FeatureMap: Hashable, Sendable {
         counts[type.rawValue, default: [:]][features.rawValue, default: 0] += 1
     }
 
+    mutating func add(_ group: ClientGroup) {
+        counts[group.type.rawValue, default: [:]][group.features.rawValue, default: 0] &+= UInt64(
+            clamping: group.count)
+    }
+
     mutating func add(_ other: FeatureMap) {
         for (type, groups) in other.counts {
             for (features, count) in groups { counts[type, default: [:]][features, default: 0] &+= count }

@@ -43,12 +43,8 @@ extension Monitor {
     /// Runs a command against the store alone.
     /// - Returns: nil if the command needs more than a store.
     public func answer(_ arguments: CommandArguments) -> CommandReply? {
-        let session = Session(connection: ConnectionID(0), name: EntityName(.client, 0))
-        session.authName = AuthEntityName(.client, "admin")
-        session.caps = .allowAll
-        session.isAuthenticated = true
         var answer: CommandReply?
-        execute(arguments, session: session) { answer = $0 }
+        execute(arguments, session: .localAdministrator) { answer = $0 }
         return answer
     }
 
@@ -62,5 +58,16 @@ extension Monitor {
             options: MonitorOptions())
         try monitor.load()
         if let reason = environment.errors.first { throw MonitorStartError(reason) }
+    }
+}
+
+extension Session {
+    /// A new session with all capabilities, for commands from within this process.
+    static var localAdministrator: Session {
+        let session = Session(connection: ConnectionID(0), name: EntityName(.client, 0))
+        session.authName = AuthEntityName(.client, "admin")
+        session.caps = .allowAll
+        session.isAuthenticated = true
+        return session
     }
 }

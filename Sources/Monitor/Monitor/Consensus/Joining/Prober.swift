@@ -68,12 +68,17 @@ final class Prober: MonitorComponent {
 
     private func findQuorum() {
         monitor.rebuild?.beginRound()
-        if monmap.count == 1, monitor.rank == 0, monitor.rebuild == nil {
+        // A sandbox has no peers and no disk, so it needs no majority.
+        if monmap.count == 1 && monitor.rank == 0 && monitor.rebuild == nil
+            || environment is SandboxEnvironment
+        {
             monitor.elector.winAlone()
             let terms = QuorumTerms(
                 of: [monitor.elector.ownVote], at: monitor.level, required: monmap.requiredFeatures)
+            let rank = monitor.rank
             return monitor.electionEnded(
-                ElectionOutcome(leader: 0, quorum: [0], terms: terms, metadata: [0: monitor.ownMetadata]))
+                ElectionOutcome(
+                    leader: rank, quorum: [rank], terms: terms, metadata: [rank: monitor.ownMetadata]))
         }
         timer.start(after: monitor.tunables.probeTimeout) { [self] in
             if monitor.state == .probing { bootstrap() }

@@ -1,0 +1,135 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// A monitor that executes commands on top of a store without changing the store.
+///
+/// It leads a quorum of its own, however many monitors the monmap has. It never ticks, so the maps change only through
+/// the commands.
+package final class MonitorSandbox {
+    package enum Failure: Error {
+        case invalidOption(name: String, value: String)
+        /// The command waits for daemons or for other monitors.
+        case noReply
+    }
+
+    private let environment: SandboxEnvironment
+    private let options: MonitorOptions
+    private let clients: ByteBuffer
+    private var monitor: Monitor
+
+    /// The time for a change's follow-up proposals, which is longer than `paxos_propose_interval`.
+    private static let settlingTime = Duration.seconds(2)
+
+    /// - Parameters:
+    ///   - options: values that take precedence over the configuration database, as those of `ceph.conf` do.
+    ///   - clients: the peers that commands treat as connected.
+    /// - Throws: ``Failure``, or ``MonitorStartError`` if the store is corrupt or incomplete.
+    package init(
+        store: any KeyValueReader, now: UTime, options values: [(name: String, value: String)],
+        clients: [ClientGroup]
+    ) throws {
+        environment = SandboxEnvironment(store: store, now: now)
+        let monmap = try MonMap.stored(in: store)
+        options = try Self.options(values, at: monmap.level)
+        self.clients = CephEncoder.encode(clients.reduce(into: FeatureMap()) { $0.add($1) })
+        monitor = try Self.start(among: monmap.ranks, in: environment, options)
+    }
+
+    deinit { monitor.shutDown() }
+
+    private static func options(_ values: [(name: String, value: String)], at level: CephRelease) throws
+        -> MonitorOptions
+    {
+        var options = MonitorOptions()
+        options.level = level
+        // Priming would add pg_temp entries that the OSDs remove again, and costs a pass over all PGs.
+        for (name, value) in values + [("mon_osd_prime_pg_temp", "false"), ("mon_scrub_interval", "0")] {
+            guard (try? options.set(name, to: value, at: .override)) != nil else {
+                throw Failure.invalidOption(name: name, value: value)
+            }
+        }
+        return options
+    }
+
+    private static func start(
+        among names: [String], in environment: SandboxEnvironment, _ options: MonitorOptions
+    ) throws -> Monitor {
+        let monmap = try MonMap.stored(in: environment.store)
+        // The tiebreaker belongs to no site. Any other monitor would conclude that the other site's monitors are down.
+        let name = names.first { $0 == monmap.tiebreakerMonitor } ?? names.first ?? "a"
+        let monitor = Monitor(name: name, monmap: monmap, environment: environment, options: options)
+        try monitor.load()
+        guard monitor.osdMap.epoch > 0 else {
+            throw MonitorStartError(
+                "the store has no OSD map: its monitor was syncing, or has never joined a quorum")
+        }
+        monitor.turn { monitor.bootstrap() }
+        try environment.run(for: settlingTime)
+        if let failure = environment.failure { throw MonitorStartError(failure) }
+        return monitor
+    }
+
+    // MARK: State
+
+    package var state: SandboxState { SandboxState(of: monitor) }
+
+    /// The commands that the monitor implements.
+    package var commands: CommandRegistry { monitor.commands }
+
+    /// A matcher for the commands of the monitor and of the manager.
+    package var matcher: CommandLineMatcher {
+        let own = monitor.commands.commands.map(\.description).filter { !$0.flags.contains(.manager) }
+        return CommandLineMatcher(monitor.manager.registeredCommands + own)
+    }
+
+    /// The config-keys that commands have set or removed, including those of the configuration database.
+    package func changedConfigKeys() throws -> [ConfigKeyChange] {
+        let store = environment.overlay
+        return try store.changedKeys(of: KeyValueService.valuePrefix).map {
+            ConfigKeyChange(key: $0.key, old: try store.base.value(of: $0), new: try store.value(of: $0))
+        }.filter { $0.old != $0.new }
+    }
+
+    // MARK: Changes
+
+    /// Executes a command as an administrator, and commits its changes.
+    /// - Throws: ``Failure``, or ``MonitorStartError`` if the monitor stops.
+    package func run(_ arguments: CommandArguments, input: ByteBuffer = ByteBuffer()) throws -> CommandReply {
+        try handOverIfRemoved(by: arguments)
+        monitor.paxos.featureMaps.take(clients, from: -1)
+        var reply: CommandReply?
+        monitor.execute(arguments, input: input, session: .localAdministrator) { reply = $0 }
+        for _ in 0..<60 {
+            try environment.run(for: Self.settlingTime)
+            if let failure = environment.failure {
+                throw MonitorStartError("'\(arguments.prefix)' failed: \(failure)")
+            }
+            if let reply { return reply }
+        }
+        throw Failure.noReply
+    }
+
+    /// A monitor exits when it is removed from the monmap, so another member executes that command.
+    private func handOverIfRemoved(by arguments: CommandArguments) throws {
+        let others = monitor.monmap.ranks.filter { $0 != monitor.name }
+        guard ["mon rm", "mon remove"].contains(arguments.prefix),
+            try arguments.string("name") == monitor.name,
+            !others.isEmpty
+        else { return }
+        monitor.shutDown()
+        monitor = try Self.start(among: others, in: environment, options)
+    }
+
+    /// Lets `mon_osd_down_out_interval` pass, and marks out the down OSDs that a monitor would.
+    package func markDownOSDsOut() throws {
+        let service = monitor.service(OSDMapService.self)
+        // The extra day outlasts the grace that laggy OSDs get.
+        let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
+        environment.now = environment.now.advanced(by: .seconds(interval))
+        monitor.turn { if service.timeouts.markDownOSDsOut() { service.proposeNow() } }
+        try environment.run(for: Self.settlingTime)
+        if let failure = environment.failure { throw MonitorStartError(failure) }
+    }
+}

@@ -1,0 +1,46 @@
+import CephEncoding
+import CephTypes
+import NIOCore
+
+/// The committed state of a ``MonitorSandbox`` at one moment.
+package struct SandboxState: Sendable {
+    package let monMap: MonMap
+    package let osdMap: OSDMap
+    package let fsMap: FSMap
+    package let mgrMap: MgrMap
+    package let gateways: NVMeofMap
+    package let keys: CephMap<AuthEntityName, EntityAuth>
+    package let digest: PGMapDigest
+    package let options: MonitorOptions
+    /// The health checks that follow from the maps alone.
+    package let health: HealthCheckMap
+
+    init(of monitor: Monitor) {
+        (monMap, osdMap, fsMap, mgrMap) = (monitor.monmap, monitor.osdMap, monitor.fsMap, monitor.mgrMap)
+        gateways = monitor.service(NVMeofService.self).map
+        keys = monitor.service(AuthService.self).state.keys.secrets
+        (digest, options) = (monitor.digest, monitor.options)
+        var checks = monitor.service(OSDMapService.self).healthChecks()
+        checks.merge(fsMap.healthChecks(at: monitor.level))
+        checks.merge(monMap.healthChecks)
+        health = checks
+    }
+}
+
+/// A config-key with its old and new value; nil where the key does not exist.
+package struct ConfigKeyChange: Sendable {
+    package let key: String
+    package let old: ByteBuffer?
+    package let new: ByteBuffer?
+}
+
+/// Connected peers of one type with the same features, as `ceph features` lists them.
+package struct ClientGroup: Sendable {
+    package let type: EntityType
+    package let features: CephFeatures
+    package let count: Int
+
+    package init(type: EntityType, features: CephFeatures, count: Int) {
+        (self.type, self.features, self.count) = (type, features, count)
+    }
+}
