@@ -2,11 +2,13 @@ import CephEncoding
 
 /// Normalizes a configuration file or keyring as saved by an editor. Ceph rejects or misreads several
 /// variants that look correct on screen; they are converted to the syntax that it expects.
-enum SavedText {
-    /// The text as UTF-8 without a byte-order mark, with plain spaces, unindented headings and a final
-    /// newline.
+package enum SavedText {
+    /// The text as UTF-8 without a byte-order mark, and with plain spaces.
+    package static func utf8(_ saved: [UInt8]) -> [UInt8] { withPlainSpaces(decoded(saved)) }
+
+    /// Like ``utf8(_:)``, with unindented headings and a final newline.
     static func plain(_ saved: [UInt8]) -> [UInt8] {
-        var bytes = withPlainSpaces(decoded(saved))
+        var bytes = utf8(saved)
         if let last = bytes.last, last != lineFeed, last != carriageReturn { bytes.append(lineFeed) }
         guard bytes.contains(bracket) else { return bytes }
         var result: [UInt8] = []

@@ -15,9 +15,12 @@ public indirect enum ValueTree: Hashable, Sendable {
     case object([Member])
 
     /// Builds the tree from the dump of `value`.
-    public init(of value: some CephDumpable) {
+    public init(of value: some CephDumpable) { self.init(of: value, level: .pacific) }
+
+    /// Builds the tree from the dump of `value`, with the fields of a release.
+    public init(of value: some CephDumpable, level: CephRelease) {
         let backend = ValueTreeBackend()
-        var formatter = CephFormatter(backend: backend)
+        var formatter = CephFormatter(backend: backend, level: level)
         value.dump(to: &formatter)
         self = .object(backend.members)
     }

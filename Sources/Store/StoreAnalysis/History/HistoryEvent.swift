@@ -171,7 +171,7 @@ extension Sequence where Element: Hashable & CephOrdered {
 extension String {
     /// The text without characters that would break the line or control the terminal: names and log lines may
     /// contain anything.
-    var onOneLine: String {
+    package var onOneLine: String {
         guard unicodeScalars.contains(where: Self.isControl) else { return self }
         var text = ""
         for scalar in unicodeScalars {

@@ -53,8 +53,8 @@ public struct LogChoice: Sendable {
 }
 
 /// Masks secrets that the store contains, but that must not be shown.
-enum SecretText {
-    static let mask = "***"
+package enum SecretText {
+    package static let mask = "***"
 
     /// Whether an option's or a field's name says that its value is secret.
     static func isSecret(_ name: String) -> Bool {
@@ -67,7 +67,7 @@ enum SecretText {
     }
 
     /// Whether a configuration option is secret. The option `key` holds a cephx key.
-    static func isSecret(option name: String) -> Bool { name == "key" || isSecret(name) }
+    package static func isSecret(option name: String) -> Bool { name == "key" || isSecret(name) }
 
     /// Whether a name ends in the word "key", unless the option is a number or a switch.
     private static func isKey(_ name: String) -> Bool {

@@ -8,6 +8,10 @@ public struct ValueDifference: Sendable, Hashable {
     public let old: ValueTree?
     /// Nil if the value was removed.
     public let new: ValueTree?
+
+    package init(path: String, old: ValueTree?, new: ValueTree?) {
+        (self.path, self.old, self.new) = (path, old, new)
+    }
 }
 
 extension ValueDifference: CustomStringConvertible {
