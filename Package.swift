@@ -127,9 +127,15 @@ let package = Package(
                 "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Archive/ClusterWatch"),
         .target(
+            name: "ClusterPlan",
+            dependencies: [
+                "CephEncoding", "CephTypes", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+            ], path: "Sources/Archive/ClusterPlan"),
+        .target(
             name: "ClusterClient",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterWatch",
+                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterPlan",
+                "ClusterWatch",
                 "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
                 system,
             ], path: "Sources/Archive/ClusterClient"),
@@ -179,7 +185,7 @@ let package = Package(
             name: "monctl",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
-                "ClusterWatch",
+                "ClusterPlan", "ClusterWatch",
                 "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, nioPosix, system,
             ],
@@ -190,7 +196,8 @@ let package = Package(
         .executableTarget(
             name: "monstore-tool",
             dependencies: [
-                "CLinux", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterRecovery", "ClusterWatch",
+                "CLinux", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
+                "ClusterWatch",
                 "DatabaseReader", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio,
             ],
@@ -210,7 +217,8 @@ let package = Package(
         .executableTarget(
             name: "mapbench",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "Monitor", "MonitorHarness",
+                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterPlan", "Monitor",
+                "MonitorHarness",
                 "MonitorStore", "SeededRandom",
                 argumentParser, nio,
             ],
@@ -313,6 +321,12 @@ let package = Package(
                 "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport", "WebPort",
                 nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
+        .testTarget(
+            name: "ClusterPlanTests",
+            dependencies: [
+                "CephEncoding", "CephTypes", "ClusterPlan", "Monitor", "MonitorStore", "TestSupport", nio,
+            ],
+            path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(
             name: "ClusterClientTests",
             dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "Monitor"],

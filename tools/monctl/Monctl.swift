@@ -19,6 +19,7 @@ struct Monctl: AsyncParsableCommand {
               monctl osd tree -f json
               monctl osd getcrushmap -o FILE
               monctl -m 10.0.0.1 -k admin.keyring config-key set KEY VALUE
+              monctl plan osd out 3
               monctl -w
               monctl help osd pool
               monctl tell osd.0 config show
@@ -30,7 +31,8 @@ struct Monctl: AsyncParsableCommand {
             """,
         version: "monctl \(MonitorVersion.own), for monitors of \(MonitorVersion.pretty) and others",
         subcommands: [
-            CephCommand.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self, MoveMonitors.self,
+            CephCommand.self, Plan.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self,
+            MoveMonitors.self,
             Help.self,
         ],
         defaultSubcommand: CephCommand.self)

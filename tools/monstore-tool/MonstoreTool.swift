@@ -39,7 +39,7 @@ struct MonstoreTool: ParsableCommand {
                     Decode.self,
                     List.self, ListCRC.self, Dump.self, Exists.self, CRC.self, GetSize.self, StoreCRC.self,
                     Stats.self, History.self, Diff.self, BlameCommand.self, Undelete.self, Check.self,
-                    Ask.self, Report.self,
+                    Ask.self, Plan.self, Report.self,
                 ]),
             CommandGroup(
                 name: "Editing",

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
+import ClusterPlan
 import ClusterRecovery
 import FoundationEssentials
 import Glibc
@@ -35,6 +36,9 @@ enum ToolExit {
         case let error as RecoveryError:
             printError(error.description)
             exit(status(of: error.kind))
+        case let error as PlanError:
+            printError(error.description)
+            exit(error.isUsageError ? 64 : 65)
         case let error as ToolError:
             printError(error.description)
             exit(error.status)

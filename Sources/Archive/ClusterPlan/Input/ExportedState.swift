@@ -1,0 +1,81 @@
+import CephEncoding
+import CephTypes
+import Monitor
+import MonitorStore
+import NIOCore
+
+/// The state that a cluster exports to its clients, from which a store for a sandboxed monitor is built.
+package struct ExportedState {
+    private let monMap: MonMap
+    /// The encoded map, which keeps the fields of newer releases.
+    private let osdMapBytes: ByteBuffer
+    package let osdMap: OSDMap
+    package var fsMap: FSMap?
+    package var mgrMap: MgrMap?
+    package var digest = PGMapDigest()
+    package var keys = KeyRing()
+    /// The config-keys, including the configuration database under `config/`.
+    package var configKeys: [String: String] = [:]
+    /// The object store of each OSD that does not use BlueStore.
+    package var objectStores: [Int32: String] = [:]
+
+    /// - Throws: `CephDecodingError` if the OSD map is corrupt.
+    package init(monMap: MonMap, osdMap bytes: ByteBuffer) throws {
+        (self.monMap, osdMapBytes) = (monMap, bytes)
+        osdMap = try CephDecoder.decode(OSDMap.self, from: bytes, named: "osdmap")
+    }
+
+    /// A store with the newest version of each map. The monitor creates the missing services when it starts.
+    package func makeStore() throws -> any KeyValueReader {
+        let level = monMap.level
+        var changes = MonitorMkfs(monmap: monMap, keyring: nil).transaction
+        changes.put("monitor", "joined", version: 1)
+        changes.putOnly("monmap", monMap.epoch, monMap.encoded(level: level))
+        changes.putOnly("osdmap", osdMap.epoch, osdMapBytes, isFull: true)
+        // A monitor requires the incremental of its newest epoch, but never applies it.
+        let incremental = OSDMap.Incremental(epoch: osdMap.epoch, fsid: osdMap.fsid)
+        changes.put(
+            "osdmap", UInt64(osdMap.epoch),
+            incremental.encodedWithCRC(features: osdMap.encodingFeatures).bytes)
+        changes.put("osd_pg_creating", "creating", creatingPGs.encoded(level: level))
+        if let fsMap { changes.putOnly("mdsmap", fsMap.epoch, fsMap.encoded(level: level)) }
+        if let mgrMap { changes.putOnly("mgr", mgrMap.epoch, mgrMap.encoded(level: level)) }
+        let statistics = MgrStat(digest: digest, serviceMap: ServiceMap().encoded(level: level))
+        changes.putOnly("mgrstat", 1, CephEncoder.encode(statistics, level: level))
+        let auth = AuthFull(
+            maxGlobalID: AuthFull.firstGlobalID, keys: KeyServerData(version: 1, secrets: keys.keys))
+        changes.putOnly("auth", 1, CephEncoder.encode(auth, level: level), isFull: true)
+        changes.put("auth", 1, CephEncoder.encode(AuthVersion(), level: level))
+        for (key, value) in configKeys.sorted(by: { $0.key < $1.key }) {
+            changes.put(StoredValues.userPrefix, key, ByteBuffer(string: value))
+        }
+        for (osd, name) in objectStores {
+            changes.put("osd_metadata", "\(osd)", DaemonMetadata(["osd_objectstore": name]).encoded())
+        }
+        let store = MemoryStore()
+        try store.apply(changes)
+        return store
+    }
+
+    /// Pools that still have the `creating` flag are left out, so that the monitor keeps waiting for their PGs.
+    private var creatingPGs: CreatingPGs {
+        var creating = CreatingPGs()
+        for (id, pool) in osdMap.pools where !pool.flags.contains(.creating) {
+            creating.createdPools.insert(id)
+        }
+        return creating
+    }
+}
+
+extension StoreTransaction {
+    /// Stores a version of a service as its first and last.
+    fileprivate mutating func putOnly(
+        _ service: String, _ epoch: UInt32, _ value: ByteBuffer, isFull: Bool = false
+    ) {
+        let version = UInt64(epoch)
+        put(service, isFull ? "full_\(version)" : "\(version)", value)
+        if isFull { put(service, "full_latest", version: version) }
+        put(service, "first_committed", version: version)
+        put(service, "last_committed", version: version)
+    }
+}

@@ -1,0 +1,30 @@
+/// Takes options out of a Ceph command line, in which they may stand anywhere, and collects the other words.
+struct OptionReader {
+    /// The words read so far that are not options.
+    private(set) var words: [String] = []
+    private var rest: ArraySlice<String>
+
+    init(_ arguments: [String]) { rest = arguments[...] }
+
+    /// Returns the next of the named options. `--name=value` counts as `--name value`, and `--` ends the options.
+    mutating func next(among names: Set<String>) -> String? {
+        while let word = rest.popFirst(), word != "--" {
+            let pair = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(
+                String.init)
+            guard names.contains(pair[0]) else {
+                words.append(word)
+                continue
+            }
+            rest = pair.dropFirst() + rest
+            return pair[0]
+        }
+        words += rest
+        rest = []
+        return nil
+    }
+
+    mutating func value(of option: String, expecting what: String = "a value") throws(PlanError) -> String {
+        guard let value = rest.popFirst() else { throw PlanError(usage: "\(option) requires \(what)") }
+        return value
+    }
+}

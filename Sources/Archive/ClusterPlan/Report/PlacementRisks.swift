@@ -1,0 +1,82 @@
+import CephEncoding
+import CephTypes
+import Monitor
+
+/// The risks for PGs and OSDs that follow from a change of placement.
+struct PlacementRisks {
+    private let movement: Movement
+    private let before: SandboxState
+    private let after: SandboxState
+
+    init(_ movement: Movement, before: SandboxState, after: SandboxState) {
+        (self.movement, self.before, self.after) = (movement, before, after)
+    }
+
+    var all: [PlanRisk] {
+        let worst = [
+            pgRisk(.down, "PG_DOWN", "with too few copies on running OSDs to recover the data"),
+            pgRisk(.inactive, "PG_INACTIVE", "below min_size, which blocks I/O"),
+        ]
+        let others = [
+            pgRisk(.undersized, "PG_UNDERSIZED", "for which CRUSH finds too few running OSDs"),
+            pgRisk(.degraded, "PG_DEGRADED", "with a missing copy until recovery has finished"),
+        ]
+        return (worst + fillRisks + others + domainRisks + [pgCountRisk]).compactMap(\.self)
+    }
+
+    private func pgRisk(_ problem: PlacementTally.Problem, _ code: String, _ text: String) -> PlanRisk? {
+        guard let pgs = movement.problems[problem]?.sorted() else { return nil }
+        let names = Set(pgs.map(\.pool)).sorted().map { after.osdMap.poolNames[$0] ?? "\($0)" }
+        return PlanRisk(
+            code: code, message: "\(counted(pgs.count, "PG")) \(text), in \(abbreviated(names))",
+            items: pgs.map(\.description))
+    }
+
+    private var domainRisks: [PlanRisk?] {
+        after.osdMap.crush.typeNames.map { type, name in
+            pgRisk(.sharedDomain(type: type), "PG_SHARED_DOMAIN", "with more copies in one \(name)")
+        }
+    }
+
+    /// Lists each OSD under the highest ratio that it ends above, if it gains data or if the plan lowers that ratio.
+    private var fillRisks: [PlanRisk?] {
+        let ratios: [(code: String, name: String, value: KeyPath<OSDMap, Float>)] = [
+            ("OSD_FULL", "full", \.fullRatio), ("OSD_BACKFILLFULL", "backfillfull", \.backfillFullRatio),
+            ("OSD_NEARFULL", "nearfull", \.nearFullRatio),
+        ]
+        var listed: Set<Int32> = []
+        return ratios.map { code, name, value in
+            let (old, new) = (Double(before.osdMap[keyPath: value]), Double(after.osdMap[keyPath: value]))
+            let osds = movement.osds.compactMap { osd -> (id: Int32, fill: Double)? in
+                guard osd.isUp, new > 0, let fill = osd.fill?.after, fill > new,
+                    osd.netGain > 0 || fill <= old,
+                    listed.insert(osd.id).inserted
+                else { return nil }
+                return (osd.id, fill)
+            }.sorted { $0.fill > $1.fill }
+            guard !osds.isEmpty else { return nil }
+            let list = abbreviated(osds.map { "osd.\($0.id) \($0.fill.asPercent)" })
+            return PlanRisk(
+                code: code,
+                message: "\(counted(osds.count, "OSD")) above the \(name) ratio of \(new.asPercent): \(list)",
+                items: osds.map { "osd.\($0.id)" })
+        }
+    }
+
+    private var pgCountRisk: PlanRisk? {
+        let limit: Int = after.options.int("mon_max_pg_per_osd")
+        let osds = movement.osds.filter { limit > 0 && $0.sums.pgsAfter > max(limit, $0.sums.pgsBefore) }
+            .sorted { $0.sums.pgsAfter > $1.sums.pgsAfter }
+        guard !osds.isEmpty else { return nil }
+        let list = abbreviated(osds.map { "osd.\($0.id) \($0.sums.pgsAfter)" })
+        return PlanRisk(
+            code: "OSD_TOO_MANY_PGS",
+            message: "\(counted(osds.count, "OSD")) above mon_max_pg_per_osd of \(limit): \(list)",
+            items: osds.map { "osd.\($0.id)" })
+    }
+}
+
+/// Joins the first few names, so that a message fits on a line.
+func abbreviated(_ names: [String]) -> String {
+    names.prefix(3).joined(separator: ", ") + (names.count > 3 ? " and \(names.count - 3) more" : "")
+}

@@ -1,0 +1,36 @@
+import ArgumentParser
+import ClusterPlan
+
+/// `plan`
+struct Plan: ParsableCommand {
+    static let configuration = CommandConfiguration(
+        abstract: "Shows what 'ceph' commands would do to the cluster, without running them.",
+        usage: "monstore-tool PATH plan [COMMAND … | --file FILE] [--fail TYPE NAME] [--html]",
+        discussion: """
+            Runs the commands on a copy of the state in memory, and reports the monitor's reply, the risks, the data \
+            movement and the changes to the maps. Sizes are estimates; 'monctl plan' has the size of each PG. Pass \
+            the options that the monitors have in ceph.conf as --NAME=VALUE.
+
+              monstore-tool PATH plan osd out 3 4
+              monstore-tool ARCHIVE plan --fail host h3 --at 'yesterday 18:00'
+
+            \(PlanRequest.help)
+            """)
+
+    @OptionGroup var store: StoreArgument
+    @Argument(parsing: .captureForPassthrough, help: "the command, as for 'ceph'")
+    var command: [String] = []
+
+    func run() throws {
+        if command.contains(where: { $0 == "-h" || $0 == "--help" }) { throw CleanExit.helpRequest(self) }
+        let request = try PlanRequest(arguments: command)
+        let source = PlanSource.offline(
+            try store.openForReading(), options: StoreSettings.shared.general,
+            now: try ArchiveOptions.time(in: store.path))
+        let report = try Planner.plan(request, on: source)
+        var output = Output()
+        try output.write(report.rendered(as: request.format))
+        try output.finish()
+        if report.result != .noRisk { throw ExitCode(report.result.rawValue) }
+    }
+}
