@@ -1,5 +1,6 @@
 import CephEncoding
 import CephTypes
+import ClusterPlan
 import ClusterRecovery
 import FoundationEssentials
 import Glibc
@@ -41,8 +42,10 @@ struct RestoreRun {
         (self.things, self.scratch) = (things, scratch)
     }
 
-    /// - Parameter fsid: the cluster that the commands were made for.
-    func run(on fsid: CephUUID?, asking: Bool) throws {
+    /// - Parameters:
+    ///   - fsid: the cluster that the commands were made for.
+    ///   - state: that cluster's current state, on which the commands are planned first.
+    func run(on fsid: CephUUID?, state: any KeyValueReader, asking: Bool) throws {
         let directory = try scratch.newPath()
         guard mkdir(directory, 0o700) == 0 else { throw ToolError.file(directory) }
         let text = try RestoreFiles(directory: directory).text(of: things)
@@ -52,6 +55,7 @@ struct RestoreRun {
         guard things.contains(where: \.script.hasCommands) else {
             throw ToolError(status: 1, description: "nothing done: no command can restore this object")
         }
+        printPlan(on: state)
         guard !asking || isatty(0) == 1 else {
             throw ToolError(
                 status: 1, description: "nothing done: stdin is not a terminal; pass --yes to continue")
@@ -72,6 +76,18 @@ struct RestoreRun {
                 status: 1,
                 description: "a command failed with status \(status); the remaining commands were not run"
             )
+        }
+    }
+
+    /// The report is only advice: a store that is too corrupt for a plan must not prevent a restore.
+    private func printPlan(on state: any KeyValueReader) {
+        let commands = things.flatMap(\.script.commands).map { PlannedCommand($0.words, input: $0.input) }
+        do {
+            let source = PlanSource.offline(state, options: StoreSettings.shared.general)
+            let report = try Planner.plan(PlanRequest(commands: commands), on: source)
+            Terminal.note("\nPredicted result:\n" + report.rendered(as: .text))
+        } catch {
+            Terminal.note("cannot predict the result: \(error)")
         }
     }
 

@@ -14,7 +14,8 @@ struct Undelete: ParsableCommand {
 
               monstore-tool PATH undelete --from backup
 
-            With WHAT, it prints the commands. Paste them, or use --run, which first verifies the cluster's fsid:
+            With WHAT, it prints the commands. Paste them, or use --run, which first shows what 'plan' predicts \
+            and verifies the cluster's fsid:
 
               monstore-tool PATH undelete auth client.nova --from backup
               monstore-tool PATH undelete config osd.1 debug_ms --from backup --run
@@ -64,7 +65,7 @@ struct Undelete: ParsableCommand {
                 throw ValidationError(
                     "'\(what.joined(separator: " "))' matches several objects; name one from the list")
             }
-            return try RestoreRun(chosen, scratch).run(on: lost.fsid, asking: !yes)
+            return try RestoreRun(chosen, scratch).run(on: lost.fsid, state: now, asking: !yes)
         }
         var output = Output()
         if let style = format.style {

@@ -50,6 +50,18 @@ public struct RestoreScript: Hashable, Sendable {
         steps.contains { if case .remark = $0 { false } else { true } }
     }
 
+    /// The commands that change the cluster: the words after `ceph`, and the input data.
+    package var commands: [(words: [String], input: ByteBuffer)] {
+        steps.compactMap { step in
+            switch step {
+            case .remark, .save: nil
+            case .ceph(let words, nil): (words, ByteBuffer())
+            case .ceph(let words, .document(let text)?): (words, ByteBuffer(bytes: text.cephBytes))
+            case .ceph(let words, .bytes(let file)?): (words, file.bytes)
+            }
+        }
+    }
+
     /// The text for a shell.
     /// - Parameters:
     ///   - freePath: makes a path for a file that one of the commands writes.
