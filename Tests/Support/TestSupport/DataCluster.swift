@@ -202,7 +202,9 @@ public final class DataCluster {
         _ = try wait(for: "clean placement groups", limit: limit) { try isClean() ? true : nil }
     }
 
-    private func isClean() throws -> Bool {
+    /// Makes every running OSD report its PG statistics, and waits until the monitors have the manager's new digest.
+    /// - Returns: false if an OSD does not reply.
+    public func flushStatistics() throws -> Bool {
         guard let numbers = try reportNumbers() else { return false }
         _ = try wait(for: "reports of the OSDs") {
             try numbers.allSatisfy { osd, number in
@@ -210,6 +212,11 @@ public final class DataCluster {
                 return Int(last.trimmingCharacters(in: .whitespacesAndNewlines)) ?? 0 >= number
             } ? true : nil
         }
+        return true
+    }
+
+    private func isClean() throws -> Bool {
+        guard try flushStatistics() else { return false }
         let summary = try clients.run("pg stat").object["pg_summary"] as? [String: Any] ?? [:]
         let states = summary["num_pg_by_state"] as? [[String: Any]] ?? []
         return !states.isEmpty

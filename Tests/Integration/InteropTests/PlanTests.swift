@@ -1,0 +1,69 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// `monctl plan` against Ceph's own monitor, manager and OSDs. `PLANS=150` adds that many random plans per release.
+@Suite(
+    .enabled(
+        if: !CephRoot.all.isEmpty,
+        "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"),
+    .serialized)
+struct PlanTests {
+    private static let environment = ProcessInfo.processInfo.environment
+    private static let randomPlans = environment["PLANS"].flatMap { Int($0) }
+
+    @Test(arguments: CephRoot.all)
+    func `a key that only reads gets the verdict, up sets and bytes of the real execution`(root: CephRoot)
+        throws
+    {
+        let lab = try PlanCluster(root)
+        var trial = try PlanTrial(lab)
+        try trial.check(["osd out 1"])
+        try trial.check(["osd crush rule rm copies-host"])
+        #expect(trial.counts == ["plans": 2, "with data movement": 1, "refused": 1])
+
+        // The monitor has mon_allow_pool_delete from its ceph.conf only.
+        let removal = try lab.plan(["osd", "pool", "rm", "even", "even", "--yes-i-really-really-mean-it"])
+        #expect(removal.status == 2)
+        #expect(removal.text.contains("pool even deleted with 32 objects, 4 MiB"), "\(removal.text)")
+        let key = try lab.plan(["auth", "rm", "client.admin"])
+        #expect(key.status == 3)
+        #expect(
+            key.text.contains("cannot plan 'auth rm' without the cephx keys: 'auth export': access denied"))
+        #expect(try lab.plan(["osd", "reweight-by-utilization"]).text.contains("the manager handles"))
+
+        lab.cluster.kill("mgr.x")
+        try lab.cluster.clients.run("mgr fail")
+        let estimate = try #require(try lab.prediction(["--fail", "host", "h0"]).movement)
+        #expect(estimate.sizesFrom == "pool_totals" && estimate.bytes > 0)
+        try expectOnlyReads(lab)
+    }
+
+    @Test(.enabled(if: randomPlans != nil, "PLANS is not set"), arguments: CephRoot.all)
+    func `random plans end as predicted`(root: CephRoot) throws {
+        let seed = Self.environment["PLAN_SEED"].flatMap { UInt64($0) } ?? UInt64.random(in: 0..<1 << 32)
+        print("plan: PLAN_SEED=\(seed) on \(root.release)")
+        let lab = try PlanCluster(root)
+        var (trial, plans) = (try PlanTrial(lab), RandomPlans(seed: seed))
+        for _ in 0..<(Self.randomPlans ?? 0) {
+            if !trial.isClean {
+                try trial.check(RandomPlans.repair)
+            } else if plans.chance(4) {
+                try trial.checkFailure(of: [plans.osd()])
+            } else {
+                try trial.check(plans.next(for: trial.pgs))
+            }
+        }
+        print("plan: \(root.release): \(trial.counts)")
+        try expectOnlyReads(lab)
+    }
+
+    private func expectOnlyReads(_ lab: PlanCluster) throws {
+        let reads =
+            ["osd getmap", "get_command_descriptions", "features", "config dump", "osd count-metadata", "df"]
+            + ["config show", "pg getmap", "config-key ls", "auth export"]
+        let lines = try lab.auditedCommands()
+        #expect(lines.contains { $0.contains("osd getmap") })
+        #expect(lines.filter { line in !reads.contains { line.contains("\"prefix\":\"\($0)\"") } } == [])
+    }
+}
