@@ -10,7 +10,10 @@ import NIOCore
 struct MapBench: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "mapbench", abstract: "Benchmarks operations on a large osdmap.",
-        subcommands: [Make.self, Load.self, Rewrite.self, MapAll.self, Ask.self, ArchiveYear.self])
+        subcommands: [
+            Make.self, Load.self, Rewrite.self, MapAll.self, Ask.self, ArchiveYear.self, MakeStatistics.self,
+            Plan.self,
+        ])
 
     // File I/O avoids copies, so that the measurement covers only decoding and encoding.
 
