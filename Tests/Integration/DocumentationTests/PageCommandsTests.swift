@@ -90,7 +90,7 @@ import Testing
                     }
                     command = name.map { [$0] } ?? []
                 case "monctl":
-                    let own = ["backup", "follow", "move-monitors"]
+                    let own = ["backup", "follow", "move-monitors", "plan"]
                     command = words.first { own.contains($0) }.map { [$0] } ?? []
                 case "monsim", "monfuzz", "monbench": command = words.first.map { [$0] } ?? []
                 default: break
