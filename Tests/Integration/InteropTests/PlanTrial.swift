@@ -12,7 +12,7 @@ struct PlanTrial {
     init(_ lab: PlanCluster) throws { (self.lab, pgs) = (lab, try lab.settle()) }
 
     var isClean: Bool {
-        pgs.values.allSatisfy { $0.states.contains("clean") && !$0.states.contains("remapped") }
+        pgs.values.allSatisfy { $0.states.contains("clean") && $0.up == $0.acting }
     }
 
     /// Plans and executes commands. Like a plan, the execution stops at the first refusal.
@@ -20,6 +20,15 @@ struct PlanTrial {
         let file = "\(lab.cluster.folder.path)/plan.txt"
         try commands.joined(separator: "\n").write(toFile: file, atomically: true, encoding: .utf8)
         let prediction = try lab.prediction(["--file", file])
+        // An undersized PG fills its acting set with any OSD that has a recent log, including one that only an
+        // intermediate map chose. That depends on timing, so such commands are planned one at a time.
+        if commands.count > 1, commands != RandomPlans.repair,
+            prediction.risks.contains(where: { $0.code == "PG_UNDERSIZED" })
+        {
+            counts["split", default: 0] += 1
+            for command in commands { try check([command]) }
+            return
+        }
         let cluster = lab.cluster
         try compare(prediction, commands.joined(separator: "; ")) {
             // Data must not start to move to where only an intermediate map puts it.
@@ -73,9 +82,9 @@ struct PlanTrial {
         for (id, pg) in pgs { #expect(pg.up == predicted[id], "\(name): PG \(id)") }
         #expect(remaps.allSatisfy { pgs[$0.pgid] != nil }, "\(name)")
         for id in prediction.risks.filter({ $0.code == "PG_UNDERSIZED" }).flatMap(\.items) {
+            let pg = try #require(pgs[id])
             #expect(
-                pgs[id]?.states.isDisjoint(with: ["undersized", "remapped"]) == false,
-                "\(name): \(String(describing: pgs[id]))")
+                !pg.states.isDisjoint(with: ["undersized", "peered"]) || pg.up != pg.acting, "\(name): \(pg)")
         }
         let inactive = prediction.risks.filter { $0.code == "PG_INACTIVE" }.flatMap(\.items)
         for (id, pg) in pgs
