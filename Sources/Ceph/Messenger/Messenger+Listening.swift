@@ -124,7 +124,7 @@ extension Messenger {
         let peer = EntityAddress(
             kind: isV1 ? .legacy : .msgr2, socket: channel.remoteAddress?.cephAddress ?? .init())
         let connection: Connection? = registry.withLockedValue { registry in
-            guard !registry.isClosed else { return nil }
+            guard !registry.isClosed, !registry.refusesClients else { return nil }
             let listener = registry.listeners.first { $0.channel === channel.parent }
             let announced = listener.flatMap { registry.former[$0.address] } ?? ownAddresses
             let state = ConnectionState(
@@ -136,7 +136,7 @@ extension Messenger {
             registry.accepting.insert(connection)
             return connection
         }
-        guard let connection else { throw WireError("the messenger is shut down") }
+        guard let connection else { throw WireError("the messenger accepts no new peers") }
         try add(to: channel, connection, attempt: 0, role: .server, at: peer, isV1: isV1)
     }
 }

@@ -45,6 +45,8 @@ public final class Messenger: Sendable {
         var isShutDown = false
         /// Whether new peers are refused.
         var isClosed = false
+        /// Whether new sockets are refused for now, because the dispatcher's loop is blocked.
+        var refusesClients = false
 
         mutating func nextID() -> UInt64 {
             lastID += 1

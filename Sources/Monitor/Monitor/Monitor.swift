@@ -84,6 +84,8 @@ public final class Monitor {
     private(set) lazy var ownEntry = OwnMonMapEntry(monitor: self)
     private(set) lazy var elections = ElectionCoordinator(monitor: self)
     private(set) lazy var failureDetector = PeerFailureDetector(monitor: self)
+    private(set) lazy var slowDisk = SlowDiskFailover(monitor: self)
+    private(set) lazy var slowPeers = SlowPeers(monitor: self)
     private(set) lazy var timeCheck = TimeCheck(monitor: self)
     private(set) lazy var scrub = StoreScrub(monitor: self)
     /// Set while this monitor only copies a peer's store, to replace its corrupt one.
@@ -170,6 +172,7 @@ public final class Monitor {
     public func start() {
         turn {
             scheduleTick()
+            slowDisk.start()
             do {
                 InitialMembers(monitor: self).restrictToConfigured()
                 let wasIncomplete = try sync.needsFullSync()
@@ -205,6 +208,7 @@ public final class Monitor {
         elector.stopPinging()
         sync.resetRequester()
         sync.serving.removeAll()
+        slowDisk.stop()
         timeCheck.stop()
         scrub.stop()
         manager.shutDown()

@@ -54,6 +54,8 @@ public final class DaemonEnvironment: Environment {
     /// without a sync.
     private var syncedPace = WritePace()
     private var unsyncedPace = WritePace()
+    /// No write runs on the loop before this time, because the disk has stalled and may do so again.
+    private var distrustedUntil = Duration.zero
     private let timers: LoopTimers
     /// Called once when the monitor stops: with the reason after a failure, or with nil if it was removed.
     public var onShutdown: ((String?) -> Void)?
@@ -113,7 +115,7 @@ public final class DaemonEnvironment: Environment {
         guard let writer, !jobs.isEmpty else { return }
         let pace = jobs.contains(where: \.sync) ? syncedPace : unsyncedPace
         let size = jobs.reduce(0) { $0 &+ $1.transaction.byteCount }
-        guard handedOver == 0, pace.isFast(forBytes: size) else {
+        guard handedOver == 0, pace.isFast(forBytes: size), monotonicTime >= distrustedUntil else {
             handedOver += jobs.count
             return writer.submit(jobs)
         }
@@ -134,6 +136,7 @@ public final class DaemonEnvironment: Environment {
 
     private func finished(_ done: StoreWriter.Done) {
         if done.isSynced { syncedPace.add(done.time) } else { unsyncedPace.add(done.time) }
+        if done.time >= .seconds(1) { distrustedUntil = monotonicTime + .seconds(600) }
         noteSlowWrite(done.time)
         finished(done.jobs, done.error)
     }
@@ -205,6 +208,10 @@ public final class DaemonEnvironment: Environment {
     }
 
     public func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
+
+    var writeClock: WriteClock? { writer?.clock }
+
+    public var diskActivity: DiskActivity { writeClock?.activity ?? DiskActivity() }
 
     public func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 

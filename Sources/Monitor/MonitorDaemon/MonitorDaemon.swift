@@ -99,6 +99,11 @@ public final class MonitorDaemon: @unchecked Sendable {
             guard let monitor = self.monitor else { return }
             monitor.start()
             self.keepRepairSettings(of: monitor)
+            guard let clock = self.environment?.writeClock else { return }
+            StallWatchdog(clock: clock, messenger: messenger)
+                .watch(self.loop, from: self.unauthenticatedGroup.next()) { [weak self] in
+                    self?.monitor?.isDispensable ?? false
+                }
         }.get()
         watchDisk()
     }

@@ -231,6 +231,14 @@ final class Network {
         return connection
     }
 
+    /// Tells a client that its monitor has closed the connection, after the replies that are on their way.
+    func close(_ connection: ConnectionID, by process: SimulatedProcess) {
+        guard case .client(let client) = peers[connection] else { return }
+        simulation.schedule(at: arrival(process.host.index, 100 + client.number, inOrder: true)) {
+            client.closed(connection, by: process)
+        }
+    }
+
     func disconnect(_ connection: ConnectionID, from process: SimulatedProcess) {
         peers[connection] = nil
         if process.isAlive { process.monitor.sessionClosed(connection) }

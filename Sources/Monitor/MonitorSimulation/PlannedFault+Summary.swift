@@ -1,4 +1,7 @@
 extension PlannedFault {
+    /// For `slowSyncs`: the factor by which a sync of 0.2 ms is slowed down, to between 0.1 and 2 s.
+    var syncSlowness: Int64 { amount % 9500 + 500 }
+
     /// Describes the fault, for example `mon.b hears nothing from mon.a for 3.2 s`.
     /// - Parameter names: the names of the monitors.
     func summary(_ names: [String]) -> String {
@@ -14,6 +17,8 @@ extension PlannedFault {
         case .pause: "\(one) hangs \(long)"
         case .clock: "the clock of \(one) jumps by \(Self.seconds((amount - 500_000) * 40_000))"
         case .slowDisk: "the disk of \(one) is slow \(long)"
+        case .slowSyncs: "each sync of \(one) takes \(Self.seconds(syncSlowness * 200_000)) \(long)"
+        case .stalledDisk: "the disk of \(one) stalls \(long)"
         case .diskFull: "the disk of \(one) is full \(long)"
         case .wipe: "\(one) loses its disk"
         case .oldStore: "\(one) is given an old copy of its disk"

@@ -42,6 +42,16 @@ final class ScenarioRunner {
             for host in try hosts(rest) { host.process?.run { host.process?.monitor.enterQuorum() } }
         case "clock": try host(rest.first).clockError += Int64((Double(rest.last ?? "") ?? 0) * 1e9)
         case "pause": try host(rest.first).pausedUntil = cluster().now + nanoseconds(rest.last)
+        // A sync normally takes 0.2 ms.
+        case "syncs":
+            for host in try hosts(rest.dropLast()) {
+                host.diskSlowness = max(nanoseconds(rest.last) / 200_000, 1)
+            }
+        case "stall":
+            for host in try hosts(rest.dropLast()) {
+                host.diskStalledUntil = try cluster().now + nanoseconds(rest.last)
+            }
+        case "load": return try load(rest)
         case "run": try cluster().run(seconds: Double(rest.first ?? "") ?? 1)
         case "wait": return try wait(rest)
         case "ask": try ask(rest)
@@ -92,6 +102,8 @@ final class ScenarioRunner {
             case "scrub_keys": plan.tunables.scrubMaxKeys = Int(number)
             case "addresses_only": plan.knowsAddressesOnly = number > 0
             case "mon_fast_failover": plan.tunables.fastFailover = number > 0
+            case "mon_slow_disk_failover": plan.tunables.slowDiskFailover = number > 0
+            case "mon_short_lease": plan.tunables.shortLease = .seconds(number)
             default: throw ScenarioError(description: "unknown setting '\(setting)'")
             }
         }
@@ -233,6 +245,22 @@ final class ScenarioRunner {
         return found.isEmpty ? ["no answer"] : found
     }
 
+    /// Writes five times per second, and shows the longest wait for a reply: `load 10 via b`.
+    private func load(_ words: [String]) throws -> [String] {
+        let simulation = try cluster()
+        let end = simulation.now + nanoseconds(words.first)
+        var longest: Int64 = 0
+        while simulation.now < end, simulation.violation == nil {
+            let began = simulation.now
+            let reply = try askAndWait(["write", "r0", "load\(client)"] + words.dropFirst())
+            guard reply.first?.contains("answers 0") == true else { return reply }
+            longest = max(longest, simulation.now - began)
+            simulation.run(seconds: 0.2)
+        }
+        if let violation = simulation.violation { return ["VIOLATED \(violation)"] }
+        return ["the slowest write took \(Double(longest / 100_000_000) / 10) s"]
+    }
+
     // MARK: Output
 
     private func answers() throws -> [String] {
@@ -260,6 +288,7 @@ final class ScenarioRunner {
     private func state() throws -> [String] {
         try cluster().hosts.map { host in
             guard let monitor = host.process?.monitor else { return "\(host.name) down" }
+            if monitor.isAwayForSlowDisk { return "\(host.name) away" }
             guard monitor.isInQuorum else {
                 return "\(host.name) \(monitor.state.rawValue)\(host.isRebuilding ? ", store corrupt" : "")"
             }

@@ -85,6 +85,13 @@ final class SimulatedClient {
         }
     }
 
+    func closed(_ closed: ConnectionID, by process: SimulatedProcess) {
+        guard closed == connection else { return }
+        guard request != nil else { return detach() }
+        simulation.note(.answered(process.host.index, number, "by closing the connection"))
+        giveUp()
+    }
+
     private func giveUp() {
         request = nil
         detach()

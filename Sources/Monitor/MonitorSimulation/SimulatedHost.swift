@@ -13,6 +13,8 @@ final class SimulatedHost {
     var clockError: Int64 = 0
     /// The factor by which the host's disk is slowed down.
     var diskSlowness: Int64 = 1
+    /// No write completes before this time.
+    var diskStalledUntil: Int64 = 0
     var isDiskFull = false
     /// Whether the host's next sync fails with an I/O error.
     var failsNextSync = false

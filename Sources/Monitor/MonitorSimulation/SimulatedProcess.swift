@@ -21,7 +21,9 @@ final class SimulatedProcess: Environment {
     private var random: SeededRandom
     /// The writes that the disk has not completed yet, in order.
     private var writes: [(transaction: StoreTransaction, sync: Bool, completion: (StoreError?) -> Void)] = []
-    private var diskFreeAt: Int64 = 0
+    /// When the disk began the first of `writes`.
+    private var writeBegan: Int64 = 0
+    private var latestSync: (count: UInt64, began: Int64, ended: Int64) = (0, 0, 0)
     /// The connections to other processes, by their serial numbers.
     var connections: [Int: ConnectionID] = [:]
     var failure: String?
@@ -139,17 +141,38 @@ final class SimulatedProcess: Environment {
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
         guard !hasDiskFailed else { return }
         writes.append((transaction, sync, completion))
-        let cost: Int64 = (sync ? 200_000 : 20_000) * host.diskSlowness
-        diskFreeAt = max(diskFreeAt, simulation.now) + cost
-        wake(at: diskFreeAt) { [self] in finishWrite() }
+        if writes.count == 1 { beginWrite() }
+    }
+
+    private func beginWrite() {
+        guard let sync = writes.first?.sync else { return }
+        writeBegan = simulation.now
+        // A write without a sync only reaches the page cache, so even a very slow disk delays it little.
+        let cost: Int64 = sync ? 200_000 * host.diskSlowness : 20_000 * min(host.diskSlowness, 2001)
+        wake(at: writeBegan + cost) { [self] in finishWrite() }
+    }
+
+    var diskActivity: DiskActivity {
+        var activity = DiskActivity()
+        activity.syncCount = latestSync.count
+        activity.latestSync = .nanoseconds(latestSync.ended - latestSync.began)
+        activity.sinceLatestSync = .nanoseconds(simulation.now - latestSync.ended)
+        if !writes.isEmpty { activity.currentWrite = .nanoseconds(simulation.now - writeBegan) }
+        return activity
     }
 
     private func finishWrite() {
         guard !writes.isEmpty else { return }
-        if host.isDiskFull {
-            return writes.removeFirst().completion(StoreError(.inputOutput, "no space left on device"))
+        guard host.diskStalledUntil <= simulation.now else {
+            // The stall may be ended early.
+            return wake(at: min(host.diskStalledUntil, simulation.now + 500_000_000)) { [self] in
+                finishWrite()
+            }
         }
         let (transaction, sync, completion) = writes.removeFirst()
+        if sync { latestSync = (latestSync.count + 1, writeBegan, simulation.now) }
+        beginWrite()
+        if host.isDiskFull { return completion(StoreError(.inputOutput, "no space left on device")) }
         if sync, host.failsNextSync {
             // The bytes may or may not have reached the disk. The next process syncs whatever it finds.
             (host.failsNextSync, hasDiskFailed) = (false, true)
@@ -229,7 +252,7 @@ final class SimulatedProcess: Environment {
         if !hasDiskFailed { simulation.network.send(message, from: self, on: connection) }
     }
 
-    func close(_ connection: ConnectionID) {}
+    func close(_ connection: ConnectionID) { simulation.network.close(connection, by: self) }
 
     func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void) {
         simulation.network.probe(addresses, from: self, completion)

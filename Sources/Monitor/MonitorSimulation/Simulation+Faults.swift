@@ -31,9 +31,10 @@ extension Simulation {
         case .flap: flap(host, other, until: now + fault.span)
         case .pause: host.pausedUntil = max(host.pausedUntil, now + fault.span)
         case .clock: host.clockError += (fault.amount - 500_000) * 40_000
-        case .slowDisk:
-            host.diskSlowness = fault.amount % 2000 + 2
+        case .slowDisk, .slowSyncs:
+            host.diskSlowness = fault.kind == .slowDisk ? fault.amount % 2000 + 2 : fault.syncSlowness
             later(fault.span) { _ in host.diskSlowness = 1 }
+        case .stalledDisk: host.diskStalledUntil = max(host.diskStalledUntil, now + fault.span)
         case .diskFull:
             host.isDiskFull = true
             later(fault.span) { simulation in
@@ -194,7 +195,7 @@ extension Simulation {
         network.delay = 100_000...1_000_000
         (deathAtWrite, pauseAtWrite) = ([:], [:])
         for host in hosts {
-            host.diskSlowness = 1
+            (host.diskSlowness, host.diskStalledUntil) = (1, 0)
             (host.isDiskFull, host.failsNextSync) = (false, false)
             if let process = host.process, host.corruption != nil { process.noticeCorruption() }
             host.pausedUntil = min(host.pausedUntil, now)

@@ -135,6 +135,10 @@ public final class Simulation {
             upgradeExcluded()
             run(seconds: 1) { self.hasFullQuorum }
         }
+        // A monitor whose disk has failed repeatedly stays away for up to ten minutes.
+        if hosts.contains(where: { $0.process?.monitor.isAwayForSlowDisk == true }) {
+            run(seconds: 660) { self.hasFullQuorum }
+        }
         guard violation == nil else { return violation }
         if !hasFullQuorum {
             checker.report(.progress, "no full quorum within 90 s after the faults ended: \(stateText)")

@@ -30,6 +30,10 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case syncError = "sync-error"
         /// The power fails, and unsynced writes are lost out of order.
         case logHole = "log-hole"
+        /// Each sync takes up to two seconds.
+        case slowSyncs = "slow-syncs"
+        /// No write completes, while the process keeps running.
+        case stalledDisk = "stalled-disk"
     }
 
     public var kind: Kind

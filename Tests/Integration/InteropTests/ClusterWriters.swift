@@ -36,11 +36,12 @@ final class ClusterWriters: Sendable {
     static let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
 
     static func client(
-        of cluster: OwnCluster, group: MultiThreadedEventLoopGroup = ClusterWriters.group
+        of cluster: OwnCluster, group: MultiThreadedEventLoopGroup = ClusterWriters.group,
+        startingAt addresses: [String]? = nil
     ) throws -> MonClient {
         let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.folder.path)/keyring"))
         let configuration = MonClientConfiguration(
-            monitors: cluster.addresses.compactMap { EntityAddressVector($0) },
+            monitors: (addresses ?? cluster.addresses).compactMap { EntityAddressVector($0) },
             name: AuthEntityName(.client, "admin"), keyring: try KeyRing(bytes: ByteBuffer(bytes: keyring)))
         return MonClient(group: group, configuration: configuration)
     }

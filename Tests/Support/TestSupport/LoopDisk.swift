@@ -29,6 +29,11 @@ public final class LoopDisk {
         }
     }
 
+    /// Blocks every write until ``thaw()``.
+    public func freeze() throws { try Self.run("fsfreeze", "--freeze", directory) }
+
+    public func thaw() throws { try Self.run("fsfreeze", "--unfreeze", directory) }
+
     /// Mounts the file system again. No process may have a file open on it.
     public func restorePower() throws {
         try Self.run("umount", directory)

@@ -14,6 +14,7 @@ extension Monitor: ConsensusHost {
 
 extension Monitor: PaxosHost {
     var isLeavingQuorum: Bool { prober.isBootstrapDue || elections.isElectionDue }
+    var hasSlowPeers: Bool { !slowPeers.away.isEmpty }
     var prefixesWithCounters: Set<String> { serviceSet.prefixesWithCounters }
     var encodedFeatureMap: ByteBuffer { encoded(sessionTable.featureMap) }
 
@@ -28,7 +29,8 @@ extension Monitor: PaxosHost {
 
 extension Monitor: ElectorHost {
     var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }
-    var suspectedRanks: Set<Int> { failureDetector.suspects }
+    var suspectedRanks: Set<Int> { failureDetector.suspects.union(abstainingRanks) }
+    var abstainingRanks: Set<Int> { slowPeers.away }
 
     func startElection() { elections.start() }
     func joinElection() { elections.join() }

@@ -34,6 +34,8 @@ public protocol Environment: AnyObject {
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void)
     /// The sizes of the store and of its disk.
     func dataStatistics() -> DataStats
+    /// The timing of the store's recent writes.
+    var diskActivity: DiskActivity { get }
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
 
@@ -116,6 +118,7 @@ extension Environment {
     public func silence(of connection: ConnectionID) -> Duration? { nil }
     public func shouldContinue(afterViolating invariant: String) -> Bool { false }
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
+    public var diskActivity: DiskActivity { DiskActivity() }
     public func corruptStores() -> [String] { [] }
     public func restart(for change: StoreChange) {
         shutDown("the store must be replaced (\(change)), which this environment does not support")

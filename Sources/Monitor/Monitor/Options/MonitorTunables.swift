@@ -88,6 +88,8 @@ public final class MonitorTunables {
     /// `mon_fast_failover` (not in Ceph): elects at once when nothing listens at a lost peer's address any
     /// more.
     public lazy var fastFailover = options.bool("mon_fast_failover")
+    /// `mon_slow_disk_failover` (not in Ceph): leaves the quorum while the disk is stalled or slow.
+    public lazy var slowDiskFailover = options.bool("mon_slow_disk_failover")
     /// How long a vote waits for a better candidate.
     public var voteDelay = Duration.milliseconds(50)
     /// How long a candidate with a majority waits before it checks whether the silent monitors are running.

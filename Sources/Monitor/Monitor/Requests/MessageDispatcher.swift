@@ -42,7 +42,7 @@ struct MessageDispatcher: MonitorComponent {
             monitor.endFromOtherSite(request.session)
             return monitor.endWithoutReply(request)
         }
-        if mustReconnect(request) { return }
+        if mustReconnect(request) || isSentAway(request) { return }
         // Every failed cast takes time, so commands and the messages that they cause are tested first.
         let body = request.message.body
         if let message = body.as(MMonCommand.self) {
@@ -82,6 +82,19 @@ struct MessageDispatcher: MonitorComponent {
         return true
     }
 
+    /// Closes a client's session while this monitor is away because of its disk. `ceph tell` still works.
+    private func isSentAway(_ request: Request) -> Bool {
+        guard monitor.sessionTable.isSendingClientsAway, request.session.name.type != .mon, !request.isLocal,
+            request.session.proxy == nil
+        else { return false }
+        switch request.message.body {
+        case is MMonGetMap, is MAuth, is MPing, is MCommand: return false
+        default: break
+        }
+        monitor.end(request.session)
+        return true
+    }
+
     /// Handles the less frequent messages between monitors, which `isAdmitted` accepts only from monitors.
     /// Returns false for any other message.
     private func dispatchPeerMessage(_ request: Request) -> Bool {
@@ -91,7 +104,10 @@ struct MessageDispatcher: MonitorComponent {
         case let message as MMonSync: monitor.sync.handle(message, request.session)
         case let message as MMonGetVersionReply: monitor.rebuild?.take(message, from: request.session)
         case let message as MTimeCheck2:
-            if let sender = monitor.rank(of: request.session) {
+            guard let sender = monitor.rank(of: request.session) else { break }
+            if let report = DiskReport(message) {
+                monitor.slowDisk.handle(report, from: sender)
+            } else {
                 monitor.timeCheck.handle(message, from: sender)
             }
         case let message as MMonScrub:
@@ -116,8 +132,11 @@ struct MessageDispatcher: MonitorComponent {
         guard monitor.state != .probing, monitor.state != .synchronizing, monitor.state != .initializing
         else { return }
         paxos.writer.whenIdle {
-            guard monitor.state != .probing, monitor.state != .shutdown else { return }
+            guard monitor.state != .probing, monitor.state != .shutdown, !monitor.slowDisk.isAway else {
+                return
+            }
             guard let sender = monitor.rank(of: request.session) else { return }
+            monitor.slowPeers.noteReturn(of: sender)
             monitor.elector.handle(message, from: sender, features: request.session.features)
         }
     }

@@ -12,6 +12,8 @@ final class SessionTable: MonitorComponent {
     private var sorted: [Session]?
     /// When this monitor was last in a quorum; nil while it is in one, and before the first.
     private var leftQuorum: Duration?
+    /// Whether clients are turned away until this monitor is in a quorum again.
+    private(set) var isSendingClientsAway = false
 
     init(monitor: Monitor) { self.monitor = monitor }
 
@@ -83,7 +85,7 @@ final class SessionTable: MonitorComponent {
     /// Records when the monitor leaves a quorum. Called after each change of the monitor's state.
     func quorumChanged(wasInQuorum: Bool) {
         if monitor.isInQuorum {
-            leftQuorum = nil
+            (leftQuorum, isSendingClientsAway) = (nil, false)
         } else if wasInQuorum {
             leftQuorum = environment.monotonicTime
         }
@@ -94,7 +96,14 @@ final class SessionTable: MonitorComponent {
 
     /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
     var isOutForTooLong: Bool {
-        leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false
+        isSendingClientsAway
+            || leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false
+    }
+
+    /// Closes all client sessions now, because this monitor will be out of the quorum for some time.
+    func sendClientsAway() {
+        isSendingClientsAway = true
+        for session in inOrder where session.name.type != .mon { end(session) }
     }
 
     /// Schedules the closing of client sessions in case this monitor stays out of the quorum for too long.

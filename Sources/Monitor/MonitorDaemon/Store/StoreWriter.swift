@@ -24,6 +24,7 @@ final class StoreWriter: Sendable {
         let sync: Bool
     }
 
+    let clock = WriteClock()
     private let store: any DatabaseStore
     private let waiting = NIOLockedValueBox<[Job]>([])
     private let writer = DispatchQueue(label: "store-writer")
@@ -82,9 +83,10 @@ final class StoreWriter: Sendable {
         func flush() {
             guard !group.isEmpty else { return }
             let sync = group.contains(where: \.sync)
-            let began = ContinuousClock.now
-            let error = StoreWriter.catching { try store.write(batch, sync: sync) }
-            let time = ContinuousClock.now - began
+            var error: StoreError?
+            let time = clock.measure(isSync: sync) {
+                error = StoreWriter.catching { try store.write(batch, sync: sync) }
+            }
             completion(Done(jobs: group.map(\.id), error: error, isSynced: sync, time: time))
             if error == nil { startCompactions(of: group) }
             group = []

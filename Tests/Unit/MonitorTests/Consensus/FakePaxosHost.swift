@@ -18,6 +18,7 @@ final class FakePaxosHost: PaxosHost {
     let rank: Int
     let tunables = MonitorTunables()
     let faults: Set<InjectedFault> = []
+    let hasSlowPeers = false
     let isLeavingQuorum = false
     let prefixesWithCounters: Set<String> = [Paxos.prefix]
     let encodedFeatureMap = ByteBuffer()

@@ -19,7 +19,7 @@ final class ElectionCoordinator: MonitorComponent {
         isElectionDue = true
         paxos.writer.whenIdle { [self] in
             isElectionDue = false
-            guard monitor.state != .shutdown, monitor.rank >= 0 else { return }
+            guard monitor.state != .shutdown, monitor.rank >= 0, !monitor.slowDisk.isAway else { return }
             environment.log(10, .mon, "start_election")
             join()
             monitor.counters.electionsCalled += 1

@@ -8,6 +8,12 @@ extension Elector {
         host.monmap.ranks.indices.allSatisfy { voters[$0] != nil || absentees[$0] == voters.count }
     }
 
+    /// Whether a majority has voted, and every other monitor abstains. An abstainer may still hold a lease.
+    var hasAllExpectedVotes: Bool {
+        voters.count >= host.monmap.majority
+            && host.abstainingRanks.union(voters.keys).isSuperset(of: host.monmap.ranks.indices)
+    }
+
     /// Checks whether the monitors that have not voted are running, once this candidate has a majority.
     func probeMissingVoters() {
         guard isCandidate, host.tunables.fastFailover else { return }
@@ -33,11 +39,14 @@ extension Elector {
             return
         }
         guard isCandidate, voters.count >= host.monmap.majority else { return }
-        lateTimer.start(after: lease * 3 / 10) { [self] in
+        // A monitor that has already been silent for a whole lease is unlikely to vote now.
+        let expectsVotes = !host.suspectedRanks.union(voters.keys).isSuperset(of: host.monmap.ranks.indices)
+        lateTimer.start(after: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
             guard isCandidate, host.state == .electing else { return }
             // A monitor whose process is gone is not slow, so it must not lengthen the lease.
             let late = host.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }
-            host.shortLease.miss(late, at: environment.monotonicTime)
+            host.shortLease.miss(
+                late.filter { !host.abstainingRanks.contains($0) }, at: environment.monotonicTime)
             declareVictory()
         }
     }

@@ -308,7 +308,7 @@ final class Elector {
         let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
         leasesEnd = max(leasesEnd, environment.monotonicTime + min(left, .seconds(600)))
         absentees[sender] = nil
-        if voters.count == host.monmap.count {
+        if hasAllExpectedVotes {
             declareVictory()
         } else {
             probeMissingVoters()

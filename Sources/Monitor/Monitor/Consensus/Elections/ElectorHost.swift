@@ -15,6 +15,8 @@ protocol ElectorHost: ConsensusHost {
     var encodedCommandDescriptions: ByteBuffer { get }
     /// The ranks that are probably down, whose votes are not worth waiting for.
     var suspectedRanks: Set<Int> { get }
+    /// The ranks that have announced that they do not vote, because their disks are slow.
+    var abstainingRanks: Set<Int> { get }
 
     /// Calls a new election once no Paxos write is in progress.
     func startElection()

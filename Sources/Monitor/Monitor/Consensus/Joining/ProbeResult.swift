@@ -33,6 +33,10 @@ public enum ProbeResult: Hashable, Sendable {
 extension Prober {
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
     var whyNoQuorum: String? {
+        if monitor.slowDisk.isAway {
+            return
+                "This monitor has left the quorum because its disk is slow, and returns when the disk has recovered."
+        }
         switch monitor.state {
         case .leader, .peon, .shutdown, .initializing: return nil
         case .synchronizing:

@@ -96,7 +96,7 @@ final class Prober: MonitorComponent {
     /// Logs a line when probing begins, and another every 30 seconds while there is no quorum.
     private func logProbing(from earlier: Monitor.State) {
         let now = environment.monotonicTime
-        guard earlier == .probing else {
+        guard earlier == .probing || monitor.slowDisk.isAway && lastWarning != nil else {
             lastWarning = now
             let others = monmap.ranks.filter { $0 != monitor.name }
             guard !others.isEmpty else { return }
@@ -222,9 +222,12 @@ final class Prober: MonitorComponent {
             // A peer whose log still begins at version 1 can bring this monitor up to date without a full
             // sync.
             if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {
+                // A full sync erases the store, and a slow disk might never complete the copy.
+                guard !monitor.slowDisk.isAway else { return }
                 return monitor.sync.start(from: session.addresses, full: true)
             }
             if paxos.lastCommitted &+ monitor.tunables.maxJoinDrift < message.paxosLastVersion {
+                guard monitor.slowDisk.claimCatchUp() else { return }
                 return monitor.sync.start(from: session.addresses, full: false)
             }
         }

@@ -219,6 +219,8 @@ extension Paxos {
         guard host.isLeader, !isTrimming, lastCommitted >= firstCommitted else { return }
         let available = lastCommitted - firstCommitted
         guard available > host.tunables.paxosMin &+ host.tunables.paxosTrimMin else { return }
+        // A longer log spares a monitor with a slow disk the full sync, which would delay its return.
+        if host.hasSlowPeers, available / 10 <= host.tunables.paxosMin { return }
         var end = min(
             lastCommitted - host.tunables.paxosMin, firstCommitted &+ host.tunables.paxosTrimMax)
         if host.hasFault(.trimNewest) { end = lastCommitted + 1 }

@@ -4,6 +4,8 @@ import NIOCore
 protocol PaxosHost: ConsensusHost {
     /// Whether an election or a bootstrap is waiting for the write in progress.
     var isLeavingQuorum: Bool { get }
+    /// Whether a monitor is out of the quorum because its disk is slow.
+    var hasSlowPeers: Bool { get }
     /// The store prefixes that have version counters: one for each service, and one for Paxos.
     var prefixesWithCounters: Set<String> { get }
     /// The features of the connected clients, which a peon reports with its lease acknowledgements.

@@ -102,6 +102,7 @@ extension HealthService {
         monitor.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
         checkLocations(&next)
         checkScrub(&next)
+        checkSlowDisks(&next)
         let gone = quorumChecks.checks.keys.filter { !monitor.quorum.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
         guard next != leaderChecks else { return !gone.isEmpty }

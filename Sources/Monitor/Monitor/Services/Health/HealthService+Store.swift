@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
 
-/// The health checks for self-repairs and scrubs.
+/// The health checks for self-repairs, slow disks and scrubs.
 extension HealthService {
     /// Warns until the operator has removed the corrupt stores that this monitor has replaced.
     func checkRepairs(_ next: inout HealthCheckMap) {
@@ -13,6 +13,17 @@ extension HealthService {
             detail: kept.map {
                 "mon.\(monitor.name) keeps its corrupt store in \($0); check the disk, then remove it"
             })
+    }
+
+    /// Names the monitors that have left the quorum because of their disks.
+    func checkSlowDisks(_ next: inout HealthCheckMap) {
+        let ranks = monitor.abstainingRanks.subtracting(monitor.quorum).sorted()
+        let names = ranks.compactMap { monitor.monmap.name(ofRank: $0) }.map { "mon.\($0)" }
+        guard !names.isEmpty else { return }
+        next.add(
+            "MON_DISK_SLOW", .warning, "slow disk on \(names.joined(separator: ", "))",
+            count: Int64(names.count),
+            detail: names.map { "\($0) has left the quorum until its disk has recovered" })
     }
 
     func checkScrub(_ next: inout HealthCheckMap) {
