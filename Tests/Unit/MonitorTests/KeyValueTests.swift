@@ -7,6 +7,18 @@ import Testing
 @testable import Monitor
 
 @Suite struct KeyValueTests {
+    @Test func `a scan that is too long for the monitor's thread returns every key once`() throws {
+        let (monitor, _) = try TestEnvironment.newCluster()
+        let value = String(repeating: "v", count: 60_000)
+        for index in 0..<8 {
+            _ = try monitor.ask("config-key set", ["key": .string("big/\(index)"), "val": .string(value)])
+        }
+        let listed = String(buffer: try monitor.ask("config-key ls", ["format": "json"]).output)
+        #expect(listed.contains((0..<8).map { "\"big/\($0)\"" }.joined(separator: ",")))
+        let dumped = try monitor.ask("config-key dump", ["key": "big/", "format": "json"]).output
+        #expect((480_000..<481_000).contains(dumped.readableBytes))
+    }
+
     @Test func `config-key answers as Ceph 16·2 does`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let set = try monitor.ask("config-key set", ["key": .string("core/a"), "val": .string("x")])

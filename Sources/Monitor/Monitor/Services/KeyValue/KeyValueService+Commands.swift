@@ -20,24 +20,27 @@ extension KeyValueService {
             }
             return CommandReply(status: "key '\(key)' exists")
         },
-        .read("config-key list") { (service: KeyValueService, call) in try service.list(call) },
-        .read("config-key ls") { (service: KeyValueService, call) in
-            try service.list(call)
-        },
-        .read("config-key dump") { (service: KeyValueService, call) in
-            let values = try service.stored(beginningWith: try call.arguments.string("key") ?? "")
-            return KeyValueService.pretty(call) { StoredKeys.dump(values, to: &$0) }
+        .reading("config-key list") { (service: KeyValueService, call) in try service.list(call) },
+        .reading("config-key ls") { (service: KeyValueService, call) in try service.list(call) },
+        .reading("config-key dump") { (service: KeyValueService, call) in
+            let prefix = try call.arguments.string("key") ?? ""
+            return try KeyScan(of: service.store, beginningWith: prefix, keepsValues: true)
+                .answer(call) { [form = call.form] entries in
+                    pretty(form) { StoredKeys.dump(entries, to: &$0) }
+                }
         },
     ]
 
-    private func list(_ call: CommandCall) throws -> CommandReply {
-        let keys = try store.keys(of: Self.valuePrefix)
-        return KeyValueService.pretty(call) { StoredKeys.dumpList(keys, to: &$0) }
+    private func list(_ call: CommandCall) throws -> RequestOutcome {
+        try KeyScan(of: store, beginningWith: "", keepsValues: false).answer(call) {
+            [form = call.form] entries in
+            KeyValueService.pretty(form) { StoredKeys.dumpList(entries.lazy.map(\.key), to: &$0) }
+        }
     }
 
     /// Indented JSON if no format is requested, with a line break at the end.
-    private static func pretty(_ call: CommandCall, _ body: (inout CephFormatter) -> Void) -> CommandReply {
-        var reply = call.formatted(.jsonPretty, body)
+    private static func pretty(_ form: ReplyFormat, _ body: (inout CephFormatter) -> Void) -> CommandReply {
+        var reply = form.formatted(.jsonPretty, body)
         // The indented formats end with a line break already, XML with two.
         let lines = reply.output.readableBytesView
         let end = lines.lastIndex { $0 != UInt8(ascii: "\n") }.map { $0 + 1 } ?? lines.startIndex

@@ -64,16 +64,7 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     /// Committed keys that begin with `prefix`, in order, with their values.
     public func stored(beginningWith prefix: String) throws -> [(key: String, value: ByteBuffer)] {
-        var found: [(key: String, value: ByteBuffer)] = []
-        let start = StoreKey(Self.valuePrefix, prefix).combined
-        let cursor = try store.makeCursor()
-        try cursor.seek(start)
-        while cursor.isValid, cursor.rawKey.starts(with: start) {
-            let (_, key) = StoreKey.split(cursor.rawKey)
-            found.append((String(cephBytes: key), ByteBuffer(bytes: cursor.rawValue)))
-            try cursor.next()
-        }
-        return found
+        try KeyScan(of: store, beginningWith: prefix, keepsValues: true).readAll()
     }
 
     /// Sets a key in the pending version.
