@@ -6,6 +6,7 @@ struct Monbench: AsyncParsableCommand {
         commandName: "monbench",
         abstract: "Benchmarks Ceph monitors: commits, failover, authentication and large osdmaps.",
         subcommands: [
-            StoreBench.self, ClusterBench.self, CompareBench.self, LargeBench.self, LoginBench.self,
+            StoreBench.self, ClusterBench.self, CompareBench.self, LargeBench.self, TraceBench.self,
+            ScanBench.self, LoginBench.self,
         ])
 }
