@@ -9,6 +9,7 @@ final class PlanCluster {
         struct Step: Decodable {
             let verdict: String
             let code: Int32?
+            let message: String
         }
         struct Risk: Decodable {
             let code: String

@@ -61,6 +61,10 @@ struct PlanTrial {
         try compare(prediction, "--fail \(osds)") {
             for osd in osds { cluster.kill("osd.\(osd)") }
             try cluster.clients.run("osd down", ["ids": osds.map(String.init), "definitely_dead": true])
+            // The monitor leaves the last OSD of a rack in. The up sets show whether that was predicted correctly.
+            guard prediction.steps.last?.message.contains("not marked out") != true else {
+                return Thread.sleep(forTimeInterval: 8)
+            }
             _ = try cluster.wait(for: "OSDs \(osds) out") {
                 try cluster.osdDump().contains { $0["up"] as? Int == 0 && $0["in"] as? Int == 1 } ? nil : true
             }
