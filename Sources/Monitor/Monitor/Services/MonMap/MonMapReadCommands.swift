@@ -87,15 +87,8 @@ struct MonMapReadCommands: MonMapCommands {
                 + line("required", map.requiredFeatures)
         }
         func dump(_ name: String, _ features: MonFeatures, to formatter: inout CephFormatter) {
-            if withValues {
-                formatter.object(name) { section in
-                    for (name, feature) in zip(features.names, features.each) {
-                        section.int(name, feature.rawValue)
-                    }
-                }
-            } else {
-                formatter.strings(name, each: "bit_flag", features.names)
-            }
+            let names = zip(features.names, features.each).map { withValues ? "\($0)(\($1.rawValue))" : $0 }
+            formatter.strings(name, each: "bit_flag", names)
         }
         return call.text { formatter in
             formatter.object("features") { section in

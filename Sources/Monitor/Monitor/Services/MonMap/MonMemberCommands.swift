@@ -146,7 +146,8 @@ struct MonMemberCommands: MonMapCommands {
 
     private func setFeature(_ arguments: CommandArguments) throws -> RequestOutcome {
         let name = try arguments.required("feature_name")
-        guard let feature = MonFeatures(name: name) else {
+        // Ceph lists this feature as `elector-pinging`, but sets it only as `feature-pinging`.
+        guard let feature = MonFeatures(name: name == "feature-pinging" ? "elector-pinging" : name) else {
             throw CommandError(.noEntry, "unknown feature '\(name)'")
         }
         // 20.2 leaves the type's name out.

@@ -4,6 +4,17 @@ import NIOCore
 
 /// Arguments that many OSD map commands share.
 extension CommandCall {
+    /// Parses the oldest release that clients may have.
+    ///
+    /// A cluster knows no release after its own. Clusters before 18.2 are exempt, because a new cluster starts at
+    /// 16.2 whatever its clients run.
+    func clientRelease(named name: String) throws -> CephRelease {
+        guard let release = CephRelease(name: name), release <= level || level < .reef else {
+            throw CommandError(.invalid, "version \(name) is not recognized")
+        }
+        return release
+    }
+
     /// The OSD number in an argument of type `CephOsdName`; nil if absent.
     func osd(_ name: String = "id") throws -> Int32? {
         try arguments.int(name).map { Int32(clamping: $0) }

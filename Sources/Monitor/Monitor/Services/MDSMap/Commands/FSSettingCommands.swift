@@ -283,9 +283,7 @@ struct FSSettingCommands: MDSMapCommands {
     }
 
     private func setMinCompatClient(_ setting: FilesystemSetting) throws -> RequestOutcome {
-        guard let release = CephRelease(name: setting.value) else {
-            throw CommandError(.invalid, "version \(setting.value) is not recognized")
-        }
+        let release = try setting.call.clientRelease(named: setting.value)
         setting.change { $0.setMinCompatClient(release) }
         return .done(
             """

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 
 /// Commands that mark OSDs down, in or out, remove them, and set their weights.
 struct OSDStateCommands: OSDMapCommands {
@@ -177,14 +176,14 @@ struct OSDStateCommands: OSDMapCommands {
             CommandError(number, "unable to parse 'weights' value '\(text)'")
         }
         let json = text.map { $0 == "'" ? "\"" : String($0) }.joined()
-        guard let weights = try? JSONDecoder().decode([String: String].self, from: Data(json.utf8)) else {
-            throw failure(.invalid)
-        }
+        guard let weights = try? CommandJSON.values(in: Array(json.utf8)) else { throw failure(.invalid) }
         var parsed: [Int32: UInt32] = [:]
-        for (name, value) in weights {
+        for (name, value) in weights.sorted(by: { $0.key < $1.key }) {
             guard let osd = Int32(name) else { throw failure(.invalid) }
             guard map.exists(osd) else { throw failure(.noEntry) }
-            guard let weight = UInt32(value) else { throw failure(.invalid) }
+            guard case .string(let digits) = value, let weight = UInt32(digits) else {
+                throw failure(.invalid)
+            }
             parsed[osd] = weight
         }
         // A pending weight takes precedence.

@@ -72,10 +72,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
     }
 
     private func requireClients(_ call: CommandCall) throws -> RequestOutcome {
-        let name = try call.arguments.required("version")
-        guard let release = CephRelease(name: name), release <= call.level || call.level < .reef else {
-            throw CommandError(.invalid, "version \(name) is not recognized")
-        }
+        let release = try call.clientRelease(named: try call.arguments.required("version"))
         var next = try service.pendingMap()
         next.requireMinCompatClient = release
         let needed = next.minCompatClient
@@ -88,7 +85,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
         if try !call.isSure(), let clients = lackingClients(release) {
             throw CommandError(
                 .operationNotPermitted,
-                "cannot set require_min_compat_client to \(name): \(clients); add --yes-i-really-mean-it to"
+                "cannot set require_min_compat_client to \(release.name): \(clients); add --yes-i-really-mean-it to"
                     + " do it anyway")
         }
         pending.newRequireMinCompatClient = release

@@ -41,13 +41,23 @@ final class ErasureCodes: OSDMapComponent {
         map.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
     }
 
-    func stripeWidth(of code: ErasureCode) -> UInt32 {
+    /// - Throws: if the width is 0 or does not fit in the pool's field. OSDs could not use such a pool.
+    func stripeWidth(of code: ErasureCode) throws -> UInt32 {
         let unit =
             code.profile["stripe_unit"].flatMap { try? CephNumberText.bytes($0, as: Int64.self) }
             ?? monitor.options.int("osd_pool_erasure_code_stripe_unit")
-        let stripe = Int(clamping: unit).multipliedReportingOverflow(by: code.dataChunks).partialValue
-        let chunk = code.chunkSize(stripeWidth: stripe)
-        return UInt32(clamping: chunk.multipliedReportingOverflow(by: code.dataChunks).partialValue)
+        func width(ofChunks size: Int) throws -> UInt32 {
+            let (product, overflows) = size.multipliedReportingOverflow(by: code.dataChunks)
+            guard !overflows, product > 0, let width = UInt32(exactly: product) else {
+                throw CommandError(
+                    .invalid,
+                    "stripe unit \(unit) is out of range: a stripe must have more than 0 bytes and less than 4 GiB;"
+                        + " change stripe_unit in the profile, or osd_pool_erasure_code_stripe_unit")
+            }
+            return width
+        }
+        let stripe = try width(ofChunks: Int(clamping: unit))
+        return try width(ofChunks: code.chunkSize(stripeWidth: Int(stripe)))
     }
 
     /// The default erasure code profile (`get_erasure_code_profile_default`).

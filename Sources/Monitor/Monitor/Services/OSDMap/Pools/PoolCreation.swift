@@ -60,7 +60,7 @@ struct PoolCreation: OSDMapComponent {
             wanted.isErasure
             && (wanted.fastRead ?? monitor.options.bool("osd_pool_default_ec_fast_read"))
         pool.erasureCodeProfile = wanted.isErasure ? wanted.profile : ""
-        pool.stripeWidth = code.map { service.erasureCodes.stripeWidth(of: $0) } ?? 0
+        pool.stripeWidth = try code.map { try service.erasureCodes.stripeWidth(of: $0) } ?? 0
         pool.expectedNumObjects = UInt64(clamping: wanted.expectedObjects)
         setCounts(&pool, pgNum: pgNum, pgpNum: pgpNum)
         setOptions(&pool, wanted)

@@ -120,8 +120,13 @@ struct PoolOptionSetter: OSDMapComponent {
         case "compression_mode":
             try checkName(change, ["none", "passive", "aggressive", "force"], "compression mode")
         case "compression_algorithm":
-            let known = ["none", "snappy", "zlib", "zstd", "lz4", "brotli", "random"]
-            try checkName(change, known, "compression_algorithm")
+            // Ceph's packages are built without brotli, so their OSDs could not load it.
+            try checkName(change, ["none", "snappy", "zlib", "zstd", "lz4"], "compression_algorithm")
+        case "fingerprint_algorithm", "dedup_chunk_algorithm":
+            // Ceph refuses only this name, with the same message for both variables.
+            guard change.text != "none" else {
+                throw CommandError(.invalid, "unrecognized fingerprint_algorithm 'none'")
+            }
         case "compression_required_ratio":
             let value = try change.double("float value")
             guard value >= 0, value <= 1 else {

@@ -1,0 +1,69 @@
+import CephEncoding
+import CephTypes
+import NIOCore
+import Testing
+
+@testable import Monitor
+
+/// Unusual arguments, with the results that ceph-mon has for them.
+@Suite struct ArgumentEdgeTests {
+    private typealias World = OSDMapMessageTests.World
+
+    @Test(arguments: [
+        ("compression_algorithm", "brotli", "zstd"), ("compression_algorithm", "random", "none"),
+        ("fingerprint_algorithm", "none", "sha1"), ("dedup_chunk_algorithm", "none", "fastcdc"),
+    ])
+    func `a pool refuses an algorithm that OSDs lack`(variable: String, bad: String, good: String) throws {
+        let world = try World(osds: 2)
+        _ = try world.monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(8)])
+        let codes = try [bad, good, "unset"].map {
+            try world.monitor.ask(
+                "osd pool set", ["pool": "p", "var": .string(variable), "val": .string($0)]
+            )
+            .code
+        }
+        #expect(codes == [-22, 0, 0])
+    }
+
+    @Test(arguments: [("0", -22), ("2147483648", -22), ("109951162777600", -22), ("8192", 0)])
+    func `an erasure pool needs a stripe width that fits in the map`(unit: String, code: Int) throws {
+        let world = try World(osds: 4, settings: ["osd_pool_erasure_code_stripe_unit": unit])
+        let reply = try world.monitor.ask(
+            "osd pool create", ["pool": "p", "pg_num": .int(8), "pool_type": "erasure"])
+        #expect(Int(reply.code) == code, "\(reply.status)")
+        #expect(world.map.pools.count == (code == 0 ? 1 : 0))
+    }
+
+    @Test func `the last weight counts if reweightn names an OSD twice`() throws {
+        let world = try World(osds: 2)
+        _ = try world.monitor.ask("osd reweightn", ["weights": "{'1': '0', '1': '32768'}"])
+        #expect(world.map.weight(of: 1) == 32768)
+    }
+
+    @Test func `a file system cannot require clients of a later release than the cluster`() throws {
+        let world = try World(osds: 2, release: .reef)
+        for pool in ["meta", "data"] {
+            _ = try world.monitor.ask("osd pool create", ["pool": .string(pool), "pg_num": .int(8)])
+        }
+        _ = try world.monitor.ask("fs new", ["fs_name": "a", "metadata": "meta", "data": "data"])
+        let codes = try ["squid", "reef"].map {
+            try world.monitor.ask("fs set", ["fs_name": "a", "var": "min_compat_client", "val": .string($0)])
+                .code
+        }
+        #expect(codes == [-22, 0])
+    }
+
+    @Test(arguments: ["feature-pinging", "elector-pinging"])
+    func `the pinging feature is set by either of its names`(name: String) throws {
+        let (monitor, _) = try TestEnvironment.newCluster()
+        let reply = try monitor.ask(
+            "mon feature set", ["feature_name": .string(name), "yes_i_really_mean_it": .bool(true)])
+        #expect(reply.code == 0)
+    }
+
+    @Test func `monitor features with values are a list in JSON`() throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: .reef)
+        let reply = try monitor.ask("mon feature ls", ["with_value": .bool(true), "format": "json"])
+        #expect(String(buffer: reply.output).contains(#""supported":["kraken(1)","luminous(2)","#))
+    }
+}
