@@ -17,6 +17,10 @@ final class DirectClient: Dispatcher {
         /// Nil for a client that does not authenticate, and sends its messages immediately over msgr v1.
         var keyring: KeyRing?
         var says: EntityType
+        /// The number in a daemon's name, such as 3 for osd.3.
+        var number: Int64 = 0
+        /// Tells the processes of a daemon apart; nil for a random one.
+        var nonce: UInt32?
 
         /// The identity of `client.admin`.
         static func admin(of cluster: OwnCluster) throws -> Identity {
@@ -71,8 +75,8 @@ final class DirectClient: Dispatcher {
 
     private func connect(to address: EntityAddress, within limit: TimeAmount) {
         var configuration = MessengerConfiguration(
-            name: EntityName(identity.says, identity.says == .client ? -1 : 0),
-            nonce: .random(in: 1...UInt32.max), policies: .client, authClient: auth)
+            name: EntityName(identity.says, identity.says == .client ? -1 : identity.number),
+            nonce: identity.nonce ?? .random(in: 1...UInt32.max), policies: .client, authClient: auth)
         configuration.readyTimeout = limit
         let made = Messenger(group: group, configuration: configuration, dispatcher: self)
         messenger.withLockedValue { $0 = made }

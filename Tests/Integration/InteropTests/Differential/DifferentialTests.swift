@@ -1,0 +1,64 @@
+import CephEncoding
+import Foundation
+import TestSupport
+import Testing
+
+/// Sends the same random commands and daemon messages to swift-ceph-mon and ceph-mon, restarts both, and compares
+/// results and state after every step.
+///
+/// `DIFFERENTIAL_STEPS` sets the number of steps per release, and `DIFFERENTIAL_SEED` the first seed.
+@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+struct DifferentialTests {
+    private static let variables = ProcessInfo.processInfo.environment
+    private static let steps = variables["DIFFERENTIAL_STEPS"].flatMap { Int($0) } ?? 120
+    private static let firstSeed = variables["DIFFERENTIAL_SEED"].flatMap { UInt64($0) } ?? 1
+    /// Long sequences drift into states in which most commands fail.
+    private static let sequenceLength = 500
+
+    @Test func `Random requests have the same effects as with ceph-mon 16.2`() async throws {
+        try await compare(at: .pacific, root: nil)
+    }
+
+    @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT is not set"))
+    func `Random requests have the same effects as with ceph-mon 18.2`() async throws {
+        try await compare(at: .reef, root: CephRoot.reef)
+    }
+
+    @Test(.enabled(if: CephRoot.tentacle != nil, "CEPH_TENTACLE_ROOT is not set"))
+    func `Random requests have the same effects as with ceph-mon 20.2`() async throws {
+        try await compare(at: .tentacle, root: CephRoot.tentacle)
+    }
+
+    private func compare(at release: CephRelease, root: CephRoot?) async throws {
+        let deliberate = try DeliberateDifferences(release: release)
+        var (seed, done, accepted) = (Self.firstSeed, 0, 0)
+        while done < Self.steps {
+            var generator = try StepGenerator(release: release, seed: seed)
+            let pair = try await MonitorPair(release: release, root: root, deliberate: deliberate)
+            let setup = try generator.setup()
+            let steps = try (0..<min(Self.sequenceLength, Self.steps - done)).map { _ in try generator.next()
+            }
+            let count = try await run(setup + steps, on: pair, seed: seed)
+            accepted += pair.acceptedCommands - setup.count
+            await pair.shutDown()
+            try #require(count > setup.count, "the monitors differ during the setup")
+            done += count - setup.count
+            seed &+= 1
+        }
+        print("\(release.name): \(done) steps from seed \(Self.firstSeed); \(accepted) commands accepted")
+        #expect(accepted > done / 4, "too few commands were valid for a meaningful comparison")
+    }
+
+    /// Runs steps until the monitors' states differ.
+    /// - Returns: the number of steps that were run.
+    private func run(_ steps: [DifferentialStep], on pair: MonitorPair, seed: UInt64) async throws -> Int {
+        for (index, step) in steps.enumerated() {
+            let outcome = try await pair.run(step)
+            if let divergence = outcome.divergence {
+                Issue.record("DIFFERENTIAL_SEED=\(seed), step \(index): \(step): \(divergence)")
+            }
+            guard outcome.canContinue else { return index + 1 }
+        }
+        return steps.count
+    }
+}

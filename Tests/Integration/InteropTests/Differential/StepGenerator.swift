@@ -1,0 +1,128 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import Foundation
+import Monitor
+import SeededRandom
+import TestSupport
+
+/// Draws steps from the templates in `Fixtures/differential/commands.txt`, which explains their syntax.
+///
+/// The steps depend only on the seed and the release, never on a monitor's replies.
+struct StepGenerator {
+    /// The OSDs that the setup creates.
+    private static let osds: Range<Int32> = 0..<6
+
+    private var random: SeededRandom
+    private let commands: [Command]
+    private let templates: [String]
+    private let variables: [String: String]
+
+    init(release: CephRelease, seed: UInt64) throws {
+        random = SeededRandom(seed: seed)
+        commands = Array(CommandRegistry.ofMonitor[release].commands)
+        let lines = try Fixtures.lines("differential/commands.txt")
+        templates = lines.filter { !$0.hasPrefix("$") }
+        variables = Dictionary(
+            lines.compactMap { $0.wholeMatch(of: /\$(\w+) = (.*)/) }.map { (String($0.1), String($0.2)) },
+            uniquingKeysWith: { "\($0)|\($1)" })
+    }
+
+    /// The commands that every sequence starts with.
+    mutating func setup() throws -> [DifferentialStep] {
+        try Fixtures.lines("differential/setup.txt").map { template in
+            guard let step = try command(template) else {
+                throw OwnCluster.Failure(description: "setup.txt: not a command: \(template)")
+            }
+            return step
+        }
+    }
+
+    mutating func next() throws -> DifferentialStep {
+        switch Int.random(in: 0..<100, using: &random) {
+        case 0: return Bool.random(using: &random) ? .restart : .exchangeStores
+        case 1..<16: return .message(event(), from: osd())
+        default:
+            while true {
+                if let step = try command(pick(templates)) { return step }
+            }
+        }
+    }
+
+    private mutating func pick<Item>(_ items: [Item]) -> Item {
+        items[Int.random(in: items.indices, using: &random)]
+    }
+
+    private mutating func osd() -> Int32 { Int32.random(in: Self.osds, using: &random) }
+
+    private mutating func event() -> OSDEvent {
+        switch Int.random(in: 0..<16, using: &random) {
+        case 0..<6: return .boot
+        case 6..<9: return .failure(of: osd(), pick([.failed, .failed, [.failed, .immediate], []]))
+        case 9: return .markMeDown(isDead: pick([false, true]))
+        case 10: return pick([.markMeDead, .alive, .beacon])
+        case 11: return .fullness(pick([[], .nearFull, .backfillFull, .full]))
+        default:
+            let pg = PGID(pool: pick([1, 2]), seed: pick([0, 1]))
+            return .pgTemp(pg, Array(Self.osds.shuffled(using: &random).prefix(pick([0, 2, 3]))))
+        }
+    }
+
+    /// Fills in a template.
+    /// - Returns: nil if the release lacks the command, one of the arguments or one of the choices.
+    private mutating func command(_ template: String) throws -> DifferentialStep? {
+        let parts = template.split(separator: ":", maxSplits: 1)
+        let prefix = String(parts[0])
+        var arguments: [String: String] = [:]
+        for word in parts.dropFirst().flatMap({ $0.split(separator: " ") }) {
+            guard let (_, mark, name, text) = word.wholeMatch(of: /(\??)(\w+)=(.*)/)?.output else {
+                throw OwnCluster.Failure(description: "not an argument: \(word) in \(template)")
+            }
+            if !mark.isEmpty, Bool.random(using: &random) { continue }
+            arguments[String(name)] =
+                text.hasPrefix("@") ? arguments[String(text.dropFirst())] : try expand(String(text))
+        }
+        guard let command = commands.first(where: { $0.prefix == prefix }) else { return nil }
+        var object: [String: Any] = ["prefix": prefix, "format": "json"]
+        for (name, text) in arguments {
+            guard let parameter = command.signature.parameters.first(where: { $0.name == name }),
+                parameter.type != "CephChoices" || parameter.choices.contains(text)
+            else { return nil }
+            let items = text.split(separator: ",").map { Self.value(String($0), as: parameter.type) }
+            object[name] = parameter.isList ? items : Self.value(text, as: parameter.type)
+        }
+        let json = try JSONSerialization.data(
+            withJSONObject: object, options: [.sortedKeys, .withoutEscapingSlashes])
+        // Ceph refuses an integer where it expects a float, and Foundation would write 1.0 as 1.
+        let text = String(decoding: json, as: UTF8.self).replacing(/"float ([^"]*)"/) { $0.1 }
+        return .command(prefix: prefix, json: text)
+    }
+
+    private mutating func expand(_ alternatives: String) throws -> String {
+        var text = String(pick(alternatives.split(separator: "|", omittingEmptySubsequences: false)))
+        while let match = text.firstMatch(of: /\$([a-z]+)/) {
+            guard let values = variables[String(match.1)] else {
+                throw OwnCluster.Failure(description: "commands.txt does not define \(match.0)")
+            }
+            text.replaceSubrange(match.range, with: try expand(values))
+        }
+        return text
+    }
+
+    private static func value(_ text: String, as type: String) -> Any {
+        switch type {
+        case "CephInt", "CephOsdName": Int(text) ?? 0
+        case "CephFloat": "float \(Double(text) ?? 0)"
+        case "CephBool": text == "true"
+        default: text.replacing("+", with: " ")
+        }
+    }
+}
+
+extension Fixtures {
+    /// The lines of a text file, without blank lines and comments.
+    static func lines(_ name: String) throws -> [String] {
+        String(decoding: try data(name), as: UTF8.self).split(separator: "\n").map(String.init)
+            .filter { !$0.hasPrefix("#") }
+    }
+}
