@@ -38,6 +38,11 @@ final class ComparedMonitor {
 
     var log: Substring { cluster.log().suffix(2000) }
 
+    /// The failed assertion or the signal in the log of ceph-mon; nil if it has not crashed.
+    var crashReason: Substring? {
+        cluster.log().firstMatch(of: /FAILED ceph_assert.*|Caught signal.*/)?.output
+    }
+
     func shutDown() async {
         await side.admin.shutDown()
         cluster.kill()

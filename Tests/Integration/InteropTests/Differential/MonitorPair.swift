@@ -34,7 +34,13 @@ final class MonitorPair {
         case .command(_, let json):
             if let outcome = try await send(json, of: step) { return outcome }
         case .message(let event, let osd):
-            for monitor in [swift, ceph] { try await monitor.send(event, from: osd) }
+            try await swift.send(event, from: osd)
+            do {
+                try await ceph.send(event, from: osd)
+            } catch {
+                guard let reason = ceph.crashReason else { throw error }
+                return outcome("crashes ceph-mon: \(reason)", of: step, canContinue: false)
+            }
         case .restart, .exchangeStores:
             if case .exchangeStores = step { (swift, ceph) = (ceph, swift) }
             try await swift.restart(runsCeph: false)
@@ -57,7 +63,8 @@ final class MonitorPair {
         // ceph-mon does not get a command that is refused on purpose, so the states stay equal.
         if own.result != 0, deliberate.contains(refusal, of: step) { return Outcome() }
         guard let other = await ceph.reply(to: json) else {
-            return outcome("crashes ceph-mon", of: step, canContinue: false)
+            return outcome(
+                "crashes ceph-mon: \(ceph.crashReason ?? "no reply")", of: step, canContinue: false)
         }
         switch (own.result, other.result) {
         case (0, 0): acceptedCommands += 1

@@ -115,7 +115,7 @@ import Testing
         #expect(String(buffer: plain).hasPrefix("all features\n\tsupported: [kraken,luminous,mimic,"))
         let valued = try monitor.ask(
             "mon feature ls", ["with_value": .string("--with-value"), "format": .string("json")])
-        #expect(String(buffer: valued.output).contains(#""supported":{"kraken":1,"luminous":2,"#))
+        #expect(String(buffer: valued.output).contains(#""supported":["kraken(1)","luminous(2)","#))
     }
 
     @Test func `weights, ranks, addresses and locations are changed in the map`() throws {
