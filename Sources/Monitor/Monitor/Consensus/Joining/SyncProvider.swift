@@ -16,6 +16,8 @@ final class SyncProvider {
         /// The last Paxos version that was sent.
         var lastCommitted: UInt64
         var deadline: Duration
+        /// Whether another thread is using the cursor.
+        var isReading = false
     }
 
     private unowned let host: any StoreSyncHost
@@ -62,6 +64,7 @@ final class SyncProvider {
         guard var copy = copies[message.cookie], copy.peer == session.addresses else {
             return send(MMonSync(op: .noCookie, cookie: message.cookie), session)
         }
+        guard !copy.isReading else { return }
         var isTrimmed = copy.lastCommitted &+ 1 < paxos.firstCommitted
         if host.hasFault(.trimPastSync) { isTrimmed = false }
         if isTrimmed {
@@ -71,61 +74,64 @@ final class SyncProvider {
             return send(MMonSync(op: .noCookie, cookie: message.cookie), session)
         }
         do {
-            var transaction = StoreTransaction()
-            var reply = MMonSync(op: .chunk, cookie: message.cookie)
-            let isDone = try fill(&transaction, &reply, from: &copy)
-            reply.lastCommitted = copy.lastCommitted
-            reply.chunk = CephEncoder.encode(transaction)
-            if isDone {
-                reply.op = .lastChunk
-                copies[message.cookie] = nil
-            } else {
-                copy.deadline = environment.monotonicTime + host.tunables.syncTimeout * 2
-                copies[message.cookie] = copy
+            let chunk = try newerVersions(for: &copy)
+            let hasAllVersions = copy.lastCommitted >= paxos.lastCommitted
+            addKeys(to: chunk, from: copy, message.cookie) { [self] chunk in
+                send(chunk, isLast: hasAllVersions && copy.cursor?.isValid != true, message.cookie, session)
             }
-            send(reply, session)
         } catch {
             host.fail("\(error)")
         }
     }
 
-    /// Fills a chunk up to the limits, newer Paxos versions first. Returns true for the last chunk.
-    private func fill(
-        _ transaction: inout StoreTransaction, _ reply: inout MMonSync, from copy: inout Copy
-    ) throws -> Bool {
-        var bytes = host.tunables.syncMaxPayloadSize
-        var keys = host.tunables.syncMaxPayloadKeys
-        let last = paxos.lastCommitted
-        while copy.lastCommitted < last, bytes > 0, keys > 0 {
+    /// Begins a chunk with the Paxos versions that the peer lacks.
+    private func newerVersions(for copy: inout Copy) throws -> SyncChunk {
+        var chunk = SyncChunk(bytes: host.tunables.syncMaxPayloadSize, keys: host.tunables.syncMaxPayloadKeys)
+        while copy.lastCommitted < paxos.lastCommitted, chunk.hasRoom {
             copy.lastCommitted += 1
             let key = StoreKey(Paxos.prefix, String(copy.lastCommitted))
             guard let value = try environment.store.value(of: key) else {
                 if host.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("\(key) is not in the store")
             }
-            transaction.put(key.prefix, key.key, value)
-            bytes -= value.readableBytes
-            keys -= 1
+            chunk.add(version: key, value)
         }
-        guard let cursor = copy.cursor else { return copy.lastCommitted >= last }
-        let wanted = Set(StoreSync.targets(of: host))
-        while cursor.isValid, bytes > 0, keys > 0 {
-            let key = StoreKey(combined: cursor.rawKey)
-            if wanted.contains(key.prefix), !isUncommitted(key, copy.start) {
-                transaction.put(key.prefix, key.key, ByteBuffer(bytes: cursor.rawValue))
-                reply.lastKey = Pair(key.prefix, key.key)
-                bytes -= cursor.rawKey.count + cursor.rawValue.count
-                keys -= 1
-            }
-            try cursor.next()
-        }
-        return !cursor.isValid && copy.lastCommitted >= last
+        return chunk
     }
 
-    /// Whether a key belongs to a value that is accepted but not committed, and so may still be replaced.
-    private func isUncommitted(_ key: StoreKey, _ committed: UInt64) -> Bool {
-        key.prefix == Paxos.prefix
-            && (UInt64(key.key).map { $0 > committed } ?? key.key.hasPrefix("pending_"))
+    /// Fills the rest of a chunk from the copy's snapshot, on another thread. `done` does not run if the copy is dropped.
+    private func addKeys(
+        to chunk: SyncChunk, from copy: Copy, _ cookie: UInt64, done: @escaping (SyncChunk) -> Void
+    ) {
+        copies[cookie] = copy
+        guard let cursor = copy.cursor else { return done(chunk) }
+        let (prefixes, committed) = (Set(StoreSync.targets(of: host)), copy.start)
+        copies[cookie]?.isReading = true
+        environment.read(from: cursor) { cursor in
+            var chunk = chunk
+            try chunk.addKeys(from: cursor, in: prefixes, committed: committed)
+            return chunk
+        } completion: { [self, host] result in
+            guard host.state != .shutdown, copies[cookie] != nil else { return }
+            copies[cookie]?.isReading = false
+            host.turn {
+                switch result {
+                case .success(let chunk): done(chunk)
+                case .failure(let error): host.fail("\(error)")
+                }
+            }
+        }
+    }
+
+    private func send(_ chunk: SyncChunk, isLast: Bool, _ cookie: UInt64, _ session: Session) {
+        guard var copy = copies[cookie] else { return }
+        var reply = MMonSync(
+            op: isLast ? .lastChunk : .chunk, cookie: cookie, lastCommitted: copy.lastCommitted)
+        if let key = chunk.lastKey { reply.lastKey = Pair(key.prefix, key.key) }
+        reply.chunk = CephEncoder.encode(chunk.transaction)
+        copy.deadline = environment.monotonicTime + host.tunables.syncTimeout * 2
+        copies[cookie] = isLast ? nil : copy
+        send(reply, session)
     }
 
     private func send(_ message: MMonSync, _ session: Session) {

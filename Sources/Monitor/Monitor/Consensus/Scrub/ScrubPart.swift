@@ -19,11 +19,13 @@ struct ScrubPart {
     /// Whether the store has fewer keys than were requested.
     let isLast: Bool
 
+    /// Whether the next part can start at ``end``. Ceph's monitors take a key with an empty name for the start of the store.
+    var canBeContinued: Bool { isLast || !end.second.isEmpty }
+
     /// Reads up to `count` keys after `start`; all remaining keys if `count` is not positive.
-    init(after start: Position, count: Int32, prefixes: Set<String>, in store: any KeyValueReader) throws {
+    init(after start: Position, count: Int32, prefixes: Set<String>, from cursor: any StoreCursor) throws {
         end = start
         var left = count > 0 ? Int(count) : Int.max
-        let cursor = try store.makeCursor()
         let isFirst = start.first.isEmpty || start.second.isEmpty
         try isFirst ? cursor.seekToFirst() : cursor.seek(StoreKey(start.first, start.second).combined + [0])
         while cursor.isValid, left > 0 {

@@ -10,8 +10,12 @@ struct ScrubRun {
     private(set) var position = ScrubPart.Position("", "")
     /// When the last part was completed.
     private(set) var lastProgress: Duration
-    /// The leader's own reading of the current part; nil until the part is requested.
-    private var attempt: (version: UInt64, part: ScrubPart)?
+    /// The keys that the current part has in addition to `mon_scrub_max_keys`, so that it ends at a suitable key.
+    private(set) var extraKeys = 0
+    /// The Paxos version at which the current part was requested; nil until then.
+    private var version: UInt64?
+    /// The leader's own reading of the current part.
+    private var ownPart: ScrubPart?
     private var results: [Int: ScrubResult] = [:]
     /// Whether the current part has shown a mismatch once. A mismatch counts only if a second reading confirms it.
     private var isSuspect = false
@@ -21,19 +25,18 @@ struct ScrubRun {
         lastProgress = now
     }
 
-    var needsRequest: Bool { attempt == nil }
+    var needsRequest: Bool { version == nil }
 
-    mutating func requested(_ part: ScrubPart, at version: UInt64, by rank: Int) {
-        attempt = (version, part)
-        results = [rank: part.result]
-    }
+    mutating func requested(at version: UInt64) { self.version = version }
+
+    mutating func take(own part: ScrubPart, rank: Int) { (ownPart, results[rank]) = (part, part.result) }
 
     /// Forgets the requests, so that the current part is requested again.
-    mutating func repeatPart() { (attempt, results) = (nil, [:]) }
+    mutating func repeatPart() { (version, ownPart, results) = (nil, nil, [:]) }
 
     /// Takes a peon's result, unless it is a late reply for an earlier version or part.
     mutating func take(_ reply: MMonScrub, from rank: Int) {
-        guard reply.version == attempt?.version else { return }
+        guard reply.version == version else { return }
         let (start, end) = (
             StoreKey(position.first, position.second), StoreKey(reply.key.first, reply.key.second)
         )
@@ -50,16 +53,20 @@ struct ScrubRun {
 
     /// Moves on to the next part once all members have replied.
     mutating func step(in quorum: Set<Int>, at now: Duration) -> Step {
-        guard let attempt, quorum.isSubset(of: results.keys) else { return .waiting }
+        guard let part = ownPart, quorum.isSubset(of: results.keys) else { return .waiting }
         // A member that scrubs further prefixes has read other keys, so its result says nothing about this part.
         let comparable = results.filter { ScrubPart.unscrubbed.isDisjoint(with: $0.value.prefixKeys.keys) }
         repeatPart()
+        guard part.canBeContinued else {
+            extraKeys += 1
+            return .unconfirmed
+        }
         guard isSuspect || Set(comparable.values).count == 1 else {
             isSuspect = true
             return .unconfirmed
         }
         tally.add(comparable)
-        (position, lastProgress, isSuspect) = (attempt.part.end, now, false)
-        return .compared(comparable, isLast: attempt.part.isLast)
+        (position, lastProgress, isSuspect, extraKeys) = (part.end, now, false, 0)
+        return .compared(comparable, isLast: part.isLast)
     }
 }

@@ -20,6 +20,8 @@ final class StoreScrub {
     private var run: ScrubRun?
     /// On a peon: the leader's request, until its version is applied here.
     private var heldRequest: MMonScrub?
+    /// Whether another thread is reading a part. Requests are repeated, and must not pile up behind a slow read.
+    private var isReading = false
     private lazy var partTimer = OneShotTimer(monitor)
     private lazy var nextScrub = OneShotTimer(monitor)
     private lazy var verdictTimer = OneShotTimer(monitor)
@@ -106,9 +108,23 @@ final class StoreScrub {
         }
     }
 
-    private func read(after position: ScrubPart.Position, count: Int32) throws -> ScrubPart {
+    /// Reads the requested part on another thread, from the store as it is now. `done` does not run after an election.
+    private func read(_ request: MMonScrub, done: @escaping (ScrubPart) -> Void) throws {
         let prefixes = Set(monitor.sync.targets).subtracting(ScrubPart.unscrubbed)
-        return try ScrubPart(after: position, count: count, prefixes: prefixes, in: monitor.environment.store)
+        let (cursor, epoch) = (try monitor.environment.store.makeCursor(), monitor.electionEpoch)
+        isReading = true
+        monitor.environment.read(from: cursor) {
+            try ScrubPart(after: request.key, count: request.keyCount, prefixes: prefixes, from: $0)
+        } completion: { [self, monitor] result in
+            isReading = false
+            guard monitor.isInQuorum, monitor.electionEpoch == epoch else { return }
+            monitor.turn {
+                switch result {
+                case .success(let part): done(part)
+                case .failure(let error): monitor.fail("cannot scrub the store: \(error)")
+                }
+            }
+        }
     }
 
     func handle(_ message: MMonScrub, from peer: Int) {
@@ -128,12 +144,13 @@ final class StoreScrub {
     private func answerHeldRequest() throws {
         guard let request = heldRequest, request.version <= monitor.paxos.lastCommitted else { return }
         heldRequest = nil
-        guard request.version == monitor.paxos.lastCommitted else { return }
-        let part = try read(after: request.key, count: request.keyCount)
-        monitor.send(
-            MMonScrub(
-                op: .result, version: request.version, result: part.result, keyCount: request.keyCount,
-                key: part.end), toRank: monitor.leader)
+        guard request.version == monitor.paxos.lastCommitted, !isReading else { return }
+        try read(request) { [monitor] part in
+            monitor.send(
+                MMonScrub(
+                    op: .result, version: request.version, result: part.result, keyCount: request.keyCount,
+                    key: part.end), toRank: monitor.leader)
+        }
     }
 
     // MARK: The leader
@@ -147,6 +164,7 @@ final class StoreScrub {
 
     private func partTimedOut() {
         guard let run else { return }
+        guard !isReading else { return beginPart() }
         guard monitor.environment.monotonicTime - run.lastProgress >= monitor.tunables.scrubTimeout else {
             self.run?.repeatPart()
             return beginPart()
@@ -161,22 +179,16 @@ final class StoreScrub {
     private func requestPart() throws {
         // During a commit's write, the store may be one version ahead of the peons.
         let isAlone = monitor.quorum.count == 1
-        guard let position = run?.position, run?.needsRequest == true, isAlone || !monitor.paxos.isWriting
-        else {
-            return
-        }
-        var count = Int32(clamping: monitor.tunables.scrubMaxKeys)
-        var part = try read(after: position, count: count)
-        // Ceph's monitors take a key with an empty name for the start of the store, so no part may end at one.
-        while part.end.second.isEmpty, !part.isLast, count < .max {
-            count += 1
-            part = try read(after: position, count: count)
-        }
+        guard let run, run.needsRequest, !isReading, isAlone || !monitor.paxos.isWriting else { return }
         let request = MMonScrub(
-            op: .scrub, version: monitor.paxos.lastCommitted, keyCount: count, key: position)
-        run?.requested(part, at: request.version, by: monitor.rank)
+            op: .scrub, version: monitor.paxos.lastCommitted,
+            keyCount: Int32(clamping: monitor.tunables.scrubMaxKeys &+ run.extraKeys), key: run.position)
+        self.run?.requested(at: request.version)
         for peer in monitor.quorumPeers { monitor.send(request, toRank: peer) }
-        compare()
+        try read(request) { [self] part in
+            self.run?.take(own: part, rank: monitor.rank)
+            compare()
+        }
     }
 
     private func compare() {
