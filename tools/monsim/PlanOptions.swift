@@ -25,6 +25,9 @@ struct PlanOptions: ParsableArguments {
             discussion: "One of \(InjectedFault.allCases.map(\.rawValue).joined(separator: ", "))."))
     var plant: String?
 
+    @Flag(help: "Use the connectivity election strategy.")
+    var connectivity = false
+
     func validate() throws {
         guard (0...9).contains(monitors) else { throw ValidationError("--monitors takes 0 to 9") }
         guard seconds > 0, seconds < 1_000_000 else { throw ValidationError("--seconds takes 1 to 999999") }
@@ -66,6 +69,7 @@ struct PlanOptions: ParsableArguments {
         if seconds != defaults.seconds { words += " --seconds \(seconds)" }
         if clients != defaults.clients { words += " --clients \(clients)" }
         if faults != defaults.faults { words += " --faults \(faults)" }
+        if connectivity { words += " --connectivity" }
         if let plant { words += " --plant \(plant)" }
         return words
     }
@@ -75,6 +79,7 @@ struct PlanOptions: ParsableArguments {
         var plan = SimulationPlan(
             seed: seed, monitors: count, seconds: seconds, clients: clients, kinds: try kinds())
         plan.faults = try injectedFaults()
+        plan.electsByConnectivity = connectivity
         return plan
     }
 }

@@ -76,6 +76,7 @@ public final class Simulation {
         var map = known ?? MonMap()
         if known == nil {
             map.fsid = fsid
+            if plan.electsByConnectivity { map.strategy = .connectivity }
             for host in hosts {
                 let isKnown = !plan.knowsAddressesOnly || host === own
                 let name = isKnown ? host.name : MonMap.placeholder(host.index)

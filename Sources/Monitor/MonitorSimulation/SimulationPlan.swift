@@ -76,6 +76,8 @@ public struct SimulationPlan {
     public var faults: Set<InjectedFault> = []
     /// Whether new monitors know only the others' addresses, and not their names.
     public var knowsAddressesOnly = false
+    /// Whether the cluster is created with the `connectivity` election strategy.
+    public var electsByConnectivity = false
     /// Whether a monitor's own invariant checks fail the run. Otherwise an injected bug is allowed to take
     /// effect.
     public var enforcesMonitorInvariants = true

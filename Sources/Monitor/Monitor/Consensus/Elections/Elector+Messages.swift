@@ -13,12 +13,10 @@ extension Elector {
             metadata: host.ownMetadata.values, shortLeaseOffer: shortLeaseOffer)
     }
 
-    /// Whether this monitor offers short leases to a quorum. It does not with the `connectivity` strategy,
-    /// whose elections depend on ping scores that take longer to reflect a failure.
+    /// Whether this monitor offers short leases to a quorum.
     var usesShortLeases: Bool {
         let tunables = host.tunables
         return tunables.shortLease > .zero && tunables.shortLease < tunables.lease
-            && strategy != .connectivity
     }
 
     /// See ``Voter/shortLeaseOffer``.

@@ -115,14 +115,17 @@ extension Elector {
     /// Whether the scores now favor another leader than this monitor last voted for. A peon ignores proposals
     /// from outside a stable quorum unless they do.
     private func wouldVoteOtherwise() -> Bool {
+        // A short lease starts an election before the pings have noticed the fault. Its scores may therefore have
+        // elected a leader that cannot reach everybody, and only the current ones can correct that.
+        let scores = paxos.statedLease == nil ? stableTracker : tracker
         var best = (rank: 0, score: 0.0)
         for peer in host.monmap.ranks.indices {
-            let score = score(peer, stableTracker)
+            let score = score(peer, scores)
             if score > best.score { best = (peer, score) }
         }
         guard let lastVotedFor else { return true }
         let margin = host.tunables.electorIgnoreProposeMargin
-        return best.rank != lastVotedFor && best.score - score(lastVotedFor, stableTracker) >= margin
+        return best.rank != lastVotedFor && best.score - score(lastVotedFor, scores) >= margin
     }
 
     /// Whether `sender` can have won, as far as this monitor knows (`victory_makes_sense`).
