@@ -30,7 +30,9 @@ struct CephArguments {
             // --readable takes a number in Ceph's tool, but is a flag here.
             if word == "--readable=1" { word = "--readable" }
             if word == "--readable=0" { continue }
-            if try !takeOption(word, &rest, beforePath: words.isEmpty) { words.append(word) }
+            let isPlanned =
+                words.prefix(2).contains("plan") && Self.commandArguments.contains(where: word.hasPrefix)
+            if try isPlanned || !takeOption(word, &rest, beforePath: words.isEmpty) { words.append(word) }
         }
         if let separator = words.firstIndex(of: "--") { words.remove(at: separator) }
         if let path { words.insert(path, at: 0) }
@@ -101,6 +103,8 @@ struct CephArguments {
 
     /// Subcommand options that have the same name as a general Ceph option.
     private static let own: Set = ["keyring"]
+    /// Arguments of monitor commands that have the same name as a general Ceph option.
+    private static let commandArguments = ["--key=", "--fsid=", "--host="]
 }
 
 extension MonstoreTool {

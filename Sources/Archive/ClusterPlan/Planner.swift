@@ -8,6 +8,8 @@ package struct Planner {
     private let sandbox: MonitorSandbox
     private var steps: [PlanStep] = []
     private var notes: [String] = []
+    /// The PGs that commands replace with empty ones. The maps do not show that.
+    private var recreatedPGs: [String] = []
 
     /// - Throws: ``PlanError``, or the errors of a corrupt store.
     package static func plan(_ request: PlanRequest, on source: PlanSource) throws -> PlanReport {
@@ -36,9 +38,12 @@ package struct Planner {
     private mutating func run(_ request: PlanRequest) throws {
         let matcher = sandbox.matcher
         for command in request.commands {
+            let epoch = sandbox.osdMap.epoch
             let (verdict, message) = hasStopped ? (.notRun, "") : try outcome(of: command, matcher)
-            steps.append(
-                PlanStep(command: command.text, line: command.line, verdict: verdict, message: message))
+            var step = PlanStep(command: command.text, line: command.line, verdict: verdict, message: message)
+            step.changedNothing =
+                verdict == .accepted && command.words.first == "osd" && sandbox.osdMap.epoch == epoch
+            steps.append(step)
         }
         guard !request.failures.isEmpty else { return }
         let text = request.failures.map { "--fail \($0.type) \($0.name)" }.joined(separator: " ")
@@ -69,8 +74,14 @@ package struct Planner {
             if arguments.prefix == "osd down" {
                 notes.append("Not modelled: a running OSD boots again after 'osd down'.")
             }
+            if arguments.prefix == "osd force-create-pg" {
+                recreatedPGs.append(try arguments.required("pgid"))
+            }
             return (.accepted, reply.status)
         } catch let error as CommandError {
+            if source.commands == nil, error.status.hasPrefix("no valid command found") {
+                notes.append("Commands of manager modules, such as orch and balancer, cannot be planned.")
+            }
             return (.refused(code: error.code), "Error \(error.name): \(error.status)")
         } catch MonitorSandbox.Failure.noReply {
             return (.unsupported, "the monitor waits for other daemons before it replies")
@@ -110,9 +121,10 @@ package struct Planner {
         var report = PlanReport(fsid: before.monMap.fsid, epoch: before.osdMap.epoch, steps: steps)
         let usage = ClusterUsage(of: before.osdMap, statistics: source.statistics, digest: before.digest)
         var notes = notes
-        if before.osdMap.epoch != after.osdMap.epoch {
+        let hasNewMap = before.osdMap.epoch != after.osdMap.epoch
+        if hasNewMap || after.pgLimit != before.pgLimit {
             let movement = try Movement(from: before.osdMap, to: after.osdMap, usage)
-            report.movement = movement
+            if hasNewMap { report.movement = movement }
             report.risks = PlacementRisks(movement, before: before, after: after).all
             notes += movement.notes
             if !movement.remaps.isEmpty, steps.count(where: { $0.verdict == .accepted }) > 1 {
@@ -120,9 +132,13 @@ package struct Planner {
                     "Only the first and the last map are compared. OSDs may move or delete data in between.")
             }
         }
-        let removals = RemovalRisks(before: before, after: after, configKeys: values, usage)
         let health = HealthChanges(from: before.health, to: after.health)
-        report.risks += removals.all + removals.lockedOut(source.clients ?? []) + health.raised
+        report.risks += [PlanRisk("PG_RECREATED", recreatedPGs, "PG", "recreated without data")].compactMap(
+            \.self)
+        report.risks += RemovalRisks(before: before, after: after, configKeys: values, usage).all
+        report.risks += PoolRisks(before: before.osdMap, after: after.osdMap, usage).all
+        report.risks += AccessRisks(before: before, after: after, clients: source.clients ?? []).all
+        report.risks += health.raised
         report.clearedChecks = health.cleared
         report.changes = MapChange.all(from: before, to: after, configKeys: values)
         var seen: Set<String> = []

@@ -20,6 +20,8 @@ struct ModelCluster {
     var options: [(name: String, value: String)] = []
     /// The capacity of each OSD.
     var capacity: UInt64 = 100 << 30
+    /// The space that each OSD uses besides its PGs.
+    var overhead: UInt64 = 0
     /// Changes the manager's report of a PG.
     var adjust: (PGID, inout PGStat) -> Void = { _, _ in }
     var basis = ClusterUsage.Basis.pgStatistics
@@ -94,7 +96,7 @@ struct ModelCluster {
     }
 
     private func statistics() throws -> PGMap {
-        var (statistics, used) = (PGMap(), [UInt64](repeating: 0, count: 8))
+        var (statistics, used) = (PGMap(), [UInt64](repeating: overhead, count: 8))
         for (id, pool) in map.pools {
             for pg in (0..<pool.pgNum).map({ PGID(pool: id, seed: $0) }) {
                 var stat = PGStat()

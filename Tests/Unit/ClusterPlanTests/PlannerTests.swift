@@ -106,6 +106,24 @@ final class PlannerTests {
             text.hasPrefix("accepted: 16 commands\n") && text.split(separator: "\n").count <= 32, "\(text)")
     }
 
+    @Test func `a long plan still shows the commands that change nothing`() throws {
+        let text = try cluster.plan(
+            "ceph -s", String(repeating: "osd crush reweight osd.1 2;", count: 8), "osd out 33"
+        )
+        .rendered(as: .text)
+        #expect(text.contains("accepted: line 3: osd out 33\n  osd.33 does not exist"), "\(text)")
+    }
+
+    @Test(arguments: ["down true", "refuse_client_session true"])
+    func `closing a file system is a risk`(setting: String) throws {
+        let recorded = try RecordedCluster("reef-rich")
+        let source = PlanSource.offline(try SnapshotStore(path: "\(recorded.store)/store.db"), options: [])
+        let request = try PlanRequest(
+            arguments: "fs set fs-renamed \(setting)".split(separator: " ").map(String.init))
+        let report = try Planner.plan(request, on: source)
+        #expect(report.items(of: "FS_CLOSED") == ["fs-renamed"], "\(report.rendered(as: .text))")
+    }
+
     @Test(arguments: ["pacific-rich", "reef-rich", "tentacle-rich"])
     func `a plan on a real store changes no file`(name: String) throws {
         let recorded = try RecordedCluster(name)

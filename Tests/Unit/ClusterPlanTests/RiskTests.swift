@@ -145,6 +145,71 @@ final class RiskTests {
         }
     }
 
+    @Test(arguments: [
+        ("osd pool set copies size 2", ["POOL_SIZE_REDUCED", "POOL_MIN_SIZE_UNSAFE"]),
+        ("osd pool set copies min_size 1", ["POOL_MIN_SIZE_UNSAFE"]),
+        ("osd pool set copies min_size 3", []),
+        ("osd pool set copies eio true", ["POOL_EIO"]),
+        ("osd pool set-quota copies max_bytes 16G", ["POOL_QUOTA_REACHED"]),
+        ("osd pool set-quota copies max_bytes 17G", []),
+        ("osd pool set-quota shards max_objects 1", ["POOL_QUOTA_REACHED"]),
+        (
+            "osd erasure-code-profile set shards k=3 m=1 --force --yes-i-really-mean-it",
+            ["POOL_PROFILE_CHANGED"]
+        ),
+        ("osd force-create-pg 1.0 --yes-i-really-mean-it", ["PG_RECREATED"]),
+        ("osd blocklist add 10.0.0.9", ["ADDRESS_BLOCKLISTED"]),
+        ("osd blocklist range add 10.0.0.0/8", ["ADDRESS_BLOCKLISTED"]),
+        ("config set global mon_max_pg_per_osd 5", ["OSD_TOO_MANY_PGS"]),
+        ("config set global mon_max_pg_per_osd 100", []),
+        ("mon add d 10.0.0.4", []),
+        ("mon rm c", ["MON_REMOVED"]),
+        ("mon rm c; mon rm b; mon add d 10.0.0.4", ["MON_NEEDED", "MON_REMOVED"]),
+        ("mon set-addrs c [v2:10.0.0.9:3300]", ["MON_MOVED"]),
+        ("mon set-addrs c [v2:10.0.0.3:3300,v1:10.0.0.3:6789]", []),
+    ])
+    func `a command that moves no data can still be a risk`(command: String, codes: [String]) throws {
+        let report = try cluster.plan(command)
+        #expect(report.result != .refused && report.codes == codes, "\(report.rendered(as: .text))")
+    }
+
+    @Test func `a down OSD can be removed safely only once it is out and all PGs are clean`() throws {
+        cluster.map.osdStates[1].remove(.up)
+        #expect(try cluster.plan("osd destroy 1 --force").items(of: "OSD_REMOVED") == ["osd.1"])
+        cluster.map.osdWeights[1] = 0
+        #expect(try cluster.plan("osd destroy 1 --force").result == .noRisk)
+        cluster.adjust = { pg, stat in if pg.seed == 3 { stat.state = [.active, .degraded] } }
+        #expect(try cluster.plan("osd rm 1").items(of: "OSD_REMOVED") == ["osd.1"])
+    }
+
+    @Test func `a new flag is a risk, even if other flags are cleared or already set`() throws {
+        cluster.map.flags.formUnion([.noScrub, .noDeepScrub])
+        cluster.map.osdStates[1].formUnion([.noOut, .noIn])
+        #expect(try cluster.plan("osd unset nodeep-scrub", "osd unset-group noin osd.1").result == .noRisk)
+        #expect(try cluster.plan("osd unset nodeep-scrub", "osd set noup").codes == ["OSDMAP_FLAGS"])
+        #expect(try cluster.plan("osd set-group noup osd.1").codes == ["OSD_FLAGS"])
+    }
+
+    @Test func `replaced capabilities and values are risks, and new values are not shown`() throws {
+        let key = EntityAuth(key: CryptoKey(aes: (1, 2), created: .zero), capTexts: [("mon", "allow r")])
+        cluster.keys = KeyRing([AuthEntityName(.client, "old"): key])
+        cluster.configKeys = ["disk": "old"]
+        #expect(try cluster.plan("auth caps client.old mon 'allow r' osd 'allow r'").result == .noRisk)
+        let report = try cluster.plan(
+            "auth caps client.old osd 'allow r'", "config-key set disk hunter2",
+            "config-key put --val=hunter2 new",
+            "config set global rgw_keystone_admin_password hunter2")
+        #expect(report.codes == ["CONFIG_KEY_REPLACED", "CAPS_REPLACED"])
+        for format in [PlanFormat.text, .html, .structured(.json)] {
+            #expect(!report.rendered(as: format).contains("hunter2"))
+        }
+    }
+
+    @Test func `an estimated fill includes the space that no pool accounts for`() throws {
+        (cluster.basis, cluster.overhead) = (.poolTotals, 50 << 30)
+        #expect(try cluster.plan("osd set-nearfull-ratio 0.5").items(of: "OSD_NEARFULL").count == 8)
+    }
+
     @Test func `a health check that clears is listed, and is no risk`() throws {
         cluster.map.flags.insert(.noOut)
         let report = try cluster.plan("osd unset noout")

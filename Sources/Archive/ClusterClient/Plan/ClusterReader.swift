@@ -130,7 +130,7 @@ package struct ClusterReader {
     /// The monitors keep the totals of the manager's last report, which serve when no manager is running.
     private mutating func readPoolTotals() async throws {
         struct Usage: Decodable {
-            struct Totals: Decodable { let totalBytes: UInt64 }
+            struct Totals: Decodable { let totalBytes: UInt64, totalAvailBytes: UInt64 }
             struct Pool: Decodable {
                 struct Stats: Decodable { let stored: Int64, objects: Int64 }
                 let id: Int32
@@ -142,6 +142,7 @@ package struct ClusterReader {
         guard let usage = try await optional("the pool totals", { try await $0.json(Usage.self, "df") })
         else { return }
         state.digest.osdSum.statfs.total = usage.stats.totalBytes
+        state.digest.osdSum.statfs.available = usage.stats.totalAvailBytes
         for pool in usage.pools {
             state.digest.poolSum[pool.id, default: PoolStat()].stats.sum.numBytes = pool.stats.stored
             state.digest.poolSum[pool.id, default: PoolStat()].stats.sum.numObjects = pool.stats.objects

@@ -36,6 +36,7 @@ enum PlanScript {
             input = ByteBuffer(bytes: try PlannedCommand.contents(of: value))
         }
         guard !options.words.isEmpty else { throw PlanError(usage: "missing command") }
-        return PlannedCommand(options.words, input: input, line: line.number)
+        let words = options.words == ["-s"] || options.words == ["--status"] ? ["status"] : options.words
+        return PlannedCommand(words, input: input, line: line.number)
     }
 }

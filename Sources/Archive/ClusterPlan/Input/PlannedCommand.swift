@@ -14,7 +14,21 @@ package struct PlannedCommand: Sendable, Equatable {
         (self.words, self.input, self.line) = (words, input, line)
     }
 
-    var text: String { words.map(ShellWord.quoted).joined(separator: " ") }
+    /// The command for the report, without a secret value.
+    var text: String {
+        let shown = publicWordCount.map { words.prefix($0).prefix { !$0.hasPrefix("--val") } } ?? words[...]
+        return (shown.map(ShellWord.quoted) + (shown.count < words.count ? [SecretText.mask] : []))
+            .joined(separator: " ")
+    }
+
+    /// The number of words before a secret value; nil if the command has none.
+    private var publicWordCount: Int? {
+        if words.starts(with: ["config-key", "set"]) || words.starts(with: ["config-key", "put"]) {
+            return 3
+        }
+        let namesSecret = words.contains { SecretText.isSecret(option: $0.replacing("--name=", with: "")) }
+        return words.starts(with: ["config", "set"]) && namesSecret ? 4 : nil
+    }
 
     /// Reads a file, or stdin for `-`.
     static func contents(of path: String) throws(PlanError) -> [UInt8] {

@@ -31,9 +31,9 @@ struct ShellLines {
             case " ", "\t":
                 if let finished = word.take() { words.append(finished) }
             case "#" where word == nil: rest = rest.drop { $0 != "\n" }
-            case "'", "\"": word = (word ?? "") + (try readQuoted(until: scalar))
+            case "'", "\"": word.append(try readQuoted(until: scalar))
             case "\\":
-                if let escaped = next(), escaped != "\n" { word = (word ?? "") + String(escaped) }
+                if let escaped = next(), escaped != "\n" { word.append(String(escaped)) }
             // Commands copied from a terminal or a manual start with the prompt.
             case "$" where words.isEmpty && word == nil && rest.first == " ": break
             case "$", "`", "|", "&", "<", ">", "(", ")": throw shellSyntax(scalar)
@@ -41,7 +41,7 @@ struct ShellLines {
             case "\u{2018}", "\u{2019}", "\u{201c}", "\u{201d}":
                 throw failure("\(scalar) is a typographic quotation mark; replace it with ' or \"")
             case "\0": throw failure("the file is not text")
-            default: word = (word ?? "") + String(scalar)
+            default: word.append(String(scalar))
             }
         }
         return words + [word].compactMap(\.self)
@@ -81,4 +81,11 @@ struct ShellLines {
     }
 
     private func failure(_ reason: String) -> PlanError { PlanError(usage: "line \(number): \(reason)") }
+}
+
+extension String? {
+    /// Appends in place, so that a long word is not copied for each of its characters.
+    fileprivate mutating func append(_ text: String) {
+        if self == nil { self = text } else { self?.append(text) }
+    }
 }

@@ -76,6 +76,14 @@ struct ClusterUsage: Sendable {
     /// The number of PGs for which the manager has no statistics.
     var unreportedPGs: Int { statistics.map { Int($0.digest.numPGUnknown) } ?? 0 }
 
+    /// Whether the statistics show every PG as active and clean.
+    var areAllPGsClean: Bool {
+        let clean = digest.numPGByState.hashOrder.reduce(0) {
+            $0 + (PGState(rawValue: $1.key).isSuperset(of: [.active, .clean]) ? Int($1.value) : 0)
+        }
+        return clean >= map.pools.reduce(0) { $0 + Int($1.value.pgNum) }
+    }
+
     /// The OSDs that have all objects of a degraded PG; nil if the PG is not known to be degraded.
     func completeCopies(of pg: PGID) -> [Int32]? {
         guard let report = report(of: pg), report.state.contains(.degraded), !report.availNoMissing.isEmpty
@@ -103,11 +111,17 @@ struct ClusterUsage: Sendable {
     }
 
     /// An OSD's capacity and used bytes; nil if they are unknown.
-    /// - Parameter held: the bytes of the OSD's PGs, which serve as the estimate without statistics.
-    func space(of osd: Int32, holding held: Double) -> (capacity: Double, used: Double)? {
+    ///
+    /// Without statistics, the estimate is the OSD's PGs plus its share of the space that no pool accounts for.
+    /// - Parameters:
+    ///   - held: the bytes of the OSD's PGs.
+    ///   - total: the bytes of the PGs of all OSDs.
+    func space(of osd: Int32, holding held: Double, of total: Double) -> (capacity: Double, used: Double)? {
         guard let statistics else {
-            let capacity = weights.capacity * Double(weights.ofOSD[osd] ?? 0)
-            return capacity > 0 ? (capacity, held) : nil
+            let (capacity, sum) = (weights.capacity * Double(weights.ofOSD[osd] ?? 0), digest.osdSum.statfs)
+            guard capacity > 0 else { return nil }
+            let overhead = max(0, Double(sum.total) - Double(sum.available) - total)
+            return (capacity, held + overhead * capacity / Double(sum.total))
         }
         if let space = statistics.osdStats[osd]?.statfs, space.total > 0, space.available <= space.total {
             return (Double(space.total), Double(space.usedRaw))

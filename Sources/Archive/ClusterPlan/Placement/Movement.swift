@@ -63,10 +63,11 @@ struct Movement: Sendable {
 
     private static func osds(_ tally: PlacementTally, _ maps: PlacementComparison) -> [OSD] {
         let (oldHosts, newHosts) = (hosts(in: maps.before), hosts(in: maps.after))
+        let total = tally.osds.reduce(0) { $0 + $1.held }
         return tally.osds.enumerated().compactMap { index, sums in
             let id = Int32(index)
             guard maps.before.exists(id) || maps.after.exists(id) else { return nil }
-            let space = maps.usage.space(of: id, holding: sums.held).map {
+            let space = maps.usage.space(of: id, holding: sums.held, of: total).map {
                 ($0.capacity, $0.used, max(0, $0.used + sums.pending + sums.gained - sums.lost))
             }
             return OSD(

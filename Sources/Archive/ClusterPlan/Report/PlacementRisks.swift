@@ -64,15 +64,25 @@ struct PlacementRisks {
     }
 
     private var pgCountRisk: PlanRisk? {
-        let limit: Int = after.options.int("mon_max_pg_per_osd")
-        let osds = movement.osds.filter { limit > 0 && $0.sums.pgsAfter > max(limit, $0.sums.pgsBefore) }
-            .sorted { $0.sums.pgsAfter > $1.sums.pgsAfter }
+        let limit = after.pgLimit
+        let osds = movement.osds.filter {
+            $0.sums.pgsAfter > limit
+                && ($0.sums.pgsAfter > $0.sums.pgsBefore || $0.sums.pgsAfter <= before.pgLimit)
+        }.sorted { $0.sums.pgsAfter > $1.sums.pgsAfter }
         guard !osds.isEmpty else { return nil }
         let list = abbreviated(osds.map { "osd.\($0.id) \($0.sums.pgsAfter)" })
         return PlanRisk(
             code: "OSD_TOO_MANY_PGS",
             message: "\(counted(osds.count, "OSD")) above mon_max_pg_per_osd of \(limit): \(list)",
             items: osds.map { "osd.\($0.id)" })
+    }
+}
+
+extension SandboxState {
+    /// The most PGs that an OSD should have.
+    var pgLimit: Int {
+        let limit: Int = options.int("mon_max_pg_per_osd")
+        return limit > 0 ? limit : .max
     }
 }
 

@@ -81,6 +81,8 @@ struct PlanStep: Sendable {
     let line: Int?
     let verdict: Verdict
     let message: String
+    /// Whether an accepted `osd` command left the OSD map as it was, which often means a mistyped name.
+    var changedNothing = false
 }
 
 /// A harmful consequence of a plan.
@@ -90,6 +92,15 @@ struct PlanRisk: Sendable {
     let message: String
     /// The affected PGs, OSDs, pools or keys.
     var items: [String] = []
+}
+
+extension PlanRisk {
+    /// A risk with a message such as `2 pools deleted: a, b`; nil if there are no items.
+    init?(_ code: String, _ items: [String], _ noun: String, _ fate: String) {
+        guard !items.isEmpty else { return nil }
+        self.init(
+            code: code, message: "\(counted(items.count, noun)) \(fate): \(abbreviated(items))", items: items)
+    }
 }
 
 /// Returns `1 PG` or `2 PGs`.

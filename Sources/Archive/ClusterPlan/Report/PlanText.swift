@@ -22,7 +22,9 @@ struct PlanText {
 
     private var steps: [String] {
         let isLong = report.steps.count > Self.listLimit
-        let shown = report.steps.filter { !isLong || $0.verdict.stopsPlan || $0.verdict == .simulated }
+        let shown = report.steps.filter {
+            !isLong || $0.verdict.stopsPlan || $0.verdict == .simulated || $0.changedNothing
+        }
         func summary(_ verdict: PlanStep.Verdict) -> [String] {
             let count = report.steps.count { $0.verdict == verdict }
             return isLong && count > 0 ? ["\(verdict.name): \(counted(count, "command"))"] : []

@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 import Monitor
 
-/// The risks of losing data, secrets or access.
+/// The risks of losing data or secrets.
 struct RemovalRisks {
     private let before: SandboxState
     private let after: SandboxState
@@ -19,22 +19,22 @@ struct RemovalRisks {
         let replacedKeys = before.keys.filter { name, old in
             after.keys[name].map { $0.key.secret != old.key.secret } ?? false
         }
-        let removedValues = configKeys.filter { $0.new == nil && !$0.isConfiguration }
+        let lostValues = configKeys.filter { $0.old != nil && !$0.isConfiguration }
         return pools
             + [
-                risk("SNAPSHOT_DELETED", snapshots, "pool snapshot", "deleted"),
-                risk("FS_DELETED", filesystems.values.map(\.mdsMap.fsName), "file system", "deleted"),
-                risk("OSD_LOST", lostOSDs, "OSD", "declared lost"),
-                risk("KEY_DELETED", removedKeys.map(\.description), "cephx key", "deleted"),
-                risk("KEY_REPLACED", replacedKeys.keys.map(\.description), "cephx key", "replaced"),
-                risk("CONFIG_KEY_DELETED", removedValues.map(\.key), "config-key", "deleted"),
+                PlanRisk("SNAPSHOT_DELETED", snapshots, "pool snapshot", "deleted"),
+                PlanRisk("FS_DELETED", filesystems.values.map(\.mdsMap.fsName), "file system", "deleted"),
+                PlanRisk("OSD_LOST", lostOSDs, "OSD", "declared lost"),
+                PlanRisk("OSD_REMOVED", removedOSDs, "OSD", "removed before all PGs are known to be clean"),
+                PlanRisk("KEY_DELETED", removedKeys.map(\.description), "cephx key", "deleted"),
+                PlanRisk("KEY_REPLACED", replacedKeys.keys.map(\.description), "cephx key", "replaced"),
+                PlanRisk(
+                    "CONFIG_KEY_DELETED", lostValues.filter { $0.new == nil }.map(\.key), "config-key",
+                    "deleted"),
+                PlanRisk(
+                    "CONFIG_KEY_REPLACED", lostValues.filter { $0.new != nil }.map(\.key), "config-key",
+                    "overwritten"),
             ].compactMap(\.self)
-    }
-
-    private func risk(_ code: String, _ items: [String], _ noun: String, _ fate: String) -> PlanRisk? {
-        guard !items.isEmpty else { return nil }
-        return PlanRisk(
-            code: code, message: "\(counted(items.count, noun)) \(fate): \(abbreviated(items))", items: items)
     }
 
     private var pools: [PlanRisk] {
@@ -61,36 +61,15 @@ struct RemovalRisks {
             .filter { $1.1.lostAt > $1.0.lostAt }.map { "osd.\($0.offset)" }
     }
 
-    /// The connected clients that lack a feature which only the new OSD map requires.
-    func lockedOut(_ clients: [ClientGroup]) -> [PlanRisk] {
-        let old = before.osdMap.requiredFeatures(of: .client).features.rawValue
-        let added = after.osdMap.requiredFeatures(of: .client).features.rawValue & ~old
-        return clients.filter {
-            [.client, .mds, .mgr].contains($0.type) && added & ~$0.features.rawValue != 0
-        }.map {
-            let release = $0.features.namedRelease(at: after.monMap.level)
-            return PlanRisk(
-                code: "CLIENTS_LOCKED_OUT",
-                message: "\(counted($0.count, "connected \($0.type.name)")) at \(release) locked out: "
-                    + "the new map requires \(after.osdMap.minCompatClient)",
-                items: ["0x" + String($0.features.rawValue, radix: 16)])
-        }
-    }
-}
-
-/// The health checks that a plan raises and clears.
-struct HealthChanges {
-    /// The checks that are new, or that affect more items than before.
-    let raised: [PlanRisk]
-    let cleared: [String]
-
-    init(from before: HealthCheckMap, to after: HealthCheckMap) {
-        raised = after.checks.filter { code, check in
-            check.severity != .ok && before.checks[code].map { $0.count < check.count } ?? true
-        }.map {
-            PlanRisk(
-                code: $0.key, message: "\($0.value.severity): \($0.value.summary)", items: $0.value.detail)
-        }
-        cleared = before.checks.filter { $0.value.severity != .ok && !after.checks.contains($0.key) }.keys
+    /// The OSDs that are removed or destroyed while PGs may still need their copies.
+    private var removedOSDs: [String] {
+        let (old, new) = (before.osdMap, after.osdMap)
+        guard !new.pools.isEmpty else { return [] }
+        return old.osdNumbers.filter { osd in
+            let isRemoved =
+                old.exists(osd) && !old.isDestroyed(osd) && (!new.exists(osd) || new.isDestroyed(osd))
+            // The statistics of a store can be older than the failure of an OSD that is still in.
+            return isRemoved && (!usage.areAllPGsClean || old.isIn(osd) && !old.isUp(osd))
+        }.map { "osd.\($0)" }
     }
 }

@@ -74,6 +74,7 @@ package final class MonitorSandbox {
     // MARK: State
 
     package var state: SandboxState { SandboxState(of: monitor) }
+    package var osdMap: OSDMap { monitor.osdMap }
 
     /// The commands that the monitor implements.
     package var commands: CommandRegistry { monitor.commands }
