@@ -37,24 +37,27 @@ extension HitSetParams: CephCodable, CephDumpable {
         self = try decoder.versioned(upTo: 1) { _, body in
             switch try body.decode("type", as: UInt8.self) {
             case 0: .none
-            case 1: try body.versioned(upTo: 1) { _, _ in .explicitHash }
-            case 2: try body.versioned(upTo: 1) { _, _ in .explicitObject }
+            case 1: .explicitHash
+            case 2: .explicitObject
             case 3: .bloom(try body.versioned(upTo: 1, Bloom.init(bodyFrom:_:)))
             case let type: throw body.failure("expected a hit set type (0 to 3), found \(type)")
             }
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    /// The encoded size of an explicit type with padding.
+    static let paddedSize = 13
+
+    public func encode(into encoder: inout CephEncoder) { encode(into: &encoder, isPadded: false) }
+
+    /// - Parameter isPadded: whether an empty envelope follows an explicit type. See ``PGPool/hasPaddedHitSet``.
+    func encode(into encoder: inout CephEncoder, isPadded: Bool) {
         encoder.versioned(1, compatible: 1) { body in
             switch self {
             case .none: body.integer(UInt8(0))
-            case .explicitHash:
-                body.integer(UInt8(1))
-                body.versioned(1, compatible: 1) { _ in }
-            case .explicitObject:
-                body.integer(UInt8(2))
-                body.versioned(1, compatible: 1) { _ in }
+            case .explicitHash, .explicitObject:
+                body.integer(UInt8(self == .explicitHash ? 1 : 2))
+                if isPadded { body.versioned(1, compatible: 1) { _ in } }
             case .bloom(let bloom):
                 body.integer(UInt8(3))
                 body.versioned(1, compatible: 1) {

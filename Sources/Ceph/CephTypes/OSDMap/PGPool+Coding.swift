@@ -74,7 +74,9 @@ extension PGPool: CephRecord, TailKeeping {
         }
         if version >= 10 { properties = try body.decode("properties") }
         if version >= 11 {
+            let start = body.offset
             hitSetParams = try body.decode("hit_set_params")
+            hasPaddedHitSet = body.offset - start == HitSetParams.paddedSize
             hitSetPeriod = try body.decode("hit_set_period")
             hitSetCount = try body.decode("hit_set_count")
         }
@@ -227,7 +229,7 @@ extension PGPool: CephRecord, TailKeeping {
         body.integer(readTier)
         body.integer(writeTier)
         body.encode(properties)
-        body.encode(hitSetParams)
+        hitSetParams.encode(into: &body, isPadded: hasPaddedHitSet)
         body.integer(hitSetPeriod)
         body.integer(hitSetCount)
         body.integer(stripeWidth)

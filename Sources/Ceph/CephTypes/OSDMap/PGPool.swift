@@ -57,7 +57,10 @@ public struct PGPool: Hashable, Sendable {
     public var cacheMinFlushAge: UInt32 = 0
     public var cacheMinEvictAge: UInt32 = 0
 
-    public var hitSetParams = HitSetParams.none
+    public var hitSetParams = HitSetParams.none { didSet { hasPaddedHitSet = false } }
+    /// Whether ``hitSetParams`` was decoded with six extra bytes, which early versions of swift-ceph-mon wrote and Ceph
+    /// skips. They are encoded again, because the checksums of stored maps cover them.
+    var hasPaddedHitSet = false
     /// The period of a hit set in seconds.
     public var hitSetPeriod: UInt32 = 0
     public var hitSetCount: UInt32 = 0
