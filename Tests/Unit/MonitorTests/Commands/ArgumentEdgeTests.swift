@@ -34,6 +34,36 @@ import Testing
         #expect(world.map.pools.count == (code == 0 ? 1 : 0))
     }
 
+    @Test(arguments: ["64K", "64Ki", "64KiB"])
+    func `a pool gets the stripe unit of its profile, however it is written`(unit: String) throws {
+        let world = try World(osds: 4, release: .tentacle)
+        func setProfile(_ unit: String) throws -> Int32 {
+            try world.monitor.ask(
+                "osd erasure-code-profile set",
+                ["name": "e", "profile": .strings(["k=4", "m=2", "stripe_unit=\(unit)"])]
+            ).code
+        }
+        #expect(try [setProfile("1GiB"), setProfile(unit)] == [-22, 0])
+        _ = try world.monitor.ask(
+            "osd pool create",
+            ["pool": "p", "pg_num": .int(8), "pool_type": "erasure", "erasure_code_profile": "e"])
+        #expect(world.map.pools.values.map(\.stripeWidth) == [4 * 65536])
+    }
+
+    @Test(arguments: [(CephRelease.reef, "allow r", 0), (.reef, "allow q", -22), (.tentacle, "allow q", 0)])
+    func `auth caps keeps the first value of a repeated service`(
+        release: CephRelease, second: String, code: Int
+    ) throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
+        _ = try monitor.ask("auth add", ["entity": "client.x", "caps": .strings(["mon", "allow rw"])])
+        let reply = try monitor.ask(
+            "auth caps", ["entity": "client.x", "caps": .strings(["mon", "allow rw", "mon", second])])
+        #expect(Int(reply.code) == code)
+        #expect(
+            String(buffer: try monitor.ask("auth get", ["entity": "client.x"]).output).contains(
+                #"mon = "allow rw""#))
+    }
+
     @Test func `the last weight counts if reweightn names an OSD twice`() throws {
         let world = try World(osds: 2)
         _ = try world.monitor.ask("osd reweightn", ["weights": "{'1': '0', '1': '32768'}"])

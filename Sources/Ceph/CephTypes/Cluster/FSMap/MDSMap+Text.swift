@@ -41,7 +41,7 @@ extension MDSMap: CephDumpable {
         formatter.int("session_autoclose", sessionAutoclose)
         formatter.dump("required_client_features", requiredClientFeatures)
         formatter.int("max_file_size", maxFileSize)
-        formatter.since(.reef) { $0.int("max_xattr_size", maxXattrSize) }
+        formatter.since(.reef) { $0.int("max_xattr_size", Int64(bitPattern: maxXattrSize)) }
         formatter.int("last_failure", lastFailure)
         formatter.int("last_failure_osd_epoch", lastFailureOSDEpoch)
     }

@@ -17,18 +17,23 @@ extension AuthCommands {
         return name
     }
 
-    func checkedCaps(_ list: [String]) throws -> CephMap<String, ByteBuffer> {
+    /// If a service is named twice, 20.2 keeps the first value, and earlier releases the last.
+    /// - Parameter keepsFirst: whether to keep the first value at every release.
+    func checkedCaps(_ list: [String], keepsFirst: Bool = false) throws -> CephMap<String, ByteBuffer> {
+        let pairs = stride(from: 0, to: list.count, by: 2).map { [list[$0], list[$0 + 1]] }
+        var services: Set<String> = []
+        let firsts = pairs.filter { services.insert($0[0]).inserted }
+        let isTentacle = monitor.level >= .tentacle
         do throws(CapSyntaxError) {
             let all = monitor.options.bool("mon_auth_validate_all_caps")
-            try CapsValidation.validate(list, release: monitor.level, allServices: all)
+            try CapsValidation.validate(
+                isTentacle ? firsts.flatMap(\.self) : list, release: monitor.level, allServices: all)
         } catch {
             throw CommandError(.invalid, "\(error)")
         }
         var caps: CephMap<String, ByteBuffer> = [:]
-        for start in stride(from: 0, to: list.count, by: 2) {
-            // If a service is named twice, 20.2 keeps the first value, and earlier releases the last.
-            if monitor.level >= .tentacle, caps.contains(list[start]) { continue }
-            caps[list[start]] = EntityAuth.encodeCap(list[start + 1])
+        for pair in isTentacle || keepsFirst ? firsts : pairs {
+            caps[pair[0]] = EntityAuth.encodeCap(pair[1])
         }
         return caps
     }

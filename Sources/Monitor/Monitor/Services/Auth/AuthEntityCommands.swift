@@ -121,7 +121,8 @@ struct AuthEntityCommands: AuthCommands {
         guard var auth = service.pendingKeys.secrets[name] ?? service.keyring.keys[name] else {
             throw CommandError(.noEntry, "couldn't find entry \(name)")
         }
-        auth.caps = try checkedCaps(list)
+        // Before 20.2, this command stores all values of a repeated service, and daemons read the first.
+        auth.caps = try checkedCaps(list, keepsFirst: true)
         try service.add(.add(name, auth))
         let status = "updated caps for \(name)"
         return .propose(

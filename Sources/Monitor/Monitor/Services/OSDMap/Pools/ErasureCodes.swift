@@ -41,11 +41,20 @@ final class ErasureCodes: OSDMapComponent {
         map.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
     }
 
+    /// The profile's `stripe_unit` in bytes; nil if it has none.
+    func stripeUnit(in profile: CephMap<String, String>) throws -> Int64? {
+        guard let text = profile["stripe_unit"] else { return nil }
+        do {
+            return try CephNumberText.bytes(CephNumberText.withShortUnit(text, at: monitor.level))
+        } catch {
+            throw CommandError(.invalid, "could not parse stripe_unit '\(text)': \(error)")
+        }
+    }
+
     /// - Throws: if the width is 0 or does not fit in the pool's field. OSDs could not use such a pool.
     func stripeWidth(of code: ErasureCode) throws -> UInt32 {
         let unit =
-            code.profile["stripe_unit"].flatMap { try? CephNumberText.bytes($0, as: Int64.self) }
-            ?? monitor.options.int("osd_pool_erasure_code_stripe_unit")
+            try stripeUnit(in: code.profile) ?? monitor.options.int("osd_pool_erasure_code_stripe_unit")
         func width(ofChunks size: Int) throws -> UInt32 {
             let (product, overflows) = size.multipliedReportingOverflow(by: code.dataChunks)
             guard !overflows, product > 0, let width = UInt32(exactly: product) else {

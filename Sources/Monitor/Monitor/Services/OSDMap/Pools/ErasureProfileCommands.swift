@@ -119,13 +119,9 @@ struct ErasureProfileCommands: OSDMapCommands {
         _ profile: CephMap<String, String>, isForced: Bool
     ) throws -> CephMap<String, String> {
         let code = try service.erasureCodes.code(of: profile)
-        guard let text = profile["stripe_unit"] else { return code.profile }
-        let unit: Int64
-        do {
-            unit = try CephNumberText.bytes(CephNumberText.withShortUnit(text, at: monitor.level))
-        } catch {
-            throw CommandError(.invalid, "could not parse stripe_unit '\(text)': \(error)")
-        }
+        guard let unit = try service.erasureCodes.stripeUnit(in: profile) else { return code.profile }
+        // ceph-mon computes the stripe in 32 bits, and refuses one that does not fit.
+        if unit > 0 { _ = try service.erasureCodes.stripeWidth(of: code) }
         let stripe = Int(clamping: unit).multipliedReportingOverflow(by: code.dataChunks).partialValue
         let chunk = code.chunkSize(stripeWidth: stripe)
         guard Int64(chunk) == unit else {
