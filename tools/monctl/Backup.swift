@@ -5,7 +5,7 @@ import ClusterClient
 /// `monctl backup`
 struct Backup: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Copies the monitor store of a running cluster into one file.",
+        commandName: "backup", abstract: "Copies the monitor store of a running cluster into one file.",
         discussion: """
             Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). The file contains every key of the \
             cluster, so keep it safe. 'monstore-tool FILE' reads it (summary, ask, history), and 'monstore-tool recover \

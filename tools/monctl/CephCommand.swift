@@ -4,7 +4,7 @@ import CephTypes
 /// The default subcommand: any monitor or manager command, written as for `ceph`.
 struct CephCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Runs a monitor or manager command.", shouldDisplay: false)
+        commandName: "ceph-command", abstract: "Runs a monitor or manager command.", shouldDisplay: false)
 
     /// The commands of `ceph` that monctl lacks, each with its replacement.
     private static let unsupported = [

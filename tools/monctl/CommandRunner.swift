@@ -50,11 +50,11 @@ struct CommandRunner {
             throw CommandError(
                 code: described.code, status: daemon?.describeRejection(described) ?? described.status)
         }
-        let commands = try CommandLineMatcher(describedBy: described.output)
         if daemon != nil, words.first == "help" || words.last.map(Help.isFlag) == true {
+            let commands = try CommandLineMatcher(describedBy: described.output)
             return try printer.print(commands.help(on: words.filter { $0 != "help" && !Help.isFlag($0) }))
         }
-        var arguments = try commands.match(words)
+        var arguments = try CommandLineMatcher.match(words, describedBy: described.output)
         if let format = io.structuredFormat { arguments["format"] = .string(format) }
         if let pgid = daemon?.pgid { arguments["pgid"] = .string(pgid) }
         try await send(arguments, to: daemon, session, printer)

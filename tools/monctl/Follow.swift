@@ -13,7 +13,7 @@ import WebPort
 /// `monctl follow`
 struct Follow: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Records every state of a cluster's monitors in an archive.",
+        commandName: "follow", abstract: "Records every state of a cluster's monitors in an archive.",
         discussion: """
             Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). It changes nothing in the cluster, and \
             resumes where it stopped when it is restarted. 'monstore-tool ARCHIVE' queries the archive:

@@ -5,7 +5,7 @@ import Monitor
 /// `monctl help`. It replaces ArgumentParser's command of that name, which does not know the monitor commands.
 struct Help: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Describes a subcommand or monitor commands. Needs no cluster.",
+        commandName: "help", abstract: "Describes a subcommand or monitor commands. Needs no cluster.",
         usage: "monctl help [WORDS …]")
 
     @Argument(parsing: .captureForPassthrough, help: "A subcommand, or the first words of monitor commands.")

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephTypes
 import ClusterClient
+import Glibc
 import Monitor
 
 /// A replacement for the `ceph` CLI that also backs up, archives and moves monitors.
@@ -41,7 +42,17 @@ struct Monctl: AsyncParsableCommand {
     @OptionGroup(title: "Input and output") var io: InputOutputOptions
     @OptionGroup(title: "Cluster log") var watch: Watch
 
-    static func main() async {
+    /// Not `async`, because that would exit the main thread, for which a static program first sorts all its unwind
+    /// tables. That takes as long as a whole command.
+    static func main() {
+        Task.detached(priority: .medium) {
+            await runCommandLine()
+            exit()
+        }
+        while true { pause() }
+    }
+
+    private static func runCommandLine() async {
         do {
             let arguments = try OptionOrder.sorted(
                 Array(CommandLine.arguments.dropFirst()), after: environmentVariable("CEPH_ARGS"))

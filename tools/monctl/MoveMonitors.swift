@@ -8,7 +8,7 @@ import StoreAnalysis
 /// `monctl move-monitors`
 struct MoveMonitors: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Moves the monitors to new addresses, one at a time.",
+        commandName: "move-monitors", abstract: "Moves the monitors to new addresses, one at a time.",
         discussion: """
             Prints the plan and asks for confirmation. The cluster keeps serving clients. Each host must already have its \
             new address. With a network, each monitor keeps its host bits and ports:

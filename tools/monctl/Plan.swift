@@ -5,7 +5,7 @@ import ClusterPlan
 /// `monctl plan`
 struct Plan: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Shows what monitor commands would do, without running them.",
+        commandName: "plan", abstract: "Shows what monitor commands would do, without running them.",
         usage: "monctl plan [COMMAND … | --file FILE] [--fail TYPE NAME] [--html]",
         discussion: """
             Reads the cluster's maps, runs the commands on a copy, and reports the monitor's reply, the risks, the \

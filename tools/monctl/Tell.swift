@@ -3,7 +3,7 @@ import ArgumentParser
 /// `monctl tell`
 struct Tell: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Sends a command to a daemon over the network.",
+        commandName: "tell", abstract: "Sends a command to a daemon over the network.",
         usage: "monctl tell TARGET COMMAND …",
         discussion: """
             TARGET is mon.ID, osd.NUMBER, mds.ID, mgr, a PG such as 1.0, or all daemons of one type, such as 'osd.*'. \

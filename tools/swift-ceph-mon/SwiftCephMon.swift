@@ -1,4 +1,3 @@
-import Dispatch
 import FoundationEssentials
 import Glibc
 import MonitorDaemon
@@ -14,8 +13,9 @@ struct SwiftCephMon {
         case .ready(let job):
             // A higher priority, which a task of the main thread has by default, is not for a user like ceph: each thread
             // would complain of it on standard error.
-            Task(priority: .medium) { exit(await Launcher.run(job)) }
-            dispatchMain()
+            Task.detached(priority: .medium) { exit(await Launcher.run(job)) }
+            // `dispatchMain` would exit this thread, for which a static program first sorts all its unwind tables.
+            while true { pause() }
         }
     }
 }

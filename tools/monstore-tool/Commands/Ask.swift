@@ -12,7 +12,7 @@ import SystemSupport
 /// `ask`
 struct Ask: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Runs a read-only 'ceph' command against the store, without a monitor.",
+        commandName: "ask", abstract: "Runs a read-only 'ceph' command against the store, without a monitor.",
         discussion: """
             Examples: status, health detail, osd tree, osd dump, auth ls, config dump. The output is what this store's \
             monitor would reply now. Ages are computed from the present, or from --now.

@@ -9,7 +9,7 @@ import StoreAnalysis
 /// `check`
 struct Check: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Checks a store for corruption, without changing it.",
+        commandName: "check", abstract: "Checks a store for corruption, without changing it.",
         discussion: """
             Verifies every database block, decodes every value, and checks consistency: the Paxos log and \
             the result of replaying it, the versions of each service, full maps against incrementals, the \

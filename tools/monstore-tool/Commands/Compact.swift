@@ -8,6 +8,7 @@ import MonitorStore
 /// `compact`
 struct Compact: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "compact",
         abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.")
 
     @OptionGroup var store: StoreArgument

@@ -10,7 +10,7 @@ import StoreAnalysis
 /// `compare`
 struct Compare: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Compares stores and recommends the best one to recover from.",
+        commandName: "compare", abstract: "Compares stores and recommends the best one to recover from.",
         usage: "monstore-tool STORE compare STORE …",
         discussion: """
             Use it on the stores, copies and backups of a cluster whose monitors are stopped or lost. The \

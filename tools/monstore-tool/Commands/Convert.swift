@@ -9,6 +9,7 @@ import MonitorStore
 /// `convert`
 struct Convert: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "convert",
         abstract: "Converts a store between LevelDB and RocksDB. Ceph 17 and later require RocksDB.",
         discussion: """
             Stop the monitor first. Every key and value is verified before the new store replaces the old \

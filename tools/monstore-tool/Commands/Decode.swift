@@ -9,7 +9,7 @@ import NIOCore
 /// `decode`: the counterpart to `ceph-dencoder`, which needs no store.
 struct Decode: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Decodes or re-encodes a record from a file, like ceph-dencoder.",
+        commandName: "decode", abstract: "Decodes or re-encodes a record from a file, like ceph-dencoder.",
         usage: """
             monstore-tool decode TYPE FILE [-f json] [--skip N] [--reencode OUT]
             monstore-tool decode --list

@@ -8,7 +8,7 @@ import StoreAnalysis
 /// `diff`: two versions of a map, field by field.
 struct Diff: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Compares two versions of a map, field by field.",
+        commandName: "diff", abstract: "Compares two versions of a map, field by field.",
         usage:
             "monstore-tool PATH diff MAP OLD NEW [--format FORMAT]\nmonstore-tool ARCHIVE diff MAP --from TIME [--to TIME]",
         discussion: """

@@ -9,6 +9,7 @@ import NIOCore
 /// `get MAP` of ceph-monstore-tool, and `get PREFIX KEY [out FILE]` of ceph-kvstore-tool.
 struct Get: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "get",
         abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap) or the value of a key.",
         usage: """
             monstore-tool PATH get MAP [--version N] [--out FILE] [--readable | -f json]

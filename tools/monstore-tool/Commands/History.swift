@@ -8,7 +8,7 @@ import StoreAnalysis
 /// `history`: the changes of the cluster.
 struct History: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Lists the cluster's changes in chronological order.",
+        commandName: "history", abstract: "Lists the cluster's changes in chronological order.",
         discussion: """
             The changes come from the versions that the store still has. A time with '~' is estimated from nearby commits. \
             Keys are never shown, and config-key values only by their size. PG states (--service mgrstat) and commands \

@@ -32,7 +32,7 @@ struct DumpKeys: ParsableCommand {
 /// `list`: prints each prefix and key, URL-escaped and separated by a tab.
 struct List: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Lists all keys, or those with one prefix, URL-escaped.")
+        commandName: "list", abstract: "Lists all keys, or those with one prefix, URL-escaped.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "list only the keys with this prefix") var prefix: String?
@@ -59,7 +59,8 @@ struct ListCRC: ParsableCommand {
 
 /// `dump`: as `list`, with each value in hexadecimal after its key.
 struct Dump: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "Lists keys with a hex dump of each value.")
+    static let configuration = CommandConfiguration(
+        commandName: "dump", abstract: "Lists keys with a hex dump of each value.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "list only the keys with this prefix") var prefix: String?

@@ -11,6 +11,7 @@ import StoreAnalysis
 /// `monmap`
 struct Monmap: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "monmap",
         abstract: "Shows the monmap of a store, or edits it while the monitor is stopped.",
         discussion: """
             After a permanent loss of quorum, --only NAME turns one surviving monitor into a \

@@ -4,6 +4,7 @@ import ClusterPlan
 /// `plan`
 struct Plan: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "plan",
         abstract: "Shows what 'ceph' commands would do to the cluster, without running them.",
         usage: "monstore-tool PATH plan [COMMAND … | --file FILE] [--fail TYPE NAME] [--html]",
         discussion: """

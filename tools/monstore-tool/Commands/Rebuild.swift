@@ -11,6 +11,7 @@ import StoreAnalysis
 /// `rebuild`
 struct Rebuild: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "rebuild",
         abstract: "Rebuilds a store from OSD maps, like ceph-monstore-tool. Prefer 'rescue'.",
         discussion: """
             Turns the maps collected by 'ceph-objectstore-tool --op update-mon-db' into a store that a \

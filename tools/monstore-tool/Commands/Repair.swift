@@ -9,7 +9,7 @@ import StoreAnalysis
 /// `repair`
 struct Repair: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Writes a repaired copy of a store. The original is never changed.",
+        commandName: "repair", abstract: "Writes a repaired copy of a store. The original is never changed.",
         discussion: """
             Copies all data whose checksum is valid, and skips corrupt blocks. Then restores missing or \
             corrupt values from the Paxos log, incrementals and full maps, and fixes the files in the \

@@ -13,6 +13,7 @@ import WebPort
 /// `report`
 struct Report: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "report",
         abstract: "Writes an HTML page about the cluster: monitors, elections, OSDs and corruption.",
         discussion: """
             The page needs no network or server, and contains no keys or configuration. For Ceph's JSON report, use \

@@ -9,7 +9,7 @@ import NIOCore
 /// `exists`
 struct Exists: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Tests whether a key, or any key with a prefix, exists.")
+        commandName: "exists", abstract: "Tests whether a key, or any key with a prefix, exists.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
@@ -50,7 +50,8 @@ struct KeyName: CustomStringConvertible {
 
 /// `crc`: a value's checksum.
 struct CRC: ParsableCommand {
-    static let configuration = CommandConfiguration(abstract: "Prints the checksum of a value.")
+    static let configuration = CommandConfiguration(
+        commandName: "crc", abstract: "Prints the checksum of a value.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "the key prefix, such as osdmap") var prefix: String

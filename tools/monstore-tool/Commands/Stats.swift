@@ -4,7 +4,7 @@ import CephTypes
 /// `stats`
 struct Stats: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prints database statistics.",
+        commandName: "stats", abstract: "Prints database statistics.",
         discussion: """
             The plain output is only a heading, like that of ceph-kvstore-tool for LevelDB. Use -f json \
             for levels, tables, logs and sizes, or 'summary' for an overview.

@@ -9,7 +9,7 @@ import StoreAnalysis
 /// `summary`: the contents of a store, a row for each prefix.
 struct Summary: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Shows a store's cluster, last write and space usage.")
+        commandName: "summary", abstract: "Shows a store's cluster, last write and space usage.")
 
     @OptionGroup var store: StoreArgument
     @OptionGroup var format: FormatOption

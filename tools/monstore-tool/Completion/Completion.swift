@@ -4,7 +4,7 @@ import Monitor
 /// `completion bash|zsh|fish`
 struct Completion: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prints a shell completion script.",
+        commandName: "completion", abstract: "Prints a shell completion script.",
         discussion: """
             bash: source <(monstore-tool completion bash)
             zsh:  source <(monstore-tool completion zsh), after compinit
@@ -59,7 +59,7 @@ struct Completion: ParsableCommand {
 /// `complete WORDS…`: the hidden command that the completion scripts call.
 struct Complete: ParsableCommand {
     static let configuration = CommandConfiguration(
-        abstract: "Prints the completions of the last word.", shouldDisplay: false)
+        commandName: "complete", abstract: "Prints the completions of the last word.", shouldDisplay: false)
 
     @Argument(parsing: .captureForPassthrough) var words: [String] = []
 

@@ -5,6 +5,7 @@ import Glibc
 /// `gather`
 struct Gather: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "gather",
         abstract: "Packs this host's recovery data into one file, for 'recover' on another host.",
         usage: "monstore-tool gather FILE",
         discussion: """

@@ -8,6 +8,7 @@ import StoreAnalysis
 /// `recover`
 struct Recover: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "recover",
         abstract:
             "Recovers from the loss of all monitors, using the remaining stores, backups and OSDs.",
         usage: "monstore-tool recover [FILE …] [--hosts HOST …] [--dry-run] [--yes]",

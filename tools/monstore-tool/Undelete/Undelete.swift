@@ -6,6 +6,7 @@ import StoreAnalysis
 /// `undelete`
 struct Undelete: ParsableCommand {
     static let configuration = CommandConfiguration(
+        commandName: "undelete",
         abstract: "Lists what was deleted or changed, and prints the 'ceph' commands that restore it.",
         usage: "monstore-tool PATH undelete [WHAT …] --from OLD [--run] [--yes]",
         discussion: """
