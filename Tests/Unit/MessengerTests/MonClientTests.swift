@@ -77,6 +77,21 @@ import Testing
         await cluster.shutdown()
     }
 
+    @Test func `a client does not return to the monitor that it has just lost`() async throws {
+        let cluster = try await Cluster(2)
+        let client = cluster.client()
+        try await client.connect()
+        for _ in 0..<10 {
+            let connection = try #require(client.connection)
+            let lost = connection.peerAddresses
+            client.lost(connection, .lossy)
+            #expect(try await client.command(Self.status).code == 0)
+            #expect(client.connection?.peerAddresses != lost)
+        }
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
     @Test func `a monitor that starts late is found`() async throws {
         let keys = TestKeys()
         let port = try await Cluster(1).freePort()

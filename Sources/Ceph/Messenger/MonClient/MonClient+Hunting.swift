@@ -51,7 +51,9 @@ extension MonClient {
     /// The monitors to try, last first. Until there is a monmap, the v1 addresses are tried too, because a host
     /// that is named without a port may run a monitor that speaks only msgr v1.
     private func candidates(_ state: State) -> [EntityAddressVector] {
-        let known = known(state).shuffled()
+        var known = known(state).shuffled()
+        // The monitor that ended the last session may be stalled, and would cost a whole timeout.
+        _ = known.partition { monitor in !monitor.addresses.contains { $0.socket == state.lostMonitor } }
         guard state.monMap == nil else { return known }
         let older = known.filter { $0.msgr2 != nil }.compactMap(\.legacy).map { EntityAddressVector([$0]) }
         return older + known
@@ -97,12 +99,14 @@ extension MonClient {
     /// Closes a failed connection, and tries the next monitor.
     func lost(_ connection: Connection, _ kind: ResetKind) {
         guard !endTell(connection, kind) else { return }
+        let monitor = connection.peerAddresses.front.socket
         let isMine = state.withLockedValue { state in
             guard state.connection == connection else { return false }
             state.connection = nil
             if state.phase == .open {
                 state.phase = .idle
                 state.candidates = []
+                state.lostMonitor = monitor
             }
             return true
         }

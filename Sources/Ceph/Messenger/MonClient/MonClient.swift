@@ -36,6 +36,8 @@ public final class MonClient: Sendable {
         var lateAttempts = 0
         /// Monitors that were not yet tried in this round.
         var candidates: [EntityAddressVector] = []
+        /// The address at which the last session ended.
+        var lostMonitor: CephEncoding.SocketAddress?
         var monMap: MonMap?
         /// The authentication exchange of msgr v1.
         var exchange: KeyringMessageSession?
