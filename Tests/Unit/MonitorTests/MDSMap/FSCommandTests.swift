@@ -58,7 +58,7 @@ import Testing
     }
 
     /// Such a number crashes ceph-mon.
-    @Test(arguments: [63, 64, Int64.max]) func `A feature without a bit is refused`(_ feature: Int64) throws {
+    @Test(arguments: [64, Int64.max]) func `A feature without a bit is refused`(_ feature: Int64) throws {
         let cluster = try FileSystemCluster()
         try cluster.ask("fs new", ["fs_name": .string("a"), "metadata": .string("m"), "data": .string("d")])
         let reply = try cluster.ask(

@@ -67,6 +67,16 @@ import Testing
         return third
     }
 
+    @Test func `an MDS without incompat feature 63 gets no rank until the feature is removed`() throws {
+        try run("fs compat", ["subop": "add_incompat", "feature": .int(63), "feature_str": "last"])
+        try boot(11)
+        #expect(try ranks.compat.incompat.mask >> 63 == 1)
+        #expect(try ranks.up.isEmpty)
+        try run("fs compat", ["subop": "rm_incompat", "feature": .int(63)])
+        try cluster.environment.advance(by: .seconds(5))
+        #expect(try ranks.up.count == 1)
+    }
+
     @Test func `after fs fail, a file system with two ranks takes newer daemons`() throws {
         _ = try startTwoRanks()
         try run("fs fail", ["yes_i_really_mean_it": .bool(true)])

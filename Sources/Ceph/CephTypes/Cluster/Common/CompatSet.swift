@@ -3,7 +3,7 @@ import CephEncoding
 /// `CompatSet`: the features that a program must support before it may read or write a store or a file system
 /// (src/include/CompatSet.h).
 public struct CompatSet: Hashable, Sendable {
-    /// A feature's number, 1 to 62, and its name.
+    /// A feature's number, 1 to 63, and its name.
     public struct Feature: Hashable, Sendable {
         public let id: UInt64
         public let name: String
@@ -26,7 +26,7 @@ public struct CompatSet: Hashable, Sendable {
         public func contains(_ id: UInt64) -> Bool { names.contains(id) }
         public func contains(_ feature: Feature) -> Bool { names.contains(feature.id) }
 
-        /// Adds a feature. An id outside 1 to 62 gets a name but no bit.
+        /// Adds a feature. An id outside 1 to 63 gets a name but no bit.
         public mutating func insert(_ feature: Feature) {
             mask |= Self.bit(feature.id)
             names[feature.id] = feature.name
@@ -47,7 +47,7 @@ public struct CompatSet: Hashable, Sendable {
             return difference
         }
 
-        private static func bit(_ id: UInt64) -> UInt64 { (1..<63).contains(id) ? 1 << id : 0 }
+        private static func bit(_ id: UInt64) -> UInt64 { (1...63).contains(id) ? 1 << id : 0 }
     }
 
     /// Features that a reader or writer may ignore.

@@ -26,7 +26,7 @@ struct FSFeatureCommands: MDSMapCommands {
                     + "add_compat,add_incompat,rm_compat,rm_incompat")
         }
         // Ceph's monitor crashes at a number above 63.
-        guard let id = try call.arguments.int("feature"), (1...62).contains(id) else {
+        guard let id = try call.arguments.int("feature"), (1...63).contains(id) else {
             throw CommandError(.invalid, "Invalid feature")
         }
         guard filesystem.mdsMap.up.isEmpty else {
