@@ -15,7 +15,14 @@ enum MDSCapSyntax {
         let isList = scanner.list { $0.mdsGrant(release) ? true : nil } != nil
         if isList { scanner.skip(while: CapScanner.isSpace) }
         guard isList, scanner.isAtEnd else {
-            throw CapSyntaxError(service: "mds", stoppedAt: scanner.rest, of: text, namesEnd: false)
+            // Since 18.2, Ceph attributes any clause that it cannot start to the clause's permission flags.
+            guard release >= .reef, scanner.rest.contains("allow") else {
+                throw CapSyntaxError(service: "mds", stoppedAt: scanner.rest, of: text, namesEnd: false)
+            }
+            throw CapSyntaxError(
+                release >= .squid
+                    ? "Permission flags in MDS capability string must be '*' or 'all' or must start with 'r'"
+                    : "Permission flags in MDS caps must start with 'r' or 'rw' or be '*' or 'all'")
         }
     }
 }

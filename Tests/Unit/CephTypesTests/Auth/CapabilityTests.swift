@@ -123,6 +123,21 @@ struct CapabilityTests {
         try CapsValidation.validate(["foo", "x"], allServices: false)
     }
 
+    @Test(
+        "An MDS clause with bad permission flags gets the error text of each release",
+        arguments: ["allow w", "allow rw fsname=a, allow wr fsname=b"])
+    func mdsPermissionFlags(text: String) {
+        func error(_ text: String, _ release: CephRelease) -> String? {
+            #expect(throws: CapSyntaxError.self) {
+                try CapsValidation.validate(service: "mds", text: text, release: release)
+            }?.description
+        }
+        #expect(error(text, .pacific)?.hasPrefix("mds capability parse failed") == true)
+        #expect(error(text, .reef)?.hasPrefix("Permission flags in MDS caps must") == true)
+        #expect(error(text, .tentacle)?.hasPrefix("Permission flags in MDS capability string") == true)
+        #expect(error("allow rx", .tentacle) == "mds capability parse failed, stopped at 'x' of 'allow rx'")
+    }
+
     @Test("Any text is a capability or an error")
     func hostile() {
         let pieces = [
