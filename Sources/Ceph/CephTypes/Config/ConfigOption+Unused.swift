@@ -12,7 +12,7 @@ extension ConfigOption {
         fatal_signal_handlers gss_ktab_client_file inject_early_sigterm lockdep log_coarse_timestamps log_flush_on_exit
         log_max_new mempool_debug mon_clean_pg_upmaps_per_chunk mon_clock_drift_warn_backoff
         mon_con_tracker_persist_interval mon_cpu_threads mon_debug_dump_json mon_debug_dump_location
-        mon_debug_dump_transactions mon_debug_extra_checks mon_fsmap_prune_threshold
+        mon_debug_dump_transactions mon_debug_extra_checks
         mon_inject_pg_merge_bounce_probability mon_inject_sync_get_chunk_delay mon_inject_transaction_delay_max
         mon_inject_transaction_delay_probability mon_memory_autotune mon_memory_target
         mon_op_log_threshold mon_osd_cache_size mon_osd_cache_size_min

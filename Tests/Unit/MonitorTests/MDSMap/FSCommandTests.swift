@@ -57,6 +57,20 @@ import Testing
         #expect(huge.code == 0)
     }
 
+    @Test func `An MDS that left the map is forgotten after the prune threshold`() throws {
+        let cluster = try FileSystemCluster(settings: ["mon_fsmap_prune_threshold": "20"], release: .tentacle)
+        let session = try cluster.server(11)
+        try cluster.beacon(session, .boot)
+        try cluster.keepAlive([session], for: .seconds(40))
+        #expect(try cluster.ask("mds last-seen", ["id": "s11"]).output == ByteBuffer(string: "0s\n"))
+        try cluster.ask("mds fail", ["role_or_gid": "s11"])
+        #expect(cluster.map.info(ofGID: 11) == nil)
+        #expect(try cluster.ask("mds last-seen", ["id": "s11"]).code == 0)
+        try cluster.environment.advance(by: .seconds(21))
+        let reply = try cluster.ask("mds last-seen", ["id": "s11"])
+        #expect(reply == CommandReply(code: -2, status: "mds s11 not found in recent FSMaps"))
+    }
+
     /// Such a number crashes ceph-mon.
     @Test(arguments: [64, Int64.max]) func `A feature without a bit is refused`(_ feature: Int64) throws {
         let cluster = try FileSystemCluster()

@@ -77,10 +77,12 @@ struct MDSReadCommands: MDSMapCommands {
     }
 
     /// Finds the newest stored map that contains an MDS. The MDS was last seen when the following map was made.
+    /// The search ends at the first map that is older than `mon_fsmap_prune_threshold`.
     private func lastSeen(_ call: CommandCall) throws -> CommandReply {
         let name = try call.arguments.string("id") ?? ""
         var epoch = service.lastCommitted
         var gone: UTime?
+        let threshold = monitor.options.duration("mon_fsmap_prune_threshold")
         while epoch > 0, let value = try service.value(epoch) {
             let map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(epoch)")
                 .visible(to: call.session)
@@ -94,6 +96,7 @@ struct MDSReadCommands: MDSMapCommands {
                     }
                 }
             }
+            if environment.now.since(map.born) > threshold { break }
             gone = map.born
             epoch -= 1
         }
