@@ -107,6 +107,9 @@ public final class DaemonEnvironment: Environment {
         (writer, logPrefix, managerLink, pendingWrites) = (nil, nil, nil, [:])
     }
 
+    /// Runs before each write that the loop performs itself.
+    var beforeBlockingWrite: () -> Void = {}
+
     /// Writes everything that was submitted in this tick, with a single sync. If the disk is fast and no
     /// write is queued, this happens here, without the writer's thread.
     private func writeSubmitted() {
@@ -119,6 +122,7 @@ public final class DaemonEnvironment: Environment {
             handedOver += jobs.count
             return writer.submit(jobs)
         }
+        beforeBlockingWrite()
         writer.writeNow(jobs, finished)
     }
 

@@ -99,13 +99,19 @@ public final class MonitorDaemon: @unchecked Sendable {
             guard let monitor = self.monitor else { return }
             monitor.start()
             self.keepRepairSettings(of: monitor)
-            guard let clock = self.environment?.writeClock else { return }
-            StallWatchdog(clock: clock, messenger: messenger)
-                .watch(self.loop, from: self.unauthenticatedGroup.next()) { [weak self] in
-                    self?.monitor?.isDispensable ?? false
-                }
+            self.watchForStalls(messenger)
         }.get()
         watchDisk()
+    }
+
+    private func watchForStalls(_ messenger: Messenger) {
+        guard let environment, let clock = environment.writeClock else { return }
+        let watchdog = StallWatchdog(clock: clock, messenger: messenger)
+        let isDispensable: @Sendable () -> Bool = { [weak self] in self?.monitor?.isDispensable ?? false }
+        watchdog.watch(loop, from: unauthenticatedGroup.next(), isDispensable: isDispensable)
+        environment.beforeBlockingWrite = { [weak watchdog] in
+            watchdog?.noteWrite(isDispensable: isDispensable())
+        }
     }
 
     private func makeMonitor(_ snapshot: KeySnapshot) throws -> (MonitorNetwork, OwnAddresses, Int) {

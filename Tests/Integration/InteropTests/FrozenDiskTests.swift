@@ -19,7 +19,8 @@ struct FrozenDiskTests {
         let client = try ClusterWriters.client(of: cluster, startingAt: [cluster.addresses[0]])
         try await client.connect()
         let write = #"{"prefix":"config-key set","key":"color","val":"blue"}"#
-        for _ in 0..<100 { _ = try await client.command(write) }
+        // Enough to move writes to the monitor's own thread, and few enough to freeze the disk soon after the election.
+        for _ in 0..<50 { _ = try await client.command(write) }
 
         try disk.freeze()
         let began = ContinuousClock.now

@@ -34,6 +34,9 @@ final class StallWatchdog: Sendable {
         }
     }
 
+    /// Called just before a write on the monitor's thread. The last check may be from before the current quorum.
+    func noteWrite(isDispensable: Bool) { state.withLockedValue { $0.isDispensable = isDispensable } }
+
     /// Returns whether the monitor's thread has responded to the previous check.
     private func check() -> Bool {
         let isStalled = clock.activity.currentWrite >= Self.stall
