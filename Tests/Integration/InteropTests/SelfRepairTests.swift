@@ -37,7 +37,12 @@ struct SelfRepairTests {
     private func corruptTables(of name: String, _ cluster: OwnCluster) throws {
         let tables = try files(of: name, cluster, endingIn: ".ldb", ".sst")
         try #require(!tables.isEmpty)
-        for table in tables { try FileCorruption(.flippedBit, of: table, at: 100).apply() }
+        // A running monitor may have an intact copy of any one block in its cache, and then never reads the corrupt one.
+        for table in tables {
+            for offset in stride(from: 100, to: 2 << 20, by: 64 << 10) {
+                try FileCorruption(.flippedBit, of: table, at: offset).apply()
+            }
+        }
     }
 
     /// - Returns: true if all of `victims` wait for a self-repair; false if all monitors have formed a quorum.
@@ -154,6 +159,8 @@ struct SelfRepairTests {
             engine: root == nil ? "leveldb" : "rocksdb", originals: ["b", "c"], root: root)
         try await scrub(cluster, ledger)
         let process = cluster.processID("a")
+        // Wait for a running compaction, which could have read the tables already and would then delete them.
+        _ = try AdminClient.ask("compact", at: cluster.socket("a"))
         try corruptTables(of: "a", cluster)
         _ = try? AdminClient.ask("compact", at: cluster.socket("a"))
         try cluster.wait(["health", "detail"], limit: 120) { $0.contains("store.db.corrupt-1") }
