@@ -15,7 +15,7 @@ struct AccessRisks {
     var all: [PlanRisk] {
         let others = [
             PlanRisk("FS_CLOSED", closedFilesystems, "file system", "closed to some or all clients"),
-            PlanRisk("ADDRESS_BLOCKLISTED", blocklisted, "blocklist addition", "to cut off clients"),
+            PlanRisk("ADDRESS_BLOCKLISTED", blocklisted, "blocklist item", "added"),
             PlanRisk(
                 "CAPS_REPLACED", keysWithOtherCaps, "cephx key", "with capabilities removed or replaced"),
         ]

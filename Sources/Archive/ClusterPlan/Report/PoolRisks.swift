@@ -13,7 +13,7 @@ struct PoolRisks {
 
     var all: [PlanRisk] {
         [
-            risk("POOL_PROFILE_CHANGED", "whose erasure code profile no longer matches the data") {
+            risk("POOL_PROFILE_CHANGED", "whose erasure code profile is overwritten") {
                 _, _, new in
                 new.isErasure
                     && before.erasureCodeProfiles[new.erasureCodeProfile]
