@@ -55,7 +55,7 @@ extension ConfigOption {
         case .secs: return .seconds(try ConfigTimespanReader.seconds(text))
         case .millisecs: return .uint(try Self.milliseconds(text))
         case .addr:
-            if let address = ConfigAddressReader.address(text) { return .address(address) }
+            if let address = ConfigAddressReader.address(text, at: release) { return .address(address) }
         case .addrvec:
             if let addresses = ConfigAddressReader.addresses(text) { return .addresses(addresses) }
         case .uuid:

@@ -60,7 +60,7 @@ public struct ConfigOption: Hashable, Sendable {
     public var minimum: ConfigValue?
     public var maximum: ConfigValue?
     public var check = Check.none
-    /// The release whose number syntax is accepted.
+    /// The release whose syntax of numbers and addresses is accepted.
     var release = CephRelease.pacific
 
     public init(_ name: String, type: ValueType, level: Level) {

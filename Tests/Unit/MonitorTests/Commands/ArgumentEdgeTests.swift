@@ -96,4 +96,20 @@ import Testing
         let reply = try monitor.ask("mon feature ls", ["with_value": .bool(true), "format": "json"])
         #expect(String(buffer: reply.output).contains(#""supported":["kraken(1)","luminous(2)","#))
     }
+
+    @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
+    func `config set refuses text after an address, except at 16.2`(release: CephRelease) throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
+        func set(_ name: String, _ value: String) throws -> Int32 {
+            try monitor.ask("config set", ["who": "osd", "name": .string(name), "value": .string(value)]).code
+        }
+        for name in ["public_addr", "cluster_addr", "public_bind_addr"] {
+            for value in ["-1", "192.0.2.1 x", "192.0.2.1,192.0.2.2"] {
+                #expect(try set(name, value) == (release == .pacific ? 0 : -22), "\(name) \(value)")
+            }
+            #expect(try set(name, "v2:192.0.2.1:6800/1") == 0)
+        }
+        // Address vectors may have trailing text at every release.
+        #expect(try set("public_addrv", "192.0.2.1 x") == 0)
+    }
 }
