@@ -50,4 +50,26 @@ import Testing
         #expect(map.healthChecks().checks["OSD_DOWN"]?.count == 1)
         #expect(map.healthChecks().checks["OSD_LEVEL70_DOWN"]?.count == 1)
     }
+
+    @Test func `The search for down buckets ends at the first bucket of the highest type`() throws {
+        var map = OSDMap()
+        map.crush = try CrushMap(
+            text: """
+                device 0 osd.0
+                type 0 osd
+                type 1 host
+                type 11 root
+                host used { alg straw2 hash 0 item osd.0 weight 1 }
+                host empty { alg straw2 hash 0 }
+                root inner { alg straw2 hash 0 item used }
+                root outer { alg straw2 hash 0 item empty item inner }
+
+                """)
+        map.setMaxOSD(1)
+        map.osdStates[0] = .exists
+        map.osdWeights[0] = OSDWeight.in
+        let checks = map.healthChecks().checks
+        #expect(checks["OSD_HOST_DOWN"]?.summary == "1 host (1 osds) down")
+        #expect(checks["OSD_ROOT_DOWN"]?.detail == ["root inner (1 osds) is down"])
+    }
 }

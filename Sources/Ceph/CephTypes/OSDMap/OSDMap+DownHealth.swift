@@ -64,14 +64,15 @@ public struct DownSubtrees {
         return false
     }
 
-    /// Walks up from a down OSD for as long as the whole bucket is down.
+    /// Walks up from a down OSD for as long as the whole bucket is down, at most to a bucket of the highest type.
     fileprivate mutating func climb(from osd: Int32) {
+        let highest = map.crush.typeNames.last?.key ?? 0
         var current = osd
         for _ in 0...map.crush.buckets.count {
             guard let parent = parents[current], !up.contains(parent),
                 let bucket = map.crush.bucket(parent)
             else { return }
-            guard isDown(parent, type: Int32(bucket.type), depth: 0) else { return }
+            guard isDown(parent, type: Int32(bucket.type), depth: 0), bucket.type < highest else { return }
             current = parent
         }
     }
