@@ -156,4 +156,27 @@ import Testing
         let afterRequest = [next, next + 1].map { sequence.accept($0) }
         #expect(afterRequest == [.complete, .difference])
     }
+
+    private func shown() throws -> String {
+        String(
+            buffer: try monitor.ask("nvme-gw show", ["pool": "rbd", "group": "g", "format": "json"]).output)
+    }
+
+    @Test func `nvme-gw show counts no listeners for an unavailable gateway`() throws {
+        try pass(30, [a, b])
+        #expect(try shown().ranges(of: "num-listeners").count == 2)
+        try pass(20, [b])
+        #expect(try shown().ranges(of: "num-listeners").count == 1)
+    }
+
+    @Test func `nvme-gw show marks a location that recovers from a disaster`() throws {
+        var map = service.map
+        map.groups[PlayedGateway.key]?.gateways["a"]?.administration.location = "west"
+        for (isRecovering, state) in [(false, "Disaster"), (true, "Disaster-cleanup")] {
+            map.disasters[PlayedGateway.key] = ["west": isRecovering]
+            var formatter = CephFormatter(.json, level: .tentacle)
+            formatter.object("common") { map.dump(PlayedGateway.key, rebalanced: nil, to: &$0) }
+            #expect(formatter.text.contains(#""disaster state":"\#(state)""#))
+        }
+    }
 }

@@ -46,13 +46,15 @@ extension NVMeofGateway {
         formatter.int("anagrp-id", groupID &+ 1)
         formatter.since(.tentacle) {
             $0.string("location", administration.location)
-            if disasters[administration.location] == false { $0.string("disaster state", "Disaster") }
+            if let isRecovering = disasters[administration.location] {
+                $0.string("disaster state", isRecovering ? "Disaster-cleanup" : "Disaster")
+            }
             $0.string("admin state", administration.isDisabled ? "DISABLED" : "ENABLED")
         }
         formatter.int("num-namespaces", namespaces)
         formatter.int("performed-full-startup", hasStarted ? 1 : 0)
         formatter.stream("Availability", availability)
-        if availability == .available || formatter.level >= .tentacle && availability != .deleting {
+        if availability == .available || formatter.level >= .tentacle && availability == .created {
             formatter.int("num-listeners", subsystems.reduce(0) { $0 + $1.listeners.count })
         }
         let texts = states.map { " \($0.key &+ 1): \($0.value) " }
