@@ -143,4 +143,14 @@ import Testing
         #expect(pool.crushRule == rule && pool.size == 4 && pool.minSize == 2 && pool.isStretchPool)
         #expect(try create("chosen", ["pg_num": .int(8), "rule": "replicated_rule"]).crushRule == 0)
     }
+
+    /// With `pool_snaps`, the tier's OSDs would ignore the snapshot context of RBD and CephFS clients.
+    @Test func `a new cache tier gives up its own snapshot mode`() throws {
+        try #require(try ask("osd pool rmsnap", ["pool": "snap", "snap": "s"]).hasPrefix("0 "))
+        let tier = try #require(map.pool(named: "snap"))
+        try #require(map.pools[tier]?.flags.contains(.poolSnaps) == true)
+        #expect(
+            try ask("osd tier add-cache", ["pool": "r", "tierpool": "snap", "size": .int(0)]).hasPrefix("0 "))
+        #expect(map.pools[tier]?.flags.contains(.poolSnaps) == false)
+    }
 }
