@@ -24,6 +24,8 @@ spec:
       containers:
         - name: follow
           image: swift-ceph-mon
+          # The default for an image without a tag is Always, which ignores an image that was loaded onto the node.
+          imagePullPolicy: IfNotPresent
           # monctl learns about new monitors from the monmap, so the initial addresses are sufficient.
           command: [monctl, --mon-host, $(MON_HOST), --keyring, /keyring/keyring, follow, /archive/cluster]
           env:

@@ -1,6 +1,7 @@
 # Three monitors in Kubernetes. A monitor's address is stored in the monmap and must not change, but pod addresses do. Each
 # monitor therefore advertises the fixed address of its own service, and binds its pod's address. Choose three free
-# addresses in your service network.
+# addresses in your service network. Load the image onto the nodes, or change `image` to its name in your registry.
+#   swift-ceph-mon --generate-keyring keyring --release tentacle
 #   kubectl create secret generic ceph-keyring --from-file keyring
 #   kubectl create configmap ceph --from-literal FSID=$(uuidgen) \
 #       --from-literal MON_HOST=mon-0=10.96.17.10,mon-1=10.96.17.11,mon-2=10.96.17.12
@@ -64,6 +65,8 @@ spec:
       containers:
         - name: mon
           image: swift-ceph-mon
+          # The default for an image without a tag is Always, which ignores an image that was loaded onto the node.
+          imagePullPolicy: IfNotPresent
           envFrom: [{configMapRef: {name: ceph}}]
           env:
             - {name: MON_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
