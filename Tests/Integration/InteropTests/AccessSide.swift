@@ -18,7 +18,7 @@ final class AccessSide {
         admin = try await Self.admin(of: cluster, addresses)
     }
 
-    private static func admin(
+    static func admin(
         of cluster: OwnCluster, _ addresses: EntityAddressVector
     ) async throws -> DirectClient {
         for _ in 0..<20 {
@@ -32,10 +32,11 @@ final class AccessSide {
         throw OwnCluster.Failure(description: "\(addresses) lets nobody in")
     }
 
-    func startAgain() async throws {
+    /// - Parameter argument: an additional argument for the monitor's command line.
+    func startAgain(with argument: String? = nil) async throws {
         await admin.shutDown()
         cluster.kill()
-        try cluster.start()
+        if let argument { try cluster.start("a", argument) } else { try cluster.start() }
         admin = try await Self.admin(of: cluster, addresses)
         _ = try await changes()
     }

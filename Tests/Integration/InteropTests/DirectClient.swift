@@ -21,6 +21,8 @@ final class DirectClient: Dispatcher {
         var number: Int64 = 0
         /// Tells the processes of a daemon apart; nil for a random one.
         var nonce: UInt32?
+        /// The addresses that a daemon announces. The client does not listen there.
+        var addresses: EntityAddressVector?
 
         /// The identity of `client.admin`.
         static func admin(of cluster: OwnCluster) throws -> Identity {
@@ -80,6 +82,7 @@ final class DirectClient: Dispatcher {
         configuration.readyTimeout = limit
         let made = Messenger(group: group, configuration: configuration, dispatcher: self)
         messenger.withLockedValue { $0 = made }
+        if let addresses = identity.addresses { made.announce(addresses) }
         let connection = made.connect(to: EntityAddressVector([address]), type: .mon)
         state.withLockedValue { $0.connection = connection }
         group.next().scheduleTask(in: limit) { self.opened(false) }

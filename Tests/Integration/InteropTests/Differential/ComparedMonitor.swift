@@ -6,34 +6,53 @@ import MonitorHarness
 import NIOCore
 import TestSupport
 
-/// One side of a ``MonitorPair``: a monitor, its administrator, and simulated OSDs.
+/// One side of a ``MonitorPair``: a monitor, its administrator, and simulated daemons.
 final class ComparedMonitor {
     /// Options with which only requests change the state. Whether ceph-mon primes pg_temp depends on the progress of
-    /// a background job.
+    /// a background job. It fails every gateway if their grace period exceeds the host's uptime. A peon needs
+    /// ticks to get global ids.
     private static let options = """
         paxos_propose_interval = 0.001
         paxos_min_wait = 0.0001
-        mon_tick_interval = 36000
-        mon_osd_report_timeout = 36000
+        mon_tick_interval = 1
         mon_osd_prime_pg_temp = false
         mon_max_pg_per_osd = 1000
         clog_to_monitors = false
+        mon_nvmeofgw_beacon_grace = \(Int(ProcessInfo.processInfo.systemUptime) - 1)
+        mon_nvmeofgw_skip_failovers_interval = 0
+        [mon.a]
+        mon_tick_interval = 36000
         """
-    private static let fsid = PreparedCluster.fsid
+    static let fsid = PreparedCluster.fsid
 
     private let cluster: OwnCluster
     private let side: AccessSide
-    private let features: CephFeatures
-    private var cachedState = ComparedState()
+    let release: CephRelease
+    private var cachedState: ComparedState
     /// How often each OSD has started. The count is the nonce of its address.
-    private var starts: [Int32: UInt32] = [:]
+    var osdStarts: [Int32: UInt32] = [:]
+    /// The file system that each MDS prefers.
+    var mdsPreferences: [String: String] = [:]
+    /// The nonce of each running gateway.
+    var gatewayNonces: [String: UInt32] = [:]
+    private var lastNumber: UInt32 = 9000
 
     init(runsCeph: Bool, release: CephRelease, root: CephRoot?) async throws {
         cluster = try OwnCluster(
             originals: runsCeph ? ["a"] : [], root: root, engine: "rocksdb", options: Self.options,
             fsid: Self.fsid.description)
         side = try await AccessSide(cluster)
-        features = release >= .tentacle ? .tentacle : release >= .reef ? .reef : .all
+        self.release = release
+        cachedState = ComparedState(release: release)
+    }
+
+    /// The features of the simulated daemons.
+    var features: CephFeatures { release >= .tentacle ? .tentacle : release >= .reef ? .reef : .all }
+
+    /// A new global id, nonce or sequence number for a simulated daemon. Both sides draw the same numbers.
+    func nextNumber() -> UInt32 {
+        lastNumber += 1
+        return lastNumber
     }
 
     var log: Substring { cluster.log().suffix(2000) }
@@ -48,9 +67,10 @@ final class ComparedMonitor {
         cluster.kill()
     }
 
-    func restart(runsCeph: Bool) async throws {
+    /// - Parameter ticks: whether the monitor ticks once a second.
+    func restart(runsCeph: Bool, ticks: Bool = false) async throws {
         cluster.originals = runsCeph ? ["a"] : []
-        try await side.startAgain()
+        try await side.startAgain(with: ticks ? "--mon-tick-interval=1" : nil)
     }
 
     /// - Returns: nil if the monitor has crashed or hangs.
@@ -58,74 +78,112 @@ final class ComparedMonitor {
         await side.admin.command(json, of: Self.fsid, within: .seconds(60))
     }
 
-    func state() async throws -> ComparedState {
-        for command in ComparedState.commands {
-            try cachedState.update(
-                command, with: try await side.ask(#"{"prefix":"\#(command)","format":"json"}"#))
+    /// The state once the monitor has stopped changing it. Each new FS map makes the monitor look for ranks to
+    /// assign, which can commit another one.
+    func settledState() async throws -> ComparedState {
+        var before = cachedState
+        try await readState()
+        try await wait(for: "a stable FS map") {
+            if cachedState.hasSameFSMap(as: before) { return true }
+            before = cachedState
+            try await awaitProposals()
+            try await readState()
+            return cachedState.hasSameFSMap(as: before)
         }
         return cachedState
     }
 
-    /// Sends a message as an OSD, and waits until its effects are committed.
-    func send(_ event: OSDEvent, from osd: Int32) async throws {
-        if case .boot = event { starts[osd, default: 1] += 1 }
-        let key = try await side.ask(
-            #"{"prefix":"auth get-or-create","entity":"osd.\#(osd)","caps":["mon","allow profile osd"]}"#)
+    private func readState() async throws {
+        for (command, json) in cachedState.queries {
+            try cachedState.update(command, with: try await ask(json))
+        }
+    }
+
+    /// Runs a command that must succeed.
+    @discardableResult
+    func ask(_ json: String) async throws -> ByteBuffer { try await side.ask(json) }
+
+    /// Runs a command with JSON output, and decodes the output.
+    func read<Output: Decodable>(_ type: Output.Type, from json: String) async throws -> Output {
+        try JSONDecoder().decode(type, from: Data(try await ask(json).readableBytesView))
+    }
+
+    /// Connects as a daemon, sends messages, and waits until the monitor has handled them.
+    func send(
+        _ messages: [any CephMessage], as entity: AuthEntityName, profile: String, nonce: UInt32,
+        addresses: EntityAddressVector? = nil
+    ) async throws {
+        let key = try await ask(
+            #"{"prefix":"auth get-or-create","entity":"\#(entity)","caps":["mon","allow profile \#(profile)"]}"#
+        )
         let identity = DirectClient.Identity(
-            entity: AuthEntityName(.osd, "\(osd)"), keyring: try KeyRing(bytes: key), says: .osd,
-            number: Int64(osd), nonce: starts[osd, default: 1])
+            entity: entity, keyring: try KeyRing(bytes: key), says: entity.type,
+            number: Int64(entity.id) ?? -1,
+            nonce: nonce, addresses: addresses)
         guard let address = side.addresses.msgr2,
             let client = await DirectClient.connected(identity, to: address)
-        else { throw OwnCluster.Failure(description: "osd.\(osd) cannot connect\n\(log)") }
-        let map = try CephDecoder.decode(OSDMap.self, from: try await side.ask(#"{"prefix":"osd getmap"}"#))
-        client.send(message(for: event, from: osd, in: map))
-        // Most messages get no reply. The reply to a later command shows that the message was handled.
+        else { throw OwnCluster.Failure(description: "\(entity) cannot connect\n\(log)") }
+        for message in messages { client.send(message) }
+        // Most messages get no reply. The reply to a later command shows that they were handled.
         _ = await client.command(#"{"prefix":"fsid"}"#, of: Self.fsid, within: .seconds(60))
-        // This command always commits an epoch. The boot of an OSD that is still up takes two.
-        for _ in 0..<2 { try await side.ask(#"{"prefix":"osd set-nearfull-ratio","ratio":0.85}"#) }
+        do {
+            try await awaitCommits(of: entity.type)
+        } catch {
+            await client.shutDown()
+            throw error
+        }
         await client.shutDown()
     }
 
-    private func message(for event: OSDEvent, from osd: Int32, in map: OSDMap) -> any CephMessage {
-        let (fsid, epoch) = (Self.fsid, map.epoch)
-        let paxos = PaxosServiceHeader(version: UInt64(epoch))
-        func addresses(of osd: Int32) -> EntityAddressVector {
-            map.exists(osd) ? map.clientAddresses[Int(osd)] : EntityAddressVector()
-        }
-        switch event {
-        case .boot: return boot(osd, in: map)
-        case .failure(let target, let flags):
-            // The reported time exceeds any grace period, so the outcome does not depend on the clock.
-            return MOSDFailure(
-                paxos: paxos, fsid: fsid, targetOSD: target, targetAddresses: addresses(of: target),
-                epoch: epoch, flags: flags, failedFor: 3600)
-        case .markMeDown(let isDead):
-            return MOSDMarkMeDown(
-                paxos: paxos, fsid: fsid, targetOSD: osd, targetAddresses: addresses(of: osd), epoch: epoch,
-                requestAck: true, downAndDead: isDead)
-        case .markMeDead: return MOSDMarkMeDead(paxos: paxos, fsid: fsid, targetOSD: osd, epoch: epoch)
-        case .alive: return MOSDAlive(paxos: paxos, want: epoch)
-        case .beacon: return MOSDBeacon(paxos: paxos, minLastEpochClean: epoch, reportInterval: 300)
-        case .fullness(let state): return MOSDFull(paxos: paxos, mapEpoch: epoch, state: state.rawValue)
-        case .pgTemp(let pg, let osds): return MOSDPGTemp(paxos: paxos, mapEpoch: epoch, pgTemp: [pg: osds])
-        }
+    private func awaitCommits(of sender: EntityType) async throws {
+        guard sender == .osd else { return try await awaitProposals() }
+        // This command always commits an epoch. The boot of an OSD that is still up takes two.
+        for _ in 0..<2 { try await ask(#"{"prefix":"osd set-nearfull-ratio","ratio":0.85}"#) }
     }
 
-    private func boot(_ osd: Int32, in map: OSDMap) -> MOSDBoot {
-        func addresses(_ offset: Int32) -> EntityAddressVector {
-            EntityAddressVector("[v2:127.0.0.1:\(6800 + osd * 10 + offset)/\(starts[osd, default: 1])]")
-                ?? EntityAddressVector()
+    /// Waits until the changes that are pending now are committed. Paxos commits proposals in order.
+    func awaitProposals() async throws {
+        // Longer than `paxos_propose_interval`.
+        try await Task.sleep(for: .milliseconds(5))
+        try await ask(#"{"prefix":"config-key set","key":"barrier","val":"1"}"#)
+        try await ask(#"{"prefix":"config-key rm","key":"barrier"}"#)
+    }
+
+    /// Adds a second monitor with an empty store, which syncs from this one, and removes it again.
+    /// - Returns: the state that the second monitor reported after its sync.
+    func stateAfterSync() async throws -> ComparedState {
+        let name = "copy\(cluster.names.count)"
+        if cluster.originals.contains("a") { cluster.originals.insert(name) }
+        try cluster.join(name)
+        defer { cluster.kill(name) }
+        try await wait(for: "mon.\(name) to join") {
+            [name, "a"].allSatisfy { (cluster.status($0)?["quorum"] as? [Int])?.count == 2 }
         }
-        var boot = MOSDBoot(
-            paxos: PaxosServiceHeader(version: UInt64(map.epoch)), heartbeatBackAddresses: addresses(1),
-            clusterAddresses: addresses(2), heartbeatFrontAddresses: addresses(3),
-            metadata: ["osd_objectstore": "bluestore"], features: features.rawValue)
-        boot.superblock.clusterFSID = Self.fsid
-        boot.superblock.osdFSID = CephUUID(high: 0, low: UInt64(osd) + 1)
-        boot.superblock.whoami = osd
-        boot.superblock.currentEpoch = map.epoch
-        boot.superblock.oldestMap = 1
-        boot.superblock.newestMap = map.epoch
-        return boot
+        _ = try await settledState()
+        let addresses = cluster.addresses.last.flatMap { EntityAddressVector($0) } ?? EntityAddressVector()
+        let client = try await AccessSide.admin(of: cluster, addresses)
+        var state = ComparedState(release: release)
+        for (command, json) in state.queries {
+            let reply = await client.command(json, of: Self.fsid, within: .seconds(60))
+            // A missing reply shows as missing values.
+            if let reply, reply.result == 0 { try state.update(command, with: reply.data) }
+        }
+        await client.shutDown()
+        try await ask(#"{"prefix":"mon rm","name":"\#(name)"}"#)
+        try await wait(for: "a quorum without mon.\(name)") {
+            cluster.status("a")?["quorum"] as? [Int] == [0]
+        }
+        return state
+    }
+
+    /// Polls a condition for at most a minute.
+    func wait(for subject: String, until isMet: () async throws -> Bool) async throws {
+        var timeout = Timeout(60)
+        while try await !isMet() {
+            guard !timeout.isOver() else {
+                throw OwnCluster.Failure(description: "timed out waiting for \(subject)\n\(log)")
+            }
+            try await Task.sleep(for: .milliseconds(50))
+        }
     }
 }

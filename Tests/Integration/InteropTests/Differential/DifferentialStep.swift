@@ -5,6 +5,15 @@ import CephTypes
 enum DifferentialStep: CustomStringConvertible {
     case command(prefix: String, json: String)
     case message(OSDEvent, from: Int32)
+    case mds(MDSEvent, name: String)
+    case manager(ManagerEvent, name: String)
+    case gateway(GatewayEvent, name: String)
+    /// Lowers a pool's `pgp_num` and `pg_num` by one, as the manager does to begin a PG merge.
+    case beginMerge(pool: String)
+    /// Lets both monitors tick until their states are stable; then lets a timeout expire, if one is given.
+    case ticks(Expiry?)
+    /// Lets a new monitor sync from each of the two, and compares the new monitors.
+    case sync
     /// Kills and restarts both monitors.
     case restart
     /// Kills both monitors, and starts each program on the store that the other wrote.
@@ -14,7 +23,13 @@ enum DifferentialStep: CustomStringConvertible {
     var subject: String {
         switch self {
         case .command(let prefix, _): prefix
+        case .message(.readyToMerge, _), .beginMerge: "merge"
         case .message: "message"
+        case .mds: "mds beacon"
+        case .manager: "mgr beacon"
+        case .gateway: "gateway beacon"
+        case .ticks: "ticks"
+        case .sync: "sync"
         case .restart, .exchangeStores: "restart"
         }
     }
@@ -23,6 +38,12 @@ enum DifferentialStep: CustomStringConvertible {
         switch self {
         case .command(_, let json): json
         case .message(let event, let osd): "\(event) from osd.\(osd)"
+        case .mds(let event, let name): "\(event) from mds.\(name)"
+        case .manager(let event, let name): "\(event) from mgr.\(name)"
+        case .gateway(let event, let name): "\(event) from gateway \(name)"
+        case .beginMerge(let pool): "start of a merge in pool \(pool)"
+        case .ticks(let expiry): "ticks" + (expiry.map { " with the timeout for \($0)" } ?? "")
+        case .sync: "sync"
         case .restart: "restart"
         case .exchangeStores: "exchange of stores"
         }
@@ -39,4 +60,66 @@ enum OSDEvent {
     case beacon
     case fullness(OSDState)
     case pgTemp(PGID, [Int32])
+    /// Reports that all PGs of a pool exist.
+    case created(pool: String)
+    /// Reports whether the last PG of a pool can be merged.
+    case readyToMerge(pool: String, Bool)
+}
+
+/// A beacon of an MDS. An MDS that is not in the FS map boots instead, as a real one respawns.
+enum MDSEvent {
+    /// Boots as a new process that prefers a file system, or none if the name is empty.
+    case boot(preferring: String)
+    /// Reports the state that follows the current one on the way to `up:active` or `down:stopped`.
+    case advance
+    /// Reports a state, which need not be a valid successor.
+    case report(MDSState)
+    /// Reports the current state with a health warning.
+    case warn
+}
+
+/// A beacon of a manager. A manager that is not in the manager map starts instead.
+enum ManagerEvent {
+    case start
+    /// Reports that the modules run, if this manager is the active one.
+    case beacon
+    /// Reports that the modules run, even if this manager is a standby.
+    case claimActive
+}
+
+/// A beacon of an NVMe-oF gateway, with the full list of subsystems. A gateway that has not started does so first.
+enum GatewayEvent {
+    case start
+    case serve
+    case fail
+    /// Reports that the gateway has no subsystems.
+    case idle
+}
+
+/// A timeout that expires during ticks. No daemon sends beacons meanwhile.
+enum Expiry: CaseIterable {
+    case osdBeacons, downOSDs, mdsBeacons, managerBeacons
+
+    /// The options that shorten the timeout, in the order in which they are set.
+    var options: KeyValuePairs<String, String> {
+        switch self {
+        case .osdBeacons: ["mon_osd_report_timeout": "0"]
+        case .downOSDs: ["mon_osd_adjust_down_out_interval": "false", "mon_osd_down_out_interval": "1"]
+        case .mdsBeacons:
+            ["mds_beacon_interval": "0", "mds_beacon_mon_down_grace": "0", "mds_beacon_grace": "2"]
+        case .managerBeacons: ["mgr_tick_period": "0", "mon_mgr_beacon_grace": "2"]
+        }
+    }
+
+    /// Whether the timeout is still running. A late tick restarts the grace periods of MDS daemons and managers, so a
+    /// number of ticks does not ensure their expiry.
+    func isRunning(in state: ComparedState) -> Bool {
+        switch self {
+        case .osdBeacons, .downOSDs: false
+        case .mdsBeacons:
+            state.values(of: "fs dump", endingWith: ".gid").count
+                > state.values(of: "fs dump", endingWith: ".laggy_since").count
+        case .managerBeacons: state.values(of: "mgr dump", endingWith: "gid") != ["0"]
+        }
+    }
 }

@@ -3,8 +3,8 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Sends the same random commands and daemon messages to swift-ceph-mon and ceph-mon, restarts both, and compares
-/// results and state after every step.
+/// Sends the same random commands and daemon messages to swift-ceph-mon and ceph-mon, lets both restart, tick and
+/// sync, and compares results and state after every step.
 ///
 /// `DIFFERENTIAL_STEPS` sets the number of steps per release, and `DIFFERENTIAL_SEED` the first seed.
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
@@ -32,6 +32,7 @@ struct DifferentialTests {
     private func compare(at release: CephRelease, root: CephRoot?) async throws {
         let deliberate = try DeliberateDifferences(release: release)
         var (seed, done, accepted) = (Self.firstSeed, 0, 0)
+        var effective: [String: Int] = [:]
         while done < Self.steps {
             var generator = try StepGenerator(release: release, seed: seed)
             let pair = try await MonitorPair(release: release, root: root, deliberate: deliberate)
@@ -39,14 +40,23 @@ struct DifferentialTests {
             let steps = try (0..<min(Self.sequenceLength, Self.steps - done)).map { _ in try generator.next()
             }
             let count = try await run(setup + steps, on: pair, seed: seed)
-            accepted += pair.acceptedCommands - setup.count
+            accepted += pair.acceptedCommands - setup.count { if case .command = $0 { true } else { false } }
+            effective.merge(pair.effectiveSteps, uniquingKeysWith: +)
             await pair.shutDown()
             try #require(count > setup.count, "the monitors differ during the setup")
             done += count - setup.count
             seed &+= 1
         }
-        print("\(release.name): \(done) steps from seed \(Self.firstSeed); \(accepted) commands accepted")
-        #expect(accepted > done / 4, "too few commands were valid for a meaningful comparison")
+        let kinds =
+            ["merge", "mds beacon", "mgr beacon", "ticks"] + (release >= .tentacle ? ["gateway beacon"] : [])
+        let changes = kinds.map { "\($0) \(effective[$0] ?? 0)" }.joined(separator: ", ")
+        print(
+            "\(release.name): \(done) steps from seeds \(Self.firstSeed) to \(seed &- 1); \(accepted) commands accepted;"
+                + " steps that changed the state: \(changes)")
+        #expect(accepted > done / 6, "too few commands were valid for a meaningful comparison")
+        // Ticks may find nothing to do.
+        #expect(
+            kinds.filter { $0 != "ticks" && effective[$0] == nil } == [], "the monitors ignore these steps")
     }
 
     /// Runs steps until the monitors' states differ.
@@ -56,6 +66,8 @@ struct DifferentialTests {
             let outcome = try await pair.run(step)
             if let divergence = outcome.divergence {
                 Issue.record("DIFFERENTIAL_SEED=\(seed), step \(index): \(step): \(divergence)")
+            } else if !outcome.canContinue {
+                print("seed \(seed) ends with a listed difference at step \(index): \(step)")
             }
             guard outcome.canContinue else { return index + 1 }
         }

@@ -1,6 +1,8 @@
 import CephEncoding
 import CephMessages
+import CephTypes
 import Foundation
+import NIOCore
 import TestSupport
 
 /// Two clusters of one monitor each, swift-ceph-mon and ceph-mon, that undergo the same steps.
@@ -17,9 +19,13 @@ final class MonitorPair {
     private let deliberate: DeliberateDifferences
     /// The number of commands that both monitors have accepted.
     private(set) var acceptedCommands = 0
+    /// The number of steps that have changed the state, by subject.
+    private(set) var effectiveSteps: [String: Int] = [:]
+    private var lastState: ComparedState
 
     init(release: CephRelease, root: CephRoot?, deliberate: DeliberateDifferences) async throws {
         self.deliberate = deliberate
+        lastState = ComparedState(release: release)
         swift = try await ComparedMonitor(runsCeph: false, release: release, root: root)
         ceph = try await ComparedMonitor(runsCeph: true, release: release, root: root)
     }
@@ -30,28 +36,139 @@ final class MonitorPair {
     }
 
     func run(_ step: DifferentialStep) async throws -> Outcome {
-        switch step {
-        case .command(_, let json):
-            if let outcome = try await send(json, of: step) { return outcome }
-        case .message(let event, let osd):
-            try await swift.send(event, from: osd)
-            do {
-                try await ceph.send(event, from: osd)
-            } catch {
-                guard let reason = ceph.crashReason else { throw error }
-                return outcome("crashes ceph-mon: \(reason)", of: step, canContinue: false)
-            }
-        case .restart, .exchangeStores:
-            if case .exchangeStores = step { (swift, ceph) = (ceph, swift) }
-            try await swift.restart(runsCeph: false)
-            try await ceph.restart(runsCeph: true)
+        do {
+            if let outcome = try await apply(step) { return outcome }
+            return try await compareStates(after: step)
+        } catch {
+            guard let reason = ceph.crashReason else { throw error }
+            return outcome("crashes ceph-mon: \(reason)", of: step, canContinue: false)
         }
-        let differences = try await swift.state().differences(from: try await ceph.state())
+    }
+
+    /// - Returns: nil if the states remain to be compared.
+    private func apply(_ step: DifferentialStep) async throws -> Outcome? {
+        let sides = [swift, ceph]
+        switch step {
+        case .command(_, let json): return try await send(json, of: step)
+        case .message(let event, let osd): for side in sides { try await side.send(event, from: osd) }
+        case .mds(let event, let name): for side in sides { try await side.send(event, fromMDS: name) }
+        case .manager(let event, let name):
+            for side in sides { try await side.send(event, fromManager: name) }
+        case .gateway(let event, let name):
+            for side in sides { try await side.send(event, fromGateway: name) }
+        case .beginMerge(let pool): return try await beginMerge(in: pool, step)
+        case .ticks(let expiry): try await runTicks(expiry)
+        case .sync:
+            let differences = try await swift.stateAfterSync().differences(
+                from: try await ceph.stateAfterSync())
+            if !differences.isEmpty { return outcome(of: differences, after: step) }
+        case .restart: try await restart()
+        case .exchangeStores:
+            (swift, ceph) = (ceph, swift)
+            try await restart()
+        }
+        return nil
+    }
+
+    private func restart(ticks: Bool = false) async throws {
+        try await swift.restart(runsCeph: false, ticks: ticks)
+        try await ceph.restart(runsCeph: true, ticks: ticks)
+    }
+
+    private func compareStates(after step: DifferentialStep) async throws -> Outcome {
+        // A monitor may commit the consequences of a step, such as health checks, a little later.
+        var timeout = Timeout(2)
+        while true {
+            let own = try await swift.settledState()
+            let differences = own.differences(from: try await ceph.settledState())
+            guard differences.isEmpty || timeout.isOver() else { continue }
+            if !own.hasSameValues(as: lastState) { effectiveSteps[step.subject, default: 0] += 1 }
+            lastState = own
+            return outcome(of: differences, after: step)
+        }
+    }
+
+    private func outcome(of differences: [String], after step: DifferentialStep) -> Outcome {
         let unlisted = differences.filter { !deliberate.contains("state \($0)", of: step) }
         return Outcome(
             divergence: unlisted.isEmpty ? nil : "state " + unlisted.prefix(5).joined(separator: "; "),
             canContinue: differences.isEmpty)
     }
+
+    private func beginMerge(in pool: String, _ step: DifferentialStep) async throws -> Outcome? {
+        let map = try await swift.osdMap()
+        let count = map.pool(named: pool).flatMap { map.pools[$0]?.pgNum } ?? 2
+        for name in ["pgp_num_actual", "pg_num_actual"] {
+            let json =
+                #"{"prefix":"osd pool set","pool":"\#(pool)","var":"\#(name)","val":"\#(Int(count) - 1)"}"#
+            if let outcome = try await send(json, of: step) { return outcome }
+        }
+        return nil
+    }
+
+    // MARK: Ticks
+
+    /// A running monitor keeps the tick that it has scheduled, so ticks begin and end with a restart. The timeout is
+    /// shortened only after the other effects of ticks are complete, which fixes the order of the changes.
+    private func runTicks(_ expiry: Expiry?) async throws {
+        try await restart(ticks: true)
+        try await tickUntilStable()
+        if let expiry {
+            for side in [swift, ceph] {
+                for (name, value) in expiry.options {
+                    try await side.ask(
+                        #"{"prefix":"config set","who":"mon","name":"\#(name)","value":"\#(value)"}"#)
+                }
+            }
+            for side in [swift, ceph] {
+                try await side.wait(for: "the timeout for \(expiry)") {
+                    !expiry.isRunning(in: try await side.settledState())
+                }
+            }
+            // The first tick may only start the timeout.
+            try await awaitTick()
+            try await tickUntilStable()
+            for side in [swift, ceph] {
+                for (name, _) in expiry.options.reversed() {
+                    try await side.ask(#"{"prefix":"config rm","who":"mon","name":"\#(name)"}"#)
+                }
+            }
+        }
+        try await restart()
+    }
+
+    /// Waits for a tick that changes nothing at either monitor, and after which no gateway waits for a timer.
+    private func tickUntilStable() async throws {
+        for _ in 0..<20 {
+            let before = [try await swift.settledState(), try await ceph.settledState()]
+            try await awaitTick()
+            let after = [try await swift.settledState(), try await ceph.settledState()]
+            let gateways = after.flatMap { $0.values(of: "nvme-gw show", endingWith: ".ana states") }
+            if zip(before, after).allSatisfy({ $0.hasSameValues(as: $1) }),
+                !gateways.contains(where: { $0.contains("WAIT") })
+            {
+                return
+            }
+        }
+        throw OwnCluster.Failure(description: "the monitors still change their state after 20 ticks")
+    }
+
+    /// Waits until each monitor has ticked: only a tick removes an expired blocklist entry.
+    private func awaitTick() async throws {
+        let address = "192.0.2.99:0/1"
+        for side in [swift, ceph] {
+            try await side.ask(
+                #"{"prefix":"osd blocklist","blocklistop":"add","addr":"\#(address)","expire":0.001}"#)
+        }
+        for side in [swift, ceph] {
+            try await side.wait(for: "a tick") {
+                !String(buffer: try await side.ask(#"{"prefix":"osd blocklist ls"}"#)).contains(address)
+            }
+            try await side.awaitProposals()
+        }
+    }
+
+    // MARK: Commands
 
     /// Sends a command to both monitors.
     /// - Returns: nil if the results are equal, so that the states remain to be compared.
@@ -67,7 +184,7 @@ final class MonitorPair {
                 "crashes ceph-mon: \(ceph.crashReason ?? "no reply")", of: step, canContinue: false)
         }
         switch (own.result, other.result) {
-        case (0, 0): acceptedCommands += 1
+        case (0, 0): if case .command = step { acceptedCommands += 1 }
         case (_, 0): return outcome(refusal, of: step, canContinue: false)
         case (0, _): return outcome("accepts: \(other.resultString)", of: step, canContinue: false)
         case (let code, let expected) where code != expected:

@@ -13,13 +13,18 @@ struct StepGenerator {
     /// The OSDs that the setup creates.
     private static let osds: Range<Int32> = 0..<6
 
+    private static let gateways = ["gw1", "gw2", "gw3"]
+
     private var random: SeededRandom
+    private let hasGateways: Bool
+    private var count = 0
     private let commands: [Command]
     private let templates: [String]
     private let variables: [String: String]
 
     init(release: CephRelease, seed: UInt64) throws {
         random = SeededRandom(seed: seed)
+        hasGateways = release >= .tentacle
         commands = Array(CommandRegistry.ofMonitor[release].commands)
         let lines = try Fixtures.lines("differential/commands.txt")
         templates = lines.filter { !$0.hasPrefix("$") }
@@ -28,24 +33,66 @@ struct StepGenerator {
             uniquingKeysWith: { "\($0)|\($1)" })
     }
 
-    /// The commands that every sequence starts with.
+    /// The steps that every sequence starts with. They leave running OSDs, an active MDS and manager, two serving gateways, and a pool
+    /// that has merged two PGs.
     mutating func setup() throws -> [DifferentialStep] {
-        try Fixtures.lines("differential/setup.txt").map { template in
+        let templates = try Fixtures.lines("differential/setup.txt").filter {
+            hasGateways || !$0.hasPrefix("nvme-gw")
+        }
+        let commands = try templates.map { template in
             guard let step = try command(template) else {
                 throw OwnCluster.Failure(description: "setup.txt: not a command: \(template)")
             }
             return step
         }
+        let daemons: [DifferentialStep] = [
+            .message(.created(pool: "rbd"), from: 0), .beginMerge(pool: "rbd"),
+            .message(.readyToMerge(pool: "rbd", true), from: 0),
+            .mds(.boot(preferring: ""), name: "a"), .mds(.advance, name: "a"),
+            .manager(.start, name: "x"), .manager(.beacon, name: "x"),
+        ]
+        return commands + Self.osds.map { .message(.boot, from: $0) } + daemons
+            + Self.gateways.prefix(hasGateways ? 2 : 0).map { .gateway(.serve, name: $0) }
     }
 
     mutating func next() throws -> DifferentialStep {
+        count += 1
+        // These steps take seconds, so they are not left to chance. The default run has at most one of each.
+        if count % 100 == 61 { return .ticks(pick([nil] + Expiry.allCases)) }
+        if count % 100 == 65 { return .sync }
         switch Int.random(in: 0..<100, using: &random) {
         case 0: return Bool.random(using: &random) ? .restart : .exchangeStores
-        case 1..<16: return .message(event(), from: osd())
+        case 1..<15: return .message(event(), from: osd())
+        case 15..<20: return mergeStep()
+        case 20..<32: return .mds(mdsEvent(), name: pick(["a", "b", "c", "d"]))
+        case 32..<36:
+            return .manager(
+                pick([.start, .beacon, .beacon, .beacon, .claimActive]), name: pick(["x", "y", "z"]))
+        case 36..<41 where hasGateways:
+            return .gateway(
+                pick([.start, .serve, .serve, .serve, .serve, .fail, .idle]), name: pick(Self.gateways))
         default:
             while true {
                 if let step = try command(pick(templates)) { return step }
             }
+        }
+    }
+
+    private mutating func mergeStep() -> DifferentialStep {
+        let pool = pick(["rbd", "rbd", "coded", "spare"])
+        switch Int.random(in: 0..<5, using: &random) {
+        case 0: return .message(.created(pool: pool), from: osd())
+        case 1, 2: return .beginMerge(pool: pool)
+        default: return .message(.readyToMerge(pool: pool, pick([true, true, false])), from: osd())
+        }
+    }
+
+    private mutating func mdsEvent() -> MDSEvent {
+        switch Int.random(in: 0..<16, using: &random) {
+        case 0: .boot(preferring: pick(["", "home", "work"]))
+        case 1: .report(pick([.damaged, .doesNotExist, .active, .standby, .replay]))
+        case 2: .warn
+        default: .advance
         }
     }
 
