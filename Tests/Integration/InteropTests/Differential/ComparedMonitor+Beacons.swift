@@ -124,6 +124,8 @@ extension ComparedMonitor {
         } else if gatewayNonces[name] == nil {
             try await send(.start, fromGateway: name)
         }
+        // ceph-mon takes any beacon with changed subsystems for that of an available gateway.
+        if event == .fail { try await send(.serve, fromGateway: name) }
         var subsystem = NVMeofSubsystem()
         (subsystem.name, subsystem.listeners) = ("nqn", [NVMeofSubsystem.Listener()])
         var beacon = MNVMeofGwBeacon(
