@@ -49,7 +49,12 @@ final class MonitorPair {
     private func apply(_ step: DifferentialStep) async throws -> Outcome? {
         let sides = [swift, ceph]
         switch step {
-        case .command(_, let json): return try await send(json, of: step)
+        case .command(let prefix, let json):
+            if let outcome = try await send(json, of: step) { return outcome }
+            // These commands suspend failover for 5 s. A later step must not race with the end of that time.
+            if prefix == "nvme-gw delete" || prefix == "nvme-gw disable" {
+                try await Task.sleep(for: .seconds(5))
+            }
         case .message(let event, let osd): for side in sides { try await side.send(event, from: osd) }
         case .mds(let event, let name): for side in sides { try await side.send(event, fromMDS: name) }
         case .manager(let event, let name):
@@ -62,6 +67,9 @@ final class MonitorPair {
             let differences = try await swift.stateAfterSync().differences(
                 from: try await ceph.stateAfterSync())
             if !differences.isEmpty { return outcome(of: differences, after: step) }
+            // After an election, swift-ceph-mon keeps only the failure reports of connected OSDs, and the simulated
+            // OSDs have disconnected. A restart makes ceph-mon drop the reports too.
+            try await restart()
         case .restart: try await restart()
         case .exchangeStores:
             (swift, ceph) = (ceph, swift)
