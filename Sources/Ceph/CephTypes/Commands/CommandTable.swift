@@ -30,7 +30,7 @@ public enum CommandTable {
     private static func parse(_ text: String, at level: CephRelease) -> [CommandDescription] {
         var commands: [CommandDescription] = []
         var exists = false
-        for line in text.split(separator: "\n") {
+        for line in text[...].splitBytes(at: "\n") {
             if !line.hasPrefix(" ") {
                 let declared = declaration(line, at: level)
                 exists = declared != nil
@@ -46,7 +46,7 @@ public enum CommandTable {
     private static func declaration(_ line: Substring, at level: CephRelease) -> CommandDescription? {
         var flags: CommandDescription.Flags = []
         var signature = ""
-        for var word in line.split(separator: " ") {
+        for var word in line.splitBytes(at: " ") {
             if word.hasPrefix("!") {
                 flags.formUnion(Self.flags[String(word.dropFirst())] ?? [])
                 continue
@@ -58,24 +58,25 @@ public enum CommandTable {
             }
             guard exists else { continue }
             if !signature.isEmpty { signature += " " }
-            signature += word.contains(":") ? parameter(word, at: level) : String(word)
+            signature += word.utf8.contains(UInt8(ascii: ":")) ? parameter(word, at: level) : String(word)
         }
         return CommandDescription(
             signature: signature, help: "", module: "", requiredPermissions: "", flags: flags)
     }
 
     private static func describe(_ command: inout CommandDescription, _ line: Substring) {
-        let words = line.split(separator: " ", maxSplits: 2, omittingEmptySubsequences: false)
-        command.module = String(words[0])
-        command.requiredPermissions = String(words[1])
-        command.help = String(words[2])
+        let words = line.utf8.split(
+            separator: UInt8(ascii: " "), maxSplits: 2, omittingEmptySubsequences: false)
+        command.module = String(Substring(words[0]))
+        command.requiredPermissions = String(Substring(words[1]))
+        command.help = String(Substring(words[2]))
     }
 
     /// A parameter in Ceph's grammar: `name=pg_num,type=CephInt,req=false,range=0`.
     private static func parameter(_ word: Substring, at level: CephRelease) -> String {
-        let name = word.prefix { $0 != ":" }
+        let name = word.prefix(before: ":")
         let rest = word[name.endIndex...].dropFirst()
-        var type = rest.prefix { $0 != "," }
+        var type = rest.prefix(before: ",")
         let attributes = rest[type.endIndex...]
         var marks = ""
         if type.hasSuffix("?") {
@@ -89,7 +90,7 @@ public enum CommandTable {
         let text = "name=\(name),type=Ceph\(type)"
         let choices = ",strings="
         guard attributes.hasPrefix(choices) else { return text + marks + attributes }
-        let words = attributes.dropFirst(choices.count).split(separator: "|").compactMap { word in
+        let words = attributes.dropFirst(choices.count).splitBytes(at: "|").compactMap { word in
             var word = word
             return word.takeReleases(at: level) ? word : nil
         }
@@ -100,4 +101,17 @@ public enum CommandTable {
         "noforward": .noForward, "obsolete": .obsolete, "deprecated": .deprecated, "manager": .manager,
         "hidden": .hidden,
     ]
+}
+
+// Every start of a program parses the tables. Searching bytes avoids the cost of finding character boundaries.
+extension Substring {
+    fileprivate func splitBytes(at separator: Unicode.Scalar) -> [Substring] {
+        let byte = UInt8(ascii: separator)
+        return utf8.split { $0 == byte }.map(Substring.init)
+    }
+
+    fileprivate func prefix(before separator: Unicode.Scalar) -> Substring {
+        let byte = UInt8(ascii: separator)
+        return Substring(utf8.prefix { $0 != byte })
+    }
 }

@@ -77,7 +77,10 @@ extension CommandRegistry {
     /// The command that fits the words best, with its arguments.
     /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason why the closest one does not.
     public func match(_ typed: [String]) throws -> CommandArguments {
-        var arguments = try matcher.match(typed)
+        // Parsing all signatures is slow, and only the error message needs those with another first word.
+        let first = typed.first?.split(separator: " ").first ?? ""
+        let related = commands.map(\.description).filter { $0.signature.hasPrefix(first) }
+        var arguments = try (try? CommandLineMatcher(related).match(typed)) ?? matcher.match(typed)
         // The command goes to the monitor itself, never to a manager.
         arguments["target"] = nil
         return arguments
