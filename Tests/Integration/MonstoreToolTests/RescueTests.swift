@@ -56,6 +56,9 @@ import Testing
             "the cluster log", "client.admin, so it has a new key",
         ] { #expect(result.text.contains(loss), "\(loss) in \(result.text)") }
         #expect(try Tool.run(new, "ask", "auth", "get", "mds.m").text.contains("profile mds"))
+        // The cephadm module does not load unless this is a date.
+        let monMap = try Tool.run(new, "ask", "mon", "dump").text
+        #expect(monMap.contains("last_changed 20"), "\(monMap)")
         let keys = try FileManager.default.attributesOfItem(atPath: "\(new)/ceph.client.admin.keyring")
         #expect(keys[.posixPermissions] as? Int == 0o600)
     }

@@ -177,6 +177,8 @@ public struct Rescue {
     /// keys.
     private mutating func deduceSettings() {
         monMap.created = osdMap.created
+        // The cephadm module parses this time, and does not load if it is zero.
+        monMap.lastChanged = osdMap.modified
         monMap.minMonRelease = osdMap.requireOSDRelease
         let daemons = authKeys.state.keys.secrets.filter { [.osd, .mds, .mgr].contains($0.key.type) }
         let isSecure = !daemons.isEmpty && daemons.allSatisfy { $0.value.key.kind.isSecure }
