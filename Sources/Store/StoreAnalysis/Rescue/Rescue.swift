@@ -133,7 +133,12 @@ public struct Rescue {
             guard let source = source(service.source) else { continue }
             try service.write(from: source, isOld: isOld(source), level: level, apply: apply)
         }
-        if !services.contains(where: { $0.kind.service == "mgr" }) { try apply(StoreRebuild.managerMap()) }
+        if !services.contains(where: { $0.kind.service == "mgr" }) {
+            // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
+            var transaction = StoreRebuild.managerMap()
+            transaction.put("mgr", "first_committed", version: 1)
+            try apply(transaction)
+        }
         try fillConfiguration(apply)
         try writeOSDState(apply)
         try writeMonMap(apply)
