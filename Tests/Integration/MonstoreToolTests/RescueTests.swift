@@ -61,6 +61,24 @@ import Testing
         #expect(monMap.contains("last_changed 20"), "\(monMap)")
         let keys = try FileManager.default.attributesOfItem(atPath: "\(new)/ceph.client.admin.keyring")
         #expect(keys[.posixPermissions] as? Int == 0o600)
+        let check = try Tool.run(new, "check")
+        #expect(check.text.contains("clean") && !check.text.contains("ERROR"), "\(check.text)")
+    }
+
+    @Test func `Only a rescue without an old store has the steps that set cephadm up again`() throws {
+        let steps = [
+            "every other host that had a monitor", "ceph orch pause", "ceph orch host add",
+            "ceph orch resume",
+        ]
+        let fromOSDs = try Tool.run(
+            new, "rescue", "--osd-maps", try collectedMaps(), "--members", "a=127.0.0.1", "--for", "cephadm")
+        let positions = try steps.map {
+            try #require(fromOSDs.text.range(of: $0), "\(fromOSDs.text)").lowerBound
+        }
+        #expect(positions == positions.sorted())
+        let fromStore = try Tool.run("\(folder.path)/mon.a", "rescue", "--old", old, "--for", "cephadm")
+        #expect(fromStore.text.contains("ceph orch apply mon"), "\(fromStore.errorText)")
+        #expect(!steps.contains(where: fromStore.text.contains), "\(fromStore.text)")
     }
 
     @Test func `A non-empty target directory is left unchanged`() throws {

@@ -104,17 +104,38 @@ package enum Deployment: String, CaseIterable, Sendable {
                 self == .rook ? "" : "on the hosts of \(former.map { "mon.\($0)" }.joined(separator: ", ")): "
             // Rook's operator would recreate the deployments, so it is stopped first.
             steps.insert(hosts + disableCommand(former, of: rescue.monMap), at: self == .rook ? 1 : 0)
+        } else if !rescue.hasOldMonMap, self != .rook {
+            steps.insert(
+                "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
+                at: 0)
         }
         if self == .cephadm {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
-            steps.insert(
-                "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))",
-                at: steps.count - 1)
+            let start = "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))"
+            let setup = rescue.hasConfiguration ? [] : Self.cephadmSetupSteps(name, rescue.monMap)
+            steps.insert(contentsOf: [start] + setup, at: steps.count - 1)
         } else {
             steps.append(
                 "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
         }
         return steps
+    }
+
+    /// Returns the steps that replace cephadm's settings, SSH key, hosts and service specifications, which were config-keys.
+    ///
+    /// cephadm removes MDS, RGW and other daemons that have no specification, so it is paused until the last step.
+    private static func cephadmSetupSteps(_ name: String, _ map: MonMap) -> [String] {
+        [
+            "to keep the daemons' image: ceph config set global container_image "
+                + "$(cat /var/lib/ceph/\(map.fsid)/mon.\(name)/unit.image)",
+            "with the monitors' subnet: ceph config set mon public_network SUBNET",
+            "ceph mgr module enable cephadm",
+            "once the manager has restarted: ceph orch set backend cephadm && ceph orch pause && ceph cephadm generate-key",
+            "add the output of this command to /root/.ssh/authorized_keys on every host: ceph cephadm get-pub-key",
+            "for each host: ceph orch host add HOST ADDRESS",
+            "apply the specification of every service with 'ceph orch apply', or cephadm removes its daemons; "
+                + "then: ceph orch resume",
+        ]
     }
 
     /// Returns the operator's steps for starting a monitor with a changed monmap and updating the cluster's configuration.

@@ -130,8 +130,14 @@ extension Rescue {
 
     private func has(_ service: String) -> Bool { services.contains { $0.kind.service == service } }
 
+    /// Whether the options and config-keys were found.
+    package var hasConfiguration: Bool { has("kv") }
+
+    /// Whether an old monmap was found. Otherwise the names of the lost monitors are unknown.
+    package var hasOldMonMap: Bool { monMapSource != nil }
+
     private var missingConfiguration: [RescueLoss] {
-        guard !has("kv") else { return [] }
+        guard !hasConfiguration else { return [] }
         return [
             RescueLoss(
                 what: "the disk keys of encrypted OSDs (config-key dm-crypt/…)",
