@@ -5,6 +5,7 @@ import statistics
 import time
 
 from cluster import HOSTS, Cluster, progress, require, wait_for
+from stages import wait_until_reconfigured
 
 SECONDS_BETWEEN_RESTARTS = 300
 # How far the median of the last third may exceed the maximum of the first third, as a factor and a constant. The store
@@ -27,6 +28,7 @@ def restart(cluster: Cluster, host: str, name: str) -> None:
     def started() -> str:
         return cluster.shell(host, f"systemctl show --property InvocationID ceph-{cluster.fsid()}@{name}")
 
+    wait_until_reconfigured(cluster, host, name)
     before = started()
     cluster.ceph(f"orch daemon restart {name} --force")
     wait_for(f"the restart of {name}", lambda: started() != before)

@@ -1,5 +1,8 @@
 """Operations on a healthy cluster. Each stage ends with a healthy cluster of three hosts."""
 
+import json
+from datetime import datetime
+
 from cluster import HOSTS, SPARE_HOST, Cluster, address, progress, require, wait_for
 from load import Load
 
@@ -60,7 +63,19 @@ def bootstrap(cluster: Cluster, load: Load) -> None:
     load.start()
 
 
+def wait_until_reconfigured(cluster: Cluster, host: str, name: str) -> None:
+    """cephadm reconfigures all daemons after a monmap change, and drops an action that is scheduled for one meanwhile."""
+
+    def is_reconfigured() -> bool:
+        daemons = json.loads(cluster.ceph(f"config-key get mgr/cephadm/host.{host}"))["daemon_config_deps"]
+        changed = datetime.fromisoformat(cluster.query("mon dump")["modified"])
+        return name in daemons and datetime.fromisoformat(daemons[name]["last_config"]) > changed
+
+    wait_for(f"cephadm to reconfigure {name}", is_reconfigured)
+
+
 def redeploy_monitor(cluster: Cluster, host: str, tag: str) -> None:
+    wait_until_reconfigured(cluster, host, f"mon.{host}")
     cluster.ceph(f"orch daemon redeploy mon.{host} --image localhost/ceph:{tag}")
     wait_for(f"mon.{host} to run the image {tag}", lambda: cluster.runs_swift_monitor(host) == (tag != "stock"))
     cluster.wait_for_quorum(HOSTS)
@@ -111,6 +126,8 @@ def add_and_drain(cluster: Cluster, _: Load) -> None:
     cluster.wait_until_healthy(hosts)
     require_swift_monitors(cluster, hosts)
     progress(f"{SPARE_HOST} has a monitor and an OSD")
+    # cephadm refuses to drain a host that a specification names.
+    cluster.ceph(f"orch rm osd.{SPARE_HOST} --force")
     cluster.ceph(f"orch host drain {SPARE_HOST}")
     wait_for(f"{SPARE_HOST} to be drained", lambda: not cluster.query(f"orch ps {SPARE_HOST}"), seconds=1200)
     cluster.ceph(f"orch host rm {SPARE_HOST} --rm-crush-entry")
