@@ -150,7 +150,7 @@ let package = Package(
             name: "MonitorHarness",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Monitor", "MonitorStore",
-                "SeededRandom", "StoreAnalysis", nio,
+                "SeededRandom", "StoreAnalysis", "SystemSupport", nio,
             ], path: "Sources/Monitor/MonitorHarness"),
         .target(
             name: "Messenger",
@@ -280,8 +280,8 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "monstore-tool", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport",
-                nio,
+                "monstore-tool", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
+                "SystemSupport", "TestSupport", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",

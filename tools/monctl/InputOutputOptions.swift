@@ -36,7 +36,7 @@ struct InputOutputOptions: ParsableArguments {
     func readInput() throws -> ByteBuffer {
         guard let input else { return ByteBuffer() }
         do throws(SystemError) {
-            return ByteBuffer(bytes: try FileSystem.contents(of: input == "-" ? "/dev/stdin" : input))
+            return ByteBuffer(bytes: try FileSystem.contents(ofArgument: input))
         } catch {
             throw ValidationError("cannot read --in-file \(input): \(error.code)")
         }

@@ -1,5 +1,5 @@
-import Glibc
 import MonitorStore
+import SystemSupport
 
 /// Compacts a closed RocksDB database by replacing it with a copy.
 ///
@@ -36,10 +36,7 @@ struct CompactedCopy {
     }
 
     private func hasFreeSpace() throws -> Bool {
-        var status = statvfs()
-        guard statvfs(directory.database, &status) == 0 else { throw ToolError.file(directory.database) }
-        let free = UInt64(status.f_bavail).multipliedReportingOverflow(by: UInt64(status.f_frsize))
         let size = try StoreArgument.size(of: directory.database)
-        return free.overflow || free.partialValue >= size + size / 8 + Self.spaceToSpare
+        return try FileSystemSpace(of: directory.database).available >= size + size / 8 + Self.spaceToSpare
     }
 }

@@ -2,12 +2,13 @@ import CephEncoding
 import CephTypes
 import FoundationEssentials
 import NIOCore
+import SystemSupport
 
 extension MonMap {
     /// Creates a monmap from `fsid` and `mon_host` in a `ceph.conf`.
     /// - Parameter names: the monitor names in the order of `mon_host`; if empty, `a`, `b`, `c` and so on.
     init(configurationFile path: String, names: [String]) throws {
-        let bytes = try readInputFile(path)
+        let bytes = try FileSystem.contents(of: path)
         var options = MonitorOptions(
             identity: MonitorOptions.Identity(name: AuthEntityName(.client, "admin")), isDaemon: false)
         for warning in options.read(try ConfigFile(saved: bytes)) { Terminal.note("\(path): \(warning)") }

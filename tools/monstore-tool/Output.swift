@@ -1,19 +1,17 @@
 import ArgumentParser
 import CephTypes
 import FoundationEssentials
-import Glibc
+import SystemSupport
 
 /// Buffered output to stdout or to a file.
 struct Output: ~Copyable {
-    private let descriptor: Int32
-    private let path: String
-    private let isFile: Bool
+    private let file: OpenFile
     private var buffer: [UInt8] = []
     private static let limit = 256 << 10
 
     /// Standard output.
     init() {
-        self.init(descriptor: 1, path: "standard output", isFile: false)
+        self.init(OpenFile(.output))
     }
 
     /// Writes to a new file; nil or `-` is standard output.
@@ -22,15 +20,11 @@ struct Output: ~Copyable {
             self.init()
             return
         }
-        let file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o644)
-        guard file >= 0 else { throw ToolError.file(path) }
-        self.init(descriptor: file, path: path, isFile: true)
+        self.init(try OpenFile(overwriting: path, mode: 0o644))
     }
 
-    private init(descriptor: Int32, path: String, isFile: Bool) {
-        self.descriptor = descriptor
-        self.path = path
-        self.isFile = isFile
+    private init(_ file: consuming OpenFile) {
+        self.file = file
         buffer.reserveCapacity(Self.limit + 4096)
     }
 
@@ -55,24 +49,14 @@ struct Output: ~Copyable {
     }
 
     mutating func flush() throws {
-        var done = 0
-        while done < buffer.count {
-            let count = buffer.withUnsafeBytes {
-                Glibc.write(descriptor, $0.baseAddress.map { $0 + done }, $0.count - done)
-            }
-            if count < 0 {
-                if errno == EINTR { continue }
-                throw ToolError.file(path)
-            }
-            done += count
-        }
+        try file.write(buffer)
         buffer.removeAll(keepingCapacity: true)
     }
 
     /// Flushes the buffer and closes the file.
     consuming func finish() throws {
         try flush()
-        if isFile, close(descriptor) != 0 { throw ToolError.file(path) }
+        try file.close()
     }
 }
 
@@ -102,51 +86,5 @@ struct FormatOption: ParsableArguments {
         try body(&formatter)
         try output.write(formatter.drain())
         if style != .jsonPretty { try output.line("") }
-    }
-}
-
-/// Writes progress, hints and warnings to stderr, separately from a command's output.
-enum Terminal {
-    static let isInteractive = isatty(2) == 1
-    /// Whether both stdin and stderr are terminals.
-    static var canPrompt: Bool { isatty(0) == 1 && isInteractive }
-    /// Whether `--quiet` suppresses progress and hints. Set once, before a command runs.
-    nonisolated(unsafe) static var isQuiet = false
-
-    static func note(_ text: String) { write(text + "\n") }
-
-    /// Prints a hint, only on a terminal.
-    static func hint(_ text: String) { if isInteractive, !isQuiet { note(text) } }
-
-    /// Writes to stderr and ignores errors. `FileHandle` would abort if stderr is closed or its disk is full.
-    static func write(_ text: String) {
-        let bytes = Array(text.utf8)
-        var done = 0
-        while done < bytes.count {
-            let count = bytes.withUnsafeBytes {
-                Glibc.write(2, $0.baseAddress.map { $0 + done }, $0.count - done)
-            }
-            if count < 0 && errno == EINTR { continue }
-            guard count > 0 else { return }
-            done += count
-        }
-    }
-
-    /// Asks for confirmation on a terminal. Returns true if stdin or stderr is not a terminal.
-    static func confirms(_ prompt: String) throws -> Bool {
-        guard canPrompt else { return true }
-        write("\(prompt) [y/N] ")
-        return ["y", "yes"].contains((readLine() ?? "").lowercased())
-    }
-
-    /// Overwrites the current line. Does nothing if stderr is not a terminal.
-    static func progress(_ text: String) {
-        guard isInteractive, !isQuiet else { return }
-        write("\r\u{1B}[K\(text)")
-    }
-
-    static func endProgress() {
-        guard isInteractive, !isQuiet else { return }
-        write("\r\u{1B}[K")
     }
 }

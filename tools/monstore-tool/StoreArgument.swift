@@ -3,9 +3,9 @@ import CephEncoding
 import ClusterArchive
 import ClusterRecovery
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// The store that a command works on.
 struct StoreArgument: ParsableArguments {
@@ -113,12 +113,11 @@ struct StoreArgument: ParsableArguments {
 
     static func filesAndSizes(of directory: String) throws -> [(name: String, size: UInt64)] {
         try FileManager.default.contentsOfDirectory(atPath: directory).sorted().compactMap { name in
-            var status = stat()
             // A running monitor removes files at any time.
-            guard stat("\(directory)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
+            guard let status = try? FileStatus(of: "\(directory)/\(name)"), status.isRegularFile else {
                 return nil
             }
-            return (name, UInt64(max(0, status.st_size)))
+            return (name, UInt64(status.size))
         }
     }
 }

@@ -8,6 +8,7 @@ import Glibc
 import Monitor
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// Exits after a failure, with one line on stderr and a sysexits.h status for the kind of failure.
 enum ToolExit {
@@ -39,6 +40,9 @@ enum ToolExit {
         case let error as PlanError:
             printError(error.description)
             exit(error.isUsageError ? 64 : 65)
+        case let error as SystemError:
+            printError(error.description)
+            exit(74)
         case let error as ToolError:
             printError(error.description)
             exit(error.status)
@@ -85,8 +89,5 @@ struct ToolError: Error, CustomStringConvertible {
     let description: String
 
     static func notFound(_ what: String) -> ToolError { ToolError(status: 1, description: what) }
-    static func file(_ path: String, _ code: Int32 = errno) -> ToolError {
-        ToolError(status: 74, description: "\(path): \(String(cString: strerror(code)))")
-    }
     static func corrupt(_ what: String) -> ToolError { ToolError(status: 65, description: what) }
 }

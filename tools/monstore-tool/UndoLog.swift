@@ -1,10 +1,10 @@
 import ArgumentParser
 import CephEncoding
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 /// The options for the trace file in which a command records how to undo its changes.
 struct UndoOption: ParsableArguments {
@@ -23,7 +23,7 @@ struct UndoOption: ParsableArguments {
 
     private static func freePath(in directory: String) -> String {
         var number = 1
-        while access("\(directory)/undo-\(number).trace", F_OK) == 0 { number += 1 }
+        while FileSystem.exists("\(directory)/undo-\(number).trace") { number += 1 }
         return "\(directory)/undo-\(number).trace"
     }
 }
@@ -33,34 +33,32 @@ struct UndoOption: ParsableArguments {
 struct UndoLog: ~Copyable {
     private let path: String?
     private let storePath: String
-    private var reverts: [Int] = []
-    private var spool: UnsafeMutablePointer<FILE>?
+    /// The position of each reverting transaction in the spool.
+    private var reverts: [Range<Int>] = []
+    private let spool: OpenFile?
 
     init() {
         path = nil
         storePath = ""
+        spool = nil
     }
 
     init(path: String, store: MonitorDirectory) throws {
+        let spool = try OpenFile(overwriting: "\(path).part", mode: 0o600)
+        try FileSystem.syncDirectory(FileSystem.parent(of: path))
         self.path = path
         storePath = store.path ?? store.database
-        spool = fopen("\(path).part", "w+")
-        guard spool != nil else { throw ToolError.file("\(path).part") }
-    }
-
-    deinit {
-        if let spool { fclose(spool) }
+        self.spool = consume spool
     }
 
     /// Records on disk how to undo a transaction, then applies it.
     mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
-        if let spool, let path {
+        if path != nil {
             let bytes = CephEncoder.encode(try revert(of: transaction, in: database))
-            let count = bytes.withUnsafeReadableBytes { fwrite($0.baseAddress, 1, $0.count, spool) }
-            guard count == bytes.readableBytes, fflush(spool) == 0, fdatasync(fileno(spool)) == 0 else {
-                throw ToolError.file("\(path).part")
-            }
-            reverts.append(count)
+            let start = reverts.last?.upperBound ?? 0
+            try spool?.writeBuffer(bytes, at: start)
+            try spool?.syncData()
+            reverts.append(start..<start + bytes.readableBytes)
         }
         try database.apply(transaction)
     }
@@ -96,19 +94,19 @@ struct UndoLog: ~Copyable {
 
     /// Reverses the order of the file, and prints its path.
     consuming func finish() throws {
-        guard let path, let spool else { return }
-        var offset = reverts.reduce(0, +)
+        guard let path else { return }
+        let spooled = try OpenFile(reading: "\(path).part")
         var output = try Output(path: path)
-        for count in reverts.reversed() {
-            offset -= count
-            var bytes = [UInt8](repeating: 0, count: count)
-            guard fseek(spool, offset, SEEK_SET) == 0, fread(&bytes, 1, count, spool) == count else {
-                throw ToolError.file("\(path).part")
-            }
-            try output.write(bytes)
+        for range in reverts.reversed() {
+            try output.write(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView)
         }
         try output.finish()
-        unlink("\(path).part")
+        // The change is durable, so a power loss must not take both the trace and its spool.
+        if FileSystem.isRegularFile(path) {
+            try FileSystem.sync(path)
+            try FileSystem.syncDirectory(FileSystem.parent(of: path))
+        }
+        try? FileSystem.remove(spooled.path)
         Terminal.note(
             "to undo: monstore-tool \(ShellWord.quoted(storePath)) replay-trace "
                 + "\(ShellWord.quoted(path))"

@@ -5,10 +5,6 @@ import NIOCore
 import StoreAnalysis
 import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// A directory of segments, which hold every state of a cluster's monitors since `monctl follow` started.
 package final class Archive {
     package let path: String
@@ -96,16 +92,17 @@ package final class Archive {
     }
 
     private static func text(of path: String) throws -> String {
-        guard let file = fopen(path, "r") else { throw ArchiveError.system(path) }
-        defer { fclose(file) }
-        var bytes = [UInt8](repeating: 0, count: 256)
-        return String(decoding: bytes[..<fread(&bytes, 1, bytes.count, file)], as: UTF8.self)
+        String(decoding: try translated { try OpenFile(reading: path).read(upTo: 256) }, as: UTF8.self)
     }
 
     /// Creates an empty archive.
     /// - Parameter path: a directory that is empty or does not exist.
     static func create(_ path: String) throws {
-        guard mkdir(path, 0o700) == 0 || errno == EEXIST else { throw ArchiveError.system(path) }
+        if !FileSystem.exists(path) {
+            try translated { try FileSystem.makeDirectory(path, mode: 0o700) }
+            // Without read access to the parent, the new entry becomes durable with the file system's next commit.
+            try? FileSystem.syncDirectory("\(path)/..")
+        }
         for name in try translated({ try FileSystem.names(in: path) }) {
             guard name.hasPrefix(".") || ["lost+found", "\(markerFile).part"].contains(name) else {
                 throw StoreError(.notAStore, "\(path) is not empty and not an archive; use a new directory")
@@ -129,7 +126,7 @@ package final class Archive {
     private static func write(_ text: String, _ path: String) throws {
         let file = try AppendedFile("\(path)/\(markerFile).part", isTemporary: true)
         try file.append(ByteBuffer(string: text))
-        guard rename(file.path, "\(path)/\(markerFile)") == 0 else { throw ArchiveError.system(path) }
+        try file.move(to: "\(path)/\(markerFile)")
     }
 }
 

@@ -3,10 +3,6 @@ import CephTypes
 import MonitorStore
 import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 extension Archive {
     /// A time range for which an archive has no commits.
     package struct Gap: Equatable, Sendable {

@@ -1,9 +1,6 @@
 import MonitorStore
 import NIOCore
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The encryption keys of an archive.
 ///
@@ -74,7 +71,7 @@ package final class ArchiveKeys {
     /// The newest key's number; 0 if the archive is not encrypted.
     package var newest: UInt32 {
         var number: UInt32 = 0
-        while access(path(number + 1), F_OK) == 0 { number += 1 }
+        while FileSystem.exists(path(number + 1)) { number += 1 }
         return number
     }
 
@@ -110,7 +107,9 @@ package final class ArchiveKeys {
         let number = newest + 1
         let file = try AppendedFile(path(number) + ".part", isTemporary: true)
         try file.append(SealedBytes.seal(ByteBuffer(bytes: key), lock))
-        guard rename(file.path, path(number)) == 0 else { throw ArchiveError.system(path(number)) }
+        try file.move(to: path(number))
+        // Frames in an existing file may use the key at once.
+        try translated { try FileSystem.syncDirectory(directory) }
         known[number] = key
         return number
     }
@@ -129,9 +128,6 @@ package enum FileBytes {
     private static let largest = 1 << 20
 
     package static func read(_ path: String) throws -> [UInt8] {
-        guard let file = fopen(path, "r") else { throw ArchiveError.system(path) }
-        defer { fclose(file) }
-        var bytes = [UInt8](repeating: 0, count: largest)
-        return Array(bytes[..<fread(&bytes, 1, largest, file)])
+        try translated { try OpenFile(reading: path).read(upTo: largest) }
     }
 }

@@ -5,10 +5,6 @@ import NIOCore
 import StoreAnalysis
 import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// Appends to an archive. A lock on the directory excludes other writers.
 package final class ArchiveWriter {
     package let path: String
@@ -23,8 +19,8 @@ package final class ArchiveWriter {
     private let keys: ArchiveKeys
     /// The number of the key that encrypts new frames; 0 for none.
     private let key: UInt32
-    /// The descriptor that holds the lock on the directory.
-    private let lock: Int32
+    /// The directory, which is locked while it is open.
+    private let lock: OpenFile
 
     /// Opens an archive to continue it, or creates one.
     /// - Parameters:
@@ -34,12 +30,11 @@ package final class ArchiveWriter {
     package init(path: String, secret: ArchiveKeys.Secret? = nil, recipients: [[UInt8]] = []) throws {
         self.path = path
         if !Archive.isArchive(path) { try Archive.create(path) }
-        lock = open(path, O_RDONLY | O_CLOEXEC | O_DIRECTORY)
-        guard lock >= 0 else { throw ArchiveError.system(path) }
-        guard flock(lock, LOCK_EX | LOCK_NB) == 0 else {
-            close(lock)
+        let directory = try translated { try OpenFile(directory: path) }
+        guard directory.tryLock() else {
             throw StoreError(.locked, "cannot open \(path): another 'monctl follow' is writing to it")
         }
+        lock = directory
         let archive = try Archive(path: path)
         keys = ArchiveKeys(path, secret)
         key = try Self.key(keys, of: archive, secret, recipients)
@@ -64,7 +59,7 @@ package final class ArchiveWriter {
             guard let name = SegmentName(directory: path, file: file, suffix: ".part"),
                 name.text.hasSuffix("Z"), name.number > number
             else { continue }
-            unlink(name.unfinishedPath)
+            try? FileSystem.remove(name.unfinishedPath)
         }
     }
 
@@ -102,8 +97,6 @@ package final class ArchiveWriter {
         }
         return try keys.make(for: recipients)
     }
-
-    deinit { close(lock) }
 
     /// Returns once the commits are durable.
     /// - Parameter commits: the commits after ``last``, in order. Each begins with its Paxos value.

@@ -3,10 +3,6 @@ import MonitorStore
 import NIOCore
 import StoreAnalysis
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// The events of a segment, which outlive its states. The file is compressed text with one line per event, so
 /// `zstd -dc < FILE | grep …` can search it.
 struct EventsFile {
@@ -33,9 +29,7 @@ struct EventsFile {
         let file = try AppendedFile(unfinished, isTemporary: true)
         let key = segment.parts.map(\.header.key).max() ?? 0
         try file.append(NewFrame(.events, ByteBuffer(string: text), level: 9, keys, key).bytes)
-        guard rename(unfinished, segment.name.eventsPath) == 0 else {
-            throw ArchiveError.system(segment.name.eventsPath)
-        }
+        try file.move(to: segment.name.eventsPath)
         try segment.name.syncDirectory()
     }
 }

@@ -2,10 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 import StoreAnalysis
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// The ages, in seconds, up to which an archive keeps states. Events are kept forever.
 package struct RetentionPolicy: Equatable, Sendable {
@@ -36,7 +33,7 @@ package struct RetentionPolicy: Equatable, Sendable {
         let archive = try Archive(path: path, secret: secret)
         let segments = try ages(in: archive, now: now)
         // Events come first, because extracting them compares a segment with the one before it.
-        for (name, _) in segments where access(name.eventsPath, F_OK) != 0 {
+        for (name, _) in segments where !FileSystem.exists(name.eventsPath) {
             if let segment = try Self.intact(name, in: archive) { try EventsFile.write(segment, in: archive) }
         }
         for (name, age) in segments {
@@ -46,8 +43,8 @@ package struct RetentionPolicy: Equatable, Sendable {
                 try archive.unlessCorrupt(EventsFile(name, archive.keys)) ?? nil != nil
             else { continue }
             if resolution == .nothing {
-                unlink(name.tailPath)
-                unlink(name.path)
+                try? FileSystem.remove(name.tailPath)
+                try? FileSystem.remove(name.path)
             } else {
                 try segment.thinOut(archive.keys, keepingHours: resolution == .hourly)
             }
@@ -91,11 +88,11 @@ extension Segment {
     /// Rewrites the segment with its full copy and, optionally, the net effect of each hour's commits.
     fileprivate func thinOut(_ keys: ArchiveKeys, keepingHours: Bool) throws {
         let file = try AppendedFile(name.unfinishedPath, isTemporary: true)
-        defer { unlink(name.unfinishedPath) }
+        defer { try? FileSystem.remove(name.unfinishedPath) }
         for part in parts where part.header.kind == .copy { try file.append(part.file.bytes(of: part.frame)) }
         if keepingHours { try appendHours(to: file, keys) }
-        guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }
-        unlink(name.tailPath)
+        try file.move(to: name.path)
+        try? FileSystem.remove(name.tailPath)
         try name.syncDirectory()
     }
 

@@ -2,10 +2,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 import NIOCore
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Reads the frames of a segment, or of its tail.
 final class SegmentFile {
@@ -31,30 +28,31 @@ final class SegmentFile {
     private(set) var size = 0
     /// Nil if the file consists of complete frames only.
     private(set) var corruption: Corruption?
-    private let file: Int32
+    private let file: OpenFile
     private let keys: ArchiveKeys
 
     /// - Parameter verifying: whether to verify the checksums of bodies too, which reads the entire file.
     /// - Returns: nil if there is no such file.
     static func open(_ path: String, _ keys: ArchiveKeys, verifying: Bool = true) throws -> SegmentFile? {
-        let descriptor = Glibc.open(path, O_RDONLY | O_CLOEXEC)
-        if descriptor < 0, errno == ENOENT { return nil }
-        guard descriptor >= 0 else { throw ArchiveError.system(path) }
-        let file = SegmentFile(path, descriptor, keys)
+        let file: SegmentFile
+        do throws(SystemError) {
+            file = SegmentFile(try OpenFile(reading: path), keys)
+        } catch {
+            guard error.code == .noSuchFileOrDirectory else { throw StoreError(error) }
+            return nil
+        }
         try file.scan(verifying: verifying)
         return file
     }
 
-    private init(_ path: String, _ file: Int32, _ keys: ArchiveKeys) {
-        (self.path, self.file, self.keys) = (path, file, keys)
+    private init(_ file: consuming OpenFile, _ keys: ArchiveKeys) {
+        path = file.path
+        self.file = file
+        self.keys = keys
     }
 
-    deinit { close(file) }
-
     private func scan(verifying: Bool) throws {
-        var status = stat()
-        guard fstat(file, &status) == 0 else { throw ArchiveError.system(path) }
-        let total = Int(status.st_size)
+        let total = try translated { try file.status().size }
         while size < total {
             do {
                 let frame = try frame(at: size, total: total)
@@ -76,11 +74,15 @@ final class SegmentFile {
     private func frame(at offset: Int, total: Int) throws -> Frame {
         let start = offset + FrameHeader.prefixSize
         guard start + FrameHeader.envelopeSize <= total else { throw BadFrame.incomplete }
-        guard let size = FrameHeader.size(afterPrefix: try read(FrameHeader.prefixSize, at: offset)),
-            FrameHeader.isConsistent(size: size, envelope: try read(FrameHeader.envelopeSize, at: start))
+        guard
+            let size = FrameHeader.size(afterPrefix: try file.readBuffer(FrameHeader.prefixSize, at: offset)),
+            FrameHeader.isConsistent(
+                size: size, envelope: try file.readBuffer(FrameHeader.envelopeSize, at: start))
         else { throw BadFrame(reason: "invalid frame header") }
         guard size <= total - start else { throw BadFrame.incomplete }
-        guard let header = try FrameHeader.decode(read(size, at: start), named: "\(path), byte \(offset)")
+        guard
+            let header = try FrameHeader.decode(
+                file.readBuffer(size, at: start), named: "\(path), byte \(offset)")
         else {
             throw BadFrame(reason: "checksum mismatch in a frame header")
         }
@@ -89,7 +91,7 @@ final class SegmentFile {
     }
 
     private func body(of frame: Frame) throws -> ByteBuffer {
-        let body = try read(Int(frame.header.bodySize), at: frame.bodyOffset)
+        let body = try file.readBuffer(Int(frame.header.bodySize), at: frame.bodyOffset)
         guard CRC32C.checksum(body, seed: 0) == frame.header.bodyChecksum else {
             throw BadFrame(reason: "checksum mismatch in a frame body")
         }
@@ -122,31 +124,6 @@ final class SegmentFile {
         var body = try verifiedBody(of: frame)
         bytes.writeBuffer(&body)
         return bytes
-    }
-
-    private func read(_ count: Int, at offset: Int) throws -> ByteBuffer {
-        var buffer = ByteBuffer()
-        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { space in
-            var done = 0
-            while done < count {
-                let got = pread(file, space.baseAddress.map { $0 + done }, count - done, off_t(offset + done))
-                if got < 0, errno == EINTR { continue }
-                guard got > 0 else { break }
-                done += got
-            }
-            return done
-        }
-        guard buffer.readableBytes == count else {
-            throw StoreError(.inputOutput, "cannot read \(path) at byte \(offset)")
-        }
-        return buffer
-    }
-}
-
-enum ArchiveError {
-    /// An I/O error with the path and the text of `errno`.
-    static func system(_ path: String, _ code: Int32 = errno) -> StoreError {
-        StoreError(.inputOutput, "\(path): \(String(cString: strerror(code)))")
     }
 }
 

@@ -3,10 +3,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 import StoreAnalysis
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Adds commits to a segment.
 ///
@@ -72,9 +69,8 @@ final class SegmentWriter {
         }
         try new.append(bytes)
         let kept = StoreExchange.freeName(tail.path + ".corrupt")
-        guard rename(tail.path, kept) == 0, rename(new.path, tail.path) == 0 else {
-            throw ArchiveError.system(tail.path)
-        }
+        try translated { try FileSystem.rename(tail.path, to: kept) }
+        try new.move(to: tail.path)
         return kept
     }
 
@@ -157,7 +153,7 @@ package final class SegmentBuilder {
         file = try AppendedFile(name.unfinishedPath, isTemporary: true)
     }
 
-    deinit { if !isComplete { unlink(name.unfinishedPath) } }
+    deinit { if !isComplete { try? FileSystem.remove(name.unfinishedPath) } }
 
     /// Adds a chunk of the copy.
     package func append(_ transaction: StoreTransaction) throws {
@@ -195,7 +191,7 @@ package final class SegmentBuilder {
         for index in waiting.indices { waiting[index].entry.time = time }
         waiting.append(record)
         try flush()
-        guard rename(name.unfinishedPath, name.path) == 0 else { throw ArchiveError.system(name.path) }
+        try file.move(to: name.path)
         isComplete = true
         try name.syncDirectory()
         return ArchiveMark(version: version, time: time, checksum: record.entry.checksum)

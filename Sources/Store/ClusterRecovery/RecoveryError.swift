@@ -1,4 +1,4 @@
-import Glibc
+import SystemSupport
 
 /// A failure of a recovery step. The description gives the cause and the operator's next step.
 package struct RecoveryError: Error, CustomStringConvertible {
@@ -23,8 +23,12 @@ package struct RecoveryError: Error, CustomStringConvertible {
 
     init(_ kind: Kind, _ description: String) { (self.kind, self.description) = (kind, description) }
 
-    /// The error of a failed system call on a file.
-    static func file(_ path: String, _ code: Int32 = errno) -> RecoveryError {
-        RecoveryError(.inputOutput, "\(path): \(String(cString: strerror(code)))")
+    /// Runs `body`, and converts the error of a failed system call.
+    static func converting<Value: ~Copyable>(_ body: () throws -> Value) throws -> Value {
+        do {
+            return try body()
+        } catch let error as SystemError {
+            throw RecoveryError(.inputOutput, error.description)
+        }
     }
 }

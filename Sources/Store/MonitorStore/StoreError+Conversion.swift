@@ -3,7 +3,7 @@ import LevelDBWriter
 import SystemSupport
 
 /// Runs `body`, and converts the errors of the reader, the writer and system calls to ``StoreError``.
-package func translated<R>(_ body: () throws -> R) throws -> R {
+package func translated<R: ~Copyable>(_ body: () throws -> R) throws -> R {
     do {
         return try body()
     } catch let error as DatabaseReaderError {

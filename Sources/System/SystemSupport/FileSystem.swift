@@ -16,6 +16,11 @@ package enum FileSystem {
         (try? FileStatus(of: path))?.isRegularFile ?? false
     }
 
+    /// Fails unless this process may read a file or list a directory.
+    package static func requireReadAccess(to path: String) throws(SystemError) {
+        try check("read", path) { access(path, R_OK) }
+    }
+
     /// Fails unless this process may list a directory and open the files in it.
     package static func requireAccess(toDirectory path: String) throws(SystemError) {
         try check("access", path) { access(path, R_OK | X_OK) }
@@ -23,7 +28,13 @@ package enum FileSystem {
 
     /// Reads a file, a pipe or a device to its end. A pipe or a device may never end, so it fails after 256 MiB.
     package static func contents(of path: String) throws(SystemError) -> [UInt8] {
-        try OpenFile(reading: path).readToEnd(limit: isRegularFile(path) ? .max : 256 << 20)
+        try OpenFile(reading: path).readToEnd()
+    }
+
+    /// Reads a file that the command line names, or standard input for `-`.
+    package static func contents(ofArgument path: String) throws(SystemError) -> [UInt8] {
+        // Linux refuses to open /dev/stdin if it is a socket, as it is under some ssh servers and container runtimes.
+        try path == "-" ? OpenFile(.input).readToEnd() : contents(of: path)
     }
 
     /// Reads a file; nil if it is missing, unreadable or not a regular file.
@@ -65,6 +76,13 @@ package enum FileSystem {
         let code = Errno.last
         guard code.rawValue == 0 else { throw SystemError("list", path, code) }
         return names
+    }
+
+    /// The absolute path without symlinks; nil if it leads nowhere.
+    package static func resolved(_ path: String) -> String? {
+        guard let pointer = realpath(path, nil) else { return nil }
+        defer { free(pointer) }
+        return String(cString: pointer)
     }
 
     /// The path up to its last slash; `.` if it has none.
@@ -124,6 +142,17 @@ package enum FileSystem {
     /// - Parameter mode: the permissions, which the process's umask reduces.
     package static func makeDirectory(_ path: String, mode: UInt32) throws(SystemError) {
         try check("create", path) { mkdir(path, mode) }
+    }
+
+    /// Creates a directory that only its owner can use, named `PREFIX.` and random characters.
+    package static func makeTemporaryDirectory(prefix: String) throws(SystemError) -> String {
+        var template = Array("\(prefix).XXXXXX".utf8CString)
+        return try template.withUnsafeMutableBufferPointer { buffer throws(SystemError) in
+            guard let made = buffer.baseAddress.flatMap(mkdtemp) else {
+                throw SystemError("create", "\(prefix).XXXXXX", .last)
+            }
+            return String(cString: made)
+        }
     }
 
     /// Renames a file or directory, atomically replacing a file or an empty directory at `new`.

@@ -7,21 +7,33 @@ package struct OpenFile: ~Copyable {
     package let path: String
     /// Nil once `close` has run.
     private var descriptor: FileDescriptor?
+    /// False for a standard stream, which stays open.
+    private let isOwned: Bool
 
-    private var raw: Int32 { descriptor?.rawValue ?? -1 }
+    /// The descriptor, for a child process or for a system call that this type lacks.
+    package var raw: Int32 { descriptor?.rawValue ?? -1 }
 
     private init(_ path: String, flags: Int32, mode: UInt32 = 0) throws(SystemError) {
         let action = flags & O_CREAT == 0 ? "open" : "create"
         let opened = try retrying(action, path) { open(path, flags | O_CLOEXEC, mode) }
         self.path = path
         descriptor = FileDescriptor(rawValue: opened)
+        isOwned = true
+    }
+
+    package init(_ stream: StandardStream) {
+        path = "standard \(stream)"
+        descriptor = FileDescriptor(rawValue: stream.rawValue)
+        isOwned = false
     }
 
     /// Opens a file or a directory for reading.
     package init(reading path: String) throws(SystemError) { try self.init(path, flags: O_RDONLY) }
 
     /// Opens a directory. Fails with `ENOTDIR` for any other file.
-    init(directory path: String) throws(SystemError) { try self.init(path, flags: O_RDONLY | O_DIRECTORY) }
+    package init(directory path: String) throws(SystemError) {
+        try self.init(path, flags: O_RDONLY | O_DIRECTORY)
+    }
 
     /// Creates a file for writing. Fails with `EEXIST` if the name is taken, even by a dangling symlink.
     /// - Parameter mode: the permissions, which the process's umask reduces.
@@ -35,10 +47,17 @@ package struct OpenFile: ~Copyable {
         try self.init(path, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: mode)
     }
 
-    deinit { try? descriptor?.close() }
+    /// Opens a file for writing, and keeps its contents.
+    /// - Parameter mode: the permissions with which to create a missing file; nil to fail instead.
+    package init(updating path: String, creatingWith mode: UInt32?) throws(SystemError) {
+        try self.init(path, flags: O_WRONLY | (mode == nil ? 0 : O_CREAT), mode: mode ?? 0)
+    }
+
+    deinit { if isOwned { try? descriptor?.close() } }
 
     /// Closes the file and reports failure. Some file systems, such as NFS, report failed writes only here.
     package consuming func close() throws(SystemError) {
+        guard isOwned else { return }
         let number = raw
         descriptor = nil
         try check("close", path) { Glibc.close(number) }
@@ -46,27 +65,69 @@ package struct OpenFile: ~Copyable {
 
     package func status() throws(SystemError) -> FileStatus { try FileStatus(of: raw, named: path) }
 
-    /// Reads from the current offset to the end. The reported size is ignored, because it is 0 for pipes and
-    /// for files in `/proc`.
-    func readToEnd(limit: Int) throws(SystemError) -> [UInt8] {
+    /// Takes an exclusive `flock`, which lasts until the file is closed.
+    /// - Returns: false if another open file has the lock, or if the file system has no locks.
+    package func tryLock() -> Bool { flock(raw, LOCK_EX | LOCK_NB) == 0 }
+
+    // MARK: Reading
+
+    /// Reads from the current offset to the end. A pipe or a device may never end, so it fails after 256 MiB.
+    package func readToEnd() throws(SystemError) -> [UInt8] {
+        guard try !status().isRegularFile else { return try read(upTo: .max) }
+        let limit = 256 << 20
+        let contents = try read(upTo: limit + 1)
+        guard contents.count <= limit else { throw SystemError("read", path, .fileTooLarge) }
+        return contents
+    }
+
+    /// Reads from the current offset until `limit` bytes are read or the file ends. The reported size is
+    /// ignored, because it is 0 for pipes and for files in `/proc`.
+    package func read(upTo limit: Int) throws(SystemError) -> [UInt8] {
         var contents: [UInt8] = []
-        var block = [UInt8](repeating: 0, count: 64 << 10)
-        while true {
-            let count = try retrying("read", path) { read(raw, &block, block.count) }
-            guard count > 0 else { return contents }
-            guard count <= limit - contents.count else { throw SystemError("read", path, .fileTooLarge) }
+        var block = [UInt8](repeating: 0, count: min(limit, 64 << 10))
+        while contents.count < limit {
+            let wanted = min(block.count, limit - contents.count)
+            let count = try retrying("read", path) { Glibc.read(raw, &block, wanted) }
+            guard count > 0 else { break }
             contents += block[..<count]
         }
+        return contents
     }
+
+    /// Fills `space` with the bytes at an offset. Fails with `ENODATA` if the file ends before.
+    package func read(into space: UnsafeMutableRawBufferPointer, at offset: Int) throws(SystemError) {
+        var done = 0
+        while done < space.count {
+            let count = try retrying("read", path) {
+                pread(raw, space.baseAddress.map { $0 + done }, space.count - done, off_t(offset + done))
+            }
+            guard count > 0 else { throw SystemError("read byte \(offset + done) of", path, .noData) }
+            done += count
+        }
+    }
+
+    // MARK: Writing
 
     /// Writes all bytes at the current offset.
     package func write(_ bytes: some Sequence<UInt8>) throws(SystemError) {
         let bytes = Array(bytes)
+        try writeAll(bytes.count) { done in
+            bytes[done...].withUnsafeBytes { Glibc.write(raw, $0.baseAddress, $0.count) }
+        }
+    }
+
+    /// Writes all bytes at an offset.
+    package func write(_ bytes: UnsafeRawBufferPointer, at offset: Int) throws(SystemError) {
+        try writeAll(bytes.count) { done in
+            pwrite(raw, bytes.baseAddress.map { $0 + done }, bytes.count - done, off_t(offset + done))
+        }
+    }
+
+    /// Repeats a system call, which gets the number of bytes written so far, until it has written `total`.
+    private func writeAll(_ total: Int, _ call: (Int) -> Int) throws(SystemError) {
         var done = 0
-        while done < bytes.count {
-            let count = try retrying("write", path) {
-                bytes[done...].withUnsafeBytes { Glibc.write(raw, $0.baseAddress, $0.count) }
-            }
+        while done < total {
+            let count = try retrying("write", path) { call(done) }
             guard count > 0 else { throw SystemError("write", path, .ioError) }
             done += count
         }
@@ -76,12 +137,11 @@ package struct OpenFile: ~Copyable {
     /// process.
     package func copy(_ count: Int, from source: borrowing OpenFile) throws(SystemError) {
         let input = source.raw
-        var left = count
-        while left > 0 {
-            let copied = try retrying("write", path) { sendfile(raw, input, nil, left) }
-            guard copied > 0 else { throw SystemError("write", path, .ioError) }
-            left -= copied
-        }
+        try writeAll(count) { done in sendfile(raw, input, nil, count - done) }
+    }
+
+    package func truncate(to size: Int) throws(SystemError) {
+        try retrying("truncate", path) { ftruncate(raw, off_t(size)) }
     }
 
     /// Allocates disk blocks for the first `size` bytes.

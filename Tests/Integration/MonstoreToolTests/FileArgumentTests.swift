@@ -1,3 +1,5 @@
+import Foundation
+import SystemSupport
 import TestSupport
 import Testing
 
@@ -26,6 +28,20 @@ import Testing
         let script = #"cat "$1" | "$0" decode MonMap /dev/stdin"#
         let result = try Program.run("/bin/sh", ["-c", script, Tool.path, map])
         #expect(result.text.contains("062ada58-4365-4029-9b20-10746b4db03b"), "\(result.errorText)")
+    }
+
+    @Test func `A record is decoded from a socket`() throws {
+        let map = "\(folder.path)/monmap"
+        #expect(try Tool.run(store, "get", "monmap", "--", "--out", map).status == 0)
+        var ends: [Int32] = [0, 0]
+        try #require(socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0)
+        defer { for end in ends { close(end) } }
+        let bytes = try FileSystem.contents(of: map)
+        try #require(
+            write(ends[0], bytes, bytes.count) == bytes.count && shutdown(ends[0], Int32(SHUT_WR)) == 0)
+        var tool = Spawn([Tool.path, "decode", "MonMap", "-"])
+        tool.redirections = [.duplicate(0, of: ends[1]), .write(1, to: "/dev/null")]
+        #expect(try Spawn.wait(for: tool.start()) == 0)
     }
 
     @Test(arguments: [

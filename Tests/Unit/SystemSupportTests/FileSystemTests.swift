@@ -25,6 +25,22 @@ import Testing
         #expect(try FileStatus(of: path).size == size)
     }
 
+    @Test func `a positioned write keeps the other bytes, and a read past the end fails`() throws {
+        #expect(code { _ = try OpenFile(updating: path, creatingWith: nil) } == .noSuchFileOrDirectory)
+        try FileSystem.write([1, 2, 3, 4], to: path, mode: 0o600)
+        try [UInt8]([8, 9]).withUnsafeBytes {
+            try OpenFile(updating: path, creatingWith: nil).write($0, at: 1)
+        }
+        var bytes = [UInt8](repeating: 0, count: 3)
+        try bytes.withUnsafeMutableBytes { try OpenFile(reading: path).read(into: $0, at: 1) }
+        #expect(bytes == [8, 9, 4])
+        let short = code {
+            try bytes.withUnsafeMutableBytes { try OpenFile(reading: path).read(into: $0, at: 2) }
+        }
+        #expect(short == .noData)
+        #expect(try OpenFile(reading: path).read(upTo: 2) == [1, 8])
+    }
+
     @Test func `an error names the action, the path and the cause`() {
         let error = #expect(throws: SystemError.self) { _ = try FileSystem.contents(of: path) }
         #expect(error?.description == "cannot open \(path): No such file or directory")

@@ -59,6 +59,21 @@ enum Rules {
         }
     }
 
+    /// Calls that bypass `SystemSupport`, which retries interrupted calls and names the path in errors.
+    static func directFileCalls(_ tree: SourceTree) -> [Untidy] {
+        let calls: Set<Substring> = [
+            "access", "fdatasync", "fopen", "fsync", "isatty", "mkdir", "pwrite", "rmdir", "statvfs",
+            "unlink",
+        ]
+        let files = tree.without("Tests/").without("Sources/System/").files
+        let callers = files.filter { $0.lines.contains { $0.code.hasSuffix("import Glibc") } }
+        return places(SourceTree(files: callers, manifest: "")) { lines, index in
+            let words = lines[index].code.split(separator: "(", omittingEmptySubsequences: false).dropLast()
+                .compactMap { $0.split { !$0.isLetter && $0 != "." }.last }
+            return words.first(where: calls.contains).map { "calls \($0) directly: use SystemSupport" }
+        }
+    }
+
     private static func isDocComment(_ line: SourceFile.Line) -> Bool {
         line.text.drop { $0 == " " }.hasPrefix("///")
     }

@@ -3,7 +3,7 @@ import Testing
 @Suite("Tidy") struct TidyTests {
     static let rules: [@Sendable (SourceTree) -> [Untidy]] = [
         Rules.longFiles, Rules.docCommentsOnNothing, Rules.unexplainedTodos, Rules.misleadingMessages,
-        Rules.unusedNames, Rules.undeclaredImports, Rules.largeClasses,
+        Rules.unusedNames, Rules.undeclaredImports, Rules.largeClasses, Rules.directFileCalls,
     ]
 
     @Test("The package keeps its own rules") func package() throws {
@@ -44,6 +44,11 @@ import Testing
         #expect(Rules.misleadingMessages(tree("// behind a proxy\nlet a = \"after\"\n")).isEmpty)
         #expect(Rules.misleadingMessages(tree("\nlet a = \"10 is behind 5\"\n")).map(\.line) == [2])
         #expect(Rules.misleadingMessages(tree("let a = \"\"\"\n  behind\n  \"\"\"\n")).map(\.line) == [2])
+    }
+
+    @Test("A file operation that bypasses SystemSupport is found") func directCall() {
+        #expect(Rules.directFileCalls(tree("import Glibc\nbucket.unlink(item)\n")).isEmpty)
+        #expect(Rules.directFileCalls(tree("import Glibc\nif unlink(path) != 0 {}\n")).map(\.line) == [2])
     }
 
     @Test("A name that is declared and never used is found") func unused() {

@@ -1,9 +1,9 @@
 import ArgumentParser
 import CephEncoding
-import Glibc
 import MonitorStore
 import NIOCore
 import SeededRandom
+import SystemSupport
 
 /// `set`
 struct SetKey: ParsableCommand {
@@ -32,7 +32,7 @@ struct SetKey: ParsableCommand {
             }
             bytes = CephEncoder.encode(number)
         case .file:
-            bytes = ByteBuffer(bytes: try readInputFile(value))
+            bytes = ByteBuffer(bytes: try FileSystem.contents(of: value))
         }
         var transaction = StoreTransaction()
         transaction.put(try URLEscape.unescape(prefix), try URLEscape.unescape(key), bytes)
@@ -121,7 +121,7 @@ struct RandomGen: ParsableCommand {
 
     func run() throws {
         // Unlike Ceph's tool, this command creates the store if the path does not exist.
-        if access(store.path, F_OK) != 0 { try StoreArgument.create(at: store.path) }
+        if !FileSystem.exists(store.path) { try StoreArgument.create(at: store.path) }
         let database = try store.openForWriting()
         var log = try undo.open(for: store.directory)
         var random = SeededRandom(seed: seed ?? UInt64.random(in: 0...UInt64.max))

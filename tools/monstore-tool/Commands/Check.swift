@@ -1,7 +1,6 @@
 import ArgumentParser
 import CephTypes
 import FoundationEssentials
-import Glibc
 import Monitor
 import MonitorStore
 import StoreAnalysis

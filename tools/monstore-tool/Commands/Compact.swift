@@ -2,7 +2,6 @@ import ArgumentParser
 import CephTypes
 import Dispatch
 import FoundationEssentials
-import Glibc
 import MonitorStore
 
 /// `compact`

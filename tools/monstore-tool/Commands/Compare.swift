@@ -3,7 +3,6 @@ import CephEncoding
 import CephTypes
 import ClusterRecovery
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
 

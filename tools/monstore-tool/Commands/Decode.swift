@@ -2,9 +2,9 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// `decode`: the counterpart to `ceph-dencoder`, which needs no store.
 struct Decode: ParsableCommand {
@@ -76,19 +76,7 @@ struct Decode: ParsableCommand {
     }
 
     private static func contents(of path: String) throws -> Data {
-        path == "-" ? try standardInput() : Data(try readInputFile(path))
-    }
-
-    private static func standardInput() throws -> Data {
-        var data = Data()
-        var piece = [UInt8](repeating: 0, count: 64 << 10)
-        while true {
-            let count = read(0, &piece, piece.count)
-            if count == 0 { return data }
-            if count < 0 && errno == EINTR { continue }
-            guard count > 0 else { throw ToolError.file("standard input") }
-            data.append(contentsOf: piece[..<count])
-        }
+        Data(try FileSystem.contents(ofArgument: path))
     }
 }
 

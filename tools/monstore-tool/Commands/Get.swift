@@ -2,9 +2,9 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// `get MAP` of ceph-monstore-tool, and `get PREFIX KEY [out FILE]` of ceph-kvstore-tool.
 struct Get: ParsableCommand {
@@ -62,7 +62,7 @@ struct Get: ParsableCommand {
             throw ToolError.notFound(
                 "\(name) version \(version) not found: key \(service)/\(key) does not exist")
         }
-        guard out != nil || readable || format.style != nil || isatty(1) == 0 else {
+        guard out != nil || readable || format.style != nil || !StandardStream.output.isTerminal else {
             throw ToolError(
                 status: 64,
                 description: "will not write the binary \(name) to a terminal; use --readable or --out FILE")

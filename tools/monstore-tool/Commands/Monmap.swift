@@ -4,7 +4,6 @@ import CephTypes
 import ClusterRecovery
 import DatabaseReader
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
 

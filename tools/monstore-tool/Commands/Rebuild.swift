@@ -3,10 +3,10 @@ import CephEncoding
 import CephTypes
 import ClusterRecovery
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 /// `rebuild`
 struct Rebuild: ParsableCommand {
@@ -43,7 +43,7 @@ struct Rebuild: ParsableCommand {
 
     private func readKeyring() throws -> KeyRing? {
         guard let keyring else { return nil }
-        let bytes = try readInputFile(keyring)
+        let bytes = try FileSystem.contents(of: keyring)
         let ring: KeyRing
         do {
             ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
@@ -56,7 +56,7 @@ struct Rebuild: ParsableCommand {
 
     private func makeMonMap() throws -> MonMap {
         if let monmap {
-            let bytes = try readInputFile(monmap)
+            let bytes = try FileSystem.contents(of: monmap)
             do {
                 return try MonMap.decode(from: ByteBuffer(bytes: bytes))
             } catch {
@@ -69,7 +69,7 @@ struct Rebuild: ParsableCommand {
         let standard = "/etc/ceph/ceph.conf"
         guard
             let path = conf ?? ProcessInfo.processInfo.environment["CEPH_CONF"]
-                ?? (access(standard, F_OK) == 0 ? standard : nil)
+                ?? (FileSystem.exists(standard) ? standard : nil)
         else {
             throw ValidationError(
                 "cannot determine the monitors: \(standard) does not exist; pass --monmap FILE, "
@@ -114,7 +114,7 @@ struct RewriteCrush: ParsableCommand {
 
     private func readCrushMap() throws -> CrushMap? {
         guard let crush else { return nil }
-        let bytes = try readInputFile(crush)
+        let bytes = try FileSystem.contents(of: crush)
         // The file is a decompiled map, as written by crushtool -d.
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
             let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n")

@@ -1,10 +1,10 @@
 import ArgumentParser
 import CephTypes
 import ClusterRecovery
-import Glibc
 import Monitor
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `repair`
 struct Repair: ParsableCommand {
@@ -141,8 +141,8 @@ extension FileRepair {
             var file = try Output(path: path)
             try file.line(line)
             try file.finish()
-        } else if unlink(path) != 0 {
-            throw ToolError.file(path)
+        } else {
+            try FileSystem.remove(path)
         }
         try MonitorDirectory.sync(path: directory)
     }

@@ -2,7 +2,6 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
 

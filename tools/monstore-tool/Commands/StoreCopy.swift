@@ -3,9 +3,9 @@ import CephEncoding
 import CephTypes
 import DatabaseReader
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// `store-copy`: copies a data directory like ceph-monstore-tool, or a database like ceph-kvstore-tool.
 struct StoreCopy: ParsableCommand {
@@ -71,7 +71,7 @@ struct StoreCopy: ParsableCommand {
         _ source: String, _ cursor: any StoreCursor, to target: String, _ engine: StoreEngine,
         _ copy: inout StoreCopier, _ output: inout Output
     ) throws {
-        let existed = access(target, F_OK) == 0
+        let existed = FileSystem.exists(target)
         let made = try MonitorDirectory.create(path: target, engine: engine)
         do {
             // The metadata files come first, because the directory counts as a store once it has a database.
@@ -87,18 +87,13 @@ struct StoreCopy: ParsableCommand {
         let limit = 1 << 20
         // The copy may use a different engine.
         let names = MonitorDirectory.smallFiles.filter { $0 != "kv_backend" }
-        for name in names where access("\(source)/\(name)", F_OK) == 0 {
-            guard let bytes = contentsIfReadable(of: "\(source)/\(name)", limit: limit) else {
-                throw ToolError.file("\(source)/\(name)")
+        for name in names where FileSystem.exists("\(source)/\(name)") {
+            let path = "\(source)/\(name)"
+            guard let bytes = contentsIfReadable(of: path, limit: limit) else {
+                throw SystemError("read", path, .last)
             }
-            guard bytes.count < limit else { throw ToolError.file("\(source)/\(name)", EFBIG) }
-            let file = open("\(target)/\(name)", O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0o600)
-            guard file >= 0 else { throw ToolError.file("\(target)/\(name)") }
-            let count = write(file, bytes, bytes.count)
-            let code = count < 0 ? errno : ENOSPC
-            guard close(file) == 0, count == bytes.count else {
-                throw ToolError.file("\(target)/\(name)", code)
-            }
+            guard bytes.count < limit else { throw SystemError("read", path, .fileTooLarge) }
+            try FileSystem.write(bytes, to: "\(target)/\(name)", mode: 0o600)
         }
     }
 }

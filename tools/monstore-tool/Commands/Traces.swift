@@ -2,36 +2,27 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// A file of encoded transactions, one after the other, as a monitor writes it
 /// (`mon_debug_dump_transactions`).
 struct TraceReader: ~Copyable {
-    private let descriptor: Int32
+    private let file: OpenFile
     private let path: String
+    private let size: Int
     private var offset = 0
-    private var size: Int
 
     init(path: String) throws {
-        var status = stat()
-        guard stat(path, &status) == 0 else { throw ToolError.file(path) }
-        guard status.st_mode & S_IFMT == S_IFREG else {
+        let status = try FileStatus(of: path)
+        guard status.isRegularFile else {
             throw ToolError(status: 74, description: "cannot read \(path): not a regular file")
         }
-        let file = open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { throw ToolError.file(path) }
-        self.init(descriptor: file, path: path, size: Int(status.st_size))
-    }
-
-    private init(descriptor: Int32, path: String, size: Int) {
-        self.descriptor = descriptor
+        file = try OpenFile(reading: path)
         self.path = path
-        self.size = size
+        size = status.size
     }
-
-    deinit { close(descriptor) }
 
     /// The next transaction, or nil at the end of the file.
     mutating func next() throws -> StoreTransaction? {
@@ -53,23 +44,7 @@ struct TraceReader: ~Copyable {
         guard count <= size - offset else {
             throw ToolError.corrupt("\(path): short read at byte \(offset)")
         }
-        var buffer = ByteBuffer()
-        var failure: Int32 = 0
-        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { space in
-            var done = 0
-            while done < count {
-                let got = pread(
-                    descriptor, space.baseAddress.map { $0 + done }, count - done, off_t(offset + done))
-                if got <= 0 {
-                    failure = got < 0 ? errno : EIO
-                    break
-                }
-                done += got
-            }
-            return done
-        }
-        guard failure == 0 else { throw ToolError.file(path, failure) }
-        return buffer
+        return try file.readBuffer(count, at: offset)
     }
 }
 

@@ -1,6 +1,6 @@
 import ArgumentParser
 import ClusterRecovery
-import Glibc
+import SystemSupport
 
 /// `gather`
 struct Gather: ParsableCommand {
@@ -27,7 +27,7 @@ struct Gather: ParsableCommand {
                 "wrote \(file). Copy it to the new monitor's host, and run there: monstore-tool recover \(file)"
             )
         }
-        guard isatty(1) == 0 else {
+        guard !StandardStream.output.isTerminal else {
             throw ToolError(
                 status: 64,
                 description: "will not write a tar file to a terminal; redirect stdout, or pass a file name")

@@ -2,8 +2,8 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import ClusterRecovery
-import Glibc
 import StoreAnalysis
+import SystemSupport
 
 /// `recover`
 struct Recover: ParsableCommand {
@@ -126,7 +126,9 @@ struct Recover: ParsableCommand {
                 "OSDs whose maps are missing may have newer pools, which would be deleted; include those OSDs with --hosts or "
                     + "'gather', or pass --without-newer-maps to accept the loss")
         }
-        guard isatty(0) == 1 else { throw cancelled("stdin is not a terminal; pass --yes to continue") }
+        guard StandardStream.input.isTerminal else {
+            throw cancelled("stdin is not a terminal; pass --yes to continue")
+        }
         guard
             try Terminal.confirms(
                 "After this, the other monitors must never start on their old stores. Continue?")

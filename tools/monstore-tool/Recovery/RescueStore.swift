@@ -3,9 +3,9 @@ import CephEncoding
 import CephTypes
 import ClusterRecovery
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `rescue`
 struct RescueStore: ParsableCommand {
@@ -97,7 +97,7 @@ struct RescueStore: ParsableCommand {
 
     private static func requireEmpty(_ target: String) throws {
         guard
-            access(target, F_OK) != 0
+            !FileSystem.exists(target)
                 || (try? FileManager.default.contentsOfDirectory(atPath: target))?.isEmpty == true
         else {
             throw ToolError(

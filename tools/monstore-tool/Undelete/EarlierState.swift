@@ -1,10 +1,7 @@
 import ClusterRecovery
 import MonitorStore
 import StoreAnalysis
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Opens the earlier state that `undelete --from` names.
 enum EarlierState {
@@ -15,7 +12,7 @@ enum EarlierState {
     static func open(
         _ text: String, of store: StoreArgument, _ scratch: ScratchDirectory
     ) throws -> (store: any KeyValueReader, warning: String?) {
-        if store.isArchive, access(text, F_OK) != 0, HistoryTime(text) != nil {
+        if store.isArchive, !FileSystem.exists(text), HistoryTime(text) != nil {
             return (try ArchiveOptions.open(store.path, at: text), nil)
         }
         var old = StoreArgument()

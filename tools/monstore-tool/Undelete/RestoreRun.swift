@@ -3,9 +3,9 @@ import CephTypes
 import ClusterPlan
 import ClusterRecovery
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// Formats restore commands, and writes the input files that they refer to.
 struct RestoreFiles {
@@ -47,7 +47,7 @@ struct RestoreRun {
     ///   - state: that cluster's current state, on which the commands are planned first.
     func run(on fsid: CephUUID?, state: any KeyValueReader, asking: Bool) throws {
         let directory = try scratch.newPath()
-        guard mkdir(directory, 0o700) == 0 else { throw ToolError.file(directory) }
+        try FileSystem.makeDirectory(directory, mode: 0o700)
         let text = try RestoreFiles(directory: directory).text(of: things)
         var output = Output()
         try output.write(text)
@@ -56,7 +56,7 @@ struct RestoreRun {
             throw ToolError(status: 1, description: "nothing done: no command can restore this object")
         }
         printPlan(on: state)
-        guard !asking || isatty(0) == 1 else {
+        guard !asking || StandardStream.input.isTerminal else {
             throw ToolError(
                 status: 1, description: "nothing done: stdin is not a terminal; pass --yes to continue")
         }

@@ -6,6 +6,7 @@ import Messenger
 import Monitor
 import NIOCore
 import SystemPackage
+import SystemSupport
 
 /// The admin socket of a daemon on this host. Using it requires neither a quorum nor a key.
 package struct AdminSocket {
@@ -29,7 +30,7 @@ package struct AdminSocket {
         let options = try MonClientConfiguration.options(
             file: configuration, of: name, cluster: cluster, isDaemon: true)
         let standard = options.expand(options.string("admin_socket"))
-        path = access(standard, F_OK) == 0 ? standard : Self.cephadmPath(standard) ?? standard
+        path = FileSystem.exists(standard) ? standard : Self.cephadmPath(standard) ?? standard
     }
 
     /// Finds the socket of a cephadm container, which the host sees in a subdirectory named after the fsid.
@@ -39,7 +40,7 @@ package struct AdminSocket {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
         let found = names.filter { CephUUID($0) != nil }
             .map { (name: String) -> String in "\(directory)/\(name)/\(file.lastPathComponent)" }
-            .filter { (path: String) -> Bool in access(path, F_OK) == 0 }
+            .filter(FileSystem.exists)
         return found.count == 1 ? found[0] : nil
     }
 

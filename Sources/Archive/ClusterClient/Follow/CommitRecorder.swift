@@ -3,7 +3,6 @@ import CephTypes
 import ClusterArchive
 import ClusterWatch
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import SystemSupport
 
@@ -45,8 +44,8 @@ final class CommitRecorder {
 
     /// Whether a full copy has any chance of being written.
     var hasFreeSpace: Bool {
-        var status = statvfs()
-        return statvfs(writer.path, &status) != 0 || status.f_blocks == 0 || status.f_bfree > 16
+        guard let space = try? FileSystemSpace(of: writer.path), space.total > 0 else { return true }
+        return space.total > space.used &+ (64 << 10)
     }
 
     private var uptime: Double { (ContinuousClock.now - start) / .seconds(1) }

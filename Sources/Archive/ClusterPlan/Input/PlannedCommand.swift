@@ -33,7 +33,7 @@ package struct PlannedCommand: Sendable, Equatable {
     /// Reads a file, or stdin for `-`.
     static func contents(of path: String) throws(PlanError) -> [UInt8] {
         do throws(SystemError) {
-            return try FileSystem.contents(of: path == "-" ? "/dev/stdin" : path)
+            return try FileSystem.contents(ofArgument: path)
         } catch {
             throw PlanError(usage: "cannot read \(path): \(error.code)")
         }

@@ -1,6 +1,6 @@
 import CephTypes
-import Glibc
 import Monitor
+import SystemSupport
 
 extension FileLog.Settings {
     /// - Parameters:
@@ -41,7 +41,7 @@ extension FileLog {
         let commandLine = configuration.commandLine
         var settings = Settings(
             configuration.options, toStandardError: commandLine.logsToStandardError,
-            isTerminal: commandLine.isForeground && !Background.isChild && isatty(STDERR_FILENO) == 1)
+            isTerminal: commandLine.isForeground && !Background.isChild && StandardStream.error.isTerminal)
         settings.asJSON = commandLine.logsJSON
         self.init(
             settings, journal: Journal(name: "mon.\(configuration.id)"),

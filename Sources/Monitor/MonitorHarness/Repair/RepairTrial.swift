@@ -6,10 +6,7 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 import StoreAnalysis
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 /// Corrupts a store, repairs it as `monstore-tool repair` does, and compares the result with the original.
 package struct RepairTrial {
@@ -30,9 +27,7 @@ package struct RepairTrial {
     package init(_ store: PreparedStore, in folder: String) throws {
         self.store = store
         self.folder = folder
-        guard mkdir(folder, 0o755) == 0 || errno == EEXIST else {
-            throw StoreError(.inputOutput, "\(folder): \(String(cString: strerror(errno)))")
-        }
+        if !FileSystem.exists(folder) { try translated { try FileSystem.makeDirectory(folder, mode: 0o755) } }
         for (name, bytes) in store.files { try write(bytes, to: name) }
         let whole = MemoryStore()
         for (key, value) in store.contents { whole.put(key, value) }
@@ -81,12 +76,10 @@ package struct RepairTrial {
     private func write(_ bytes: [UInt8]?, to name: String) throws {
         let path = "\(folder)/\(name)"
         guard let bytes else {
-            unlink(path)
+            try? FileSystem.remove(path)
             return
         }
-        guard let file = fopen(path, "w") else { throw StoreError(.inputOutput, path) }
-        let count = fwrite(bytes, 1, bytes.count, file)
-        guard fclose(file) == 0, count == bytes.count else { throw StoreError(.inputOutput, path) }
+        try translated { try FileSystem.write(bytes, to: path, mode: 0o644) }
     }
 
     // MARK: Checks

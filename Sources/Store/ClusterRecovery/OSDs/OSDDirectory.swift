@@ -3,6 +3,7 @@ import CephTypes
 import FoundationEssentials
 import Glibc
 import NIOCore
+import SystemSupport
 
 /// An OSD's data directory. Only `ceph-objectstore-tool` can read its maps, and only while the OSD is stopped.
 struct OSDDirectory {
@@ -27,20 +28,18 @@ struct OSDDirectory {
 
     /// Whether a process holds the lock on the `fsid` file.
     var isRunning: Bool {
-        let file = open("\(path)/fsid", O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return false }
-        defer { close(file) }
+        guard let file = try? OpenFile(reading: "\(path)/fsid") else { return false }
         var lock = flock()
         (lock.l_type, lock.l_whence) = (Int16(F_WRLCK), Int16(SEEK_SET))
-        return fcntl(file, F_GETLK, &lock) == 0 && lock.l_type != Int16(F_UNLCK)
+        return fcntl(file.raw, F_GETLK, &lock) == 0 && lock.l_type != Int16(F_UNLCK)
     }
 
     /// Whether the OSD uses dm-crypt. Such an OSD has a lockbox keyring, with which it fetches its disk key from the monitors.
-    var isEncrypted: Bool { access("\(path)/lockbox.keyring", F_OK) == 0 }
+    var isEncrypted: Bool { FileSystem.exists("\(path)/lockbox.keyring") }
 
     /// The paths of the OSD's keyring and its lockbox keyring, if they exist.
     var keyrings: [String] {
-        ["\(path)/keyring", "\(path)/lockbox.keyring"].filter { access($0, F_OK) == 0 }
+        ["\(path)/keyring", "\(path)/lockbox.keyring"].filter(FileSystem.exists)
     }
 
     /// Returns the OSD's newest map, or nil if it has none.

@@ -1,6 +1,6 @@
 import FoundationEssentials
-import Glibc
 import MonitorStore
+import SystemSupport
 
 /// A host's recovery sources, packed as a tar file for a recovery on another host.
 package struct HostBundle {
@@ -33,7 +33,7 @@ package struct HostBundle {
         do {
             try Self.check(status)
         } catch {
-            unlink(path)
+            try? FileSystem.remove(path)
             throw error
         }
     }

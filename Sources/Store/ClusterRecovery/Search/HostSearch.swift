@@ -3,6 +3,7 @@ import FoundationEssentials
 import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// The recovery sources on a host, found in the standard locations of packages, cephadm, Rook, Proxmox and MicroCeph.
 struct HostSearch {
@@ -88,7 +89,7 @@ struct HostSearch {
     }
 
     private mutating func add(stores patterns: [String]) {
-        for path in Self.glob(patterns) where Self.isDirectory(path) {
+        for path in Self.glob(patterns) where FileSystem.isDirectory(path) {
             if !monitors.contains(path) { monitors.append(path) }
             if Self.isStore(path), !stores.contains(path) { stores.append(path) }
         }
@@ -124,11 +125,6 @@ struct HostSearch {
             "\(names) must be stopped so that the newest osdmaps can be read; run: "
                 + "\(running.contains(where: \.isEncrypted) ? deployment.keepDisksOpenCommand : "")\(deployment.stopOSDsCommand)"
         )
-    }
-
-    private static func isDirectory(_ path: String) -> Bool {
-        var status = stat()
-        return stat(path, &status) == 0 && status.st_mode & S_IFMT == S_IFDIR
     }
 
     /// Whether a path is a backup, an archive or a store, judged by its contents.

@@ -2,10 +2,10 @@ import CephAuth
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import SystemSupport
 
 /// The opened inputs of a recovery: stores, backups, archives, keyrings, and the maps extracted from OSDs.
 package struct RecoverySources {
@@ -57,7 +57,7 @@ package struct RecoverySources {
     // MARK: Keyrings
 
     private mutating func readKeyrings(_ path: String) throws {
-        guard access(path, R_OK) == 0 else { throw RecoveryError.file(path) }
+        try RecoveryError.converting { try FileSystem.requireReadAccess(to: path) }
         if BackupFile.isFile(path) { return readKeyring(path) }
         guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
             return readKeyring(path)

@@ -1,6 +1,6 @@
 import FoundationEssentials
-import Glibc
 import StoreAnalysis
+import SystemSupport
 
 /// Fetches other hosts' bundles over ssh, and unpacks bundles into a scratch directory.
 struct RemoteHosts {
@@ -20,11 +20,7 @@ struct RemoteHosts {
 
     /// Whether a file is a tar file or is compressed, as when an operator has packed a directory by hand.
     static func isTarFile(_ path: String) -> Bool {
-        let file = open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else { return false }
-        defer { close(file) }
-        var start = [UInt8](repeating: 0, count: 512)
-        start.removeLast(512 - max(0, read(file, &start, start.count)))
+        guard let start = try? OpenFile(reading: path).read(upTo: 512) else { return false }
         let compressionMagics: [[UInt8]] = [
             [0x1f, 0x8b], Array("BZh".utf8), [0xfd, 0x37, 0x7a, 0x58, 0x5a], [0x28, 0xb5, 0x2f, 0xfd],
         ]
@@ -59,7 +55,7 @@ struct RemoteHosts {
         for host in hosts {
             report("searching \(host) over ssh")
             let file = try scratch.newPath()
-            defer { unlink(file) }
+            defer { try? FileSystem.remove(file) }
             // The shell splits the ssh command, which may contain options and quotes.
             let words = ["/bin/sh", "-c", "exec \(ssh) \"$@\"", "sh", host, Self.remoteCommand]
             let status = try ChildProcess.run(words, input: "/proc/self/exe", outputFile: file)

@@ -1,4 +1,3 @@
-import Glibc
 import SystemSupport
 
 /// Runs non-interactive programs. By default their output goes to stderr, apart from the caller's own output.
@@ -18,9 +17,9 @@ package enum ChildProcess {
 
     /// Runs a program with its output in a new file that only its owner can read.
     package static func run(_ words: [String], input: String, outputFile path: String) throws -> Int32 {
-        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw RecoveryError.file(path) }
-        defer { close(file) }
-        return try run(words, input: input, output: file)
+        let file = try RecoveryError.converting { try OpenFile(creating: path, mode: 0o600) }
+        let status = try run(words, input: input, output: file.raw)
+        try? file.close()
+        return status
     }
 }

@@ -1,5 +1,5 @@
 import FoundationEssentials
-import Glibc
+import SystemSupport
 
 /// A private temporary directory for copies that contain the cluster's keys. It is created on first use, and
 /// removed when this object is released.
@@ -26,9 +26,7 @@ package final class ScratchDirectory {
 
     private func made() throws -> String {
         if let path { return path }
-        var template = Array("\(base).XXXXXX".utf8CString)
-        guard let made = mkdtemp(&template) else { throw RecoveryError.file(base) }
-        let new = String(cString: made)
+        let new = try RecoveryError.converting { try FileSystem.makeTemporaryDirectory(prefix: base) }
         path = new
         return new
     }

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephTypes
-import Glibc
 import StoreAnalysis
+import SystemSupport
 
 /// The system that manages a cluster's daemons. It determines the commands that the operator must run.
 package enum Deployment: String, CaseIterable, Sendable {
@@ -9,11 +9,7 @@ package enum Deployment: String, CaseIterable, Sendable {
 
     /// Detects the deployment from the path of a monitor's or OSD's data directory. Unknown paths count as systemd.
     package init(dataDirectory path: String) {
-        let path =
-            realpath(path, nil).map { pointer in
-                defer { free(pointer) }
-                return String(cString: pointer)
-            } ?? path
+        let path = FileSystem.resolved(path) ?? path
         let parts = path.split(separator: "/")
         if path.hasPrefix("/var/snap/microceph/") {
             self = .microceph
@@ -23,7 +19,7 @@ package enum Deployment: String, CaseIterable, Sendable {
             ["mon.", "osd."].contains(where: parts[4].hasPrefix)
         {
             self = .cephadm
-        } else if path.hasPrefix("/var/lib/ceph/mon/"), access("/etc/pve", F_OK) == 0 {
+        } else if path.hasPrefix("/var/lib/ceph/mon/"), FileSystem.exists("/etc/pve") {
             self = .proxmox
         } else {
             self = .systemd

@@ -1,7 +1,6 @@
 import CephEncoding
 import CephTypes
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -20,7 +19,7 @@ package struct NewDataDirectory {
     /// Creates a data directory. It is built under another name, and renamed to `path` once it is complete.
     package func create(at path: String, engine: StoreEngine) throws {
         let unfinished = "\(path).unfinished"
-        guard access(unfinished, F_OK) != 0 else {
+        guard !FileSystem.exists(unfinished) else {
             throw RecoveryError(
                 .usage,
                 "cannot create \(path): \(unfinished) exists, probably from an interrupted recovery; remove it"
@@ -32,8 +31,8 @@ package struct NewDataDirectory {
             try writeFiles(to: unfinished)
             try MonitorDirectory.sync(path: unfinished)
             try adoptOwner(unfinished)
-            rmdir(path)
-            guard rename(unfinished, path) == 0 else { throw RecoveryError.file(path) }
+            try? FileSystem.removeDirectory(path)
+            try RecoveryError.converting { try FileSystem.rename(unfinished, to: path) }
             try translated { try FileSystem.syncDirectory("\(path)/..") }
         } catch {
             try? FileManager.default.removeItem(atPath: unfinished)
@@ -57,7 +56,7 @@ package struct NewDataDirectory {
         let ring = KeyRing([
             AuthEntityName(.mon): EntityAuth(key: plan.monitorKey, capTexts: [("mon", "allow *")])
         ])
-        if !keepingKeyring || access("\(directory)/keyring", F_OK) != 0 {
+        if !keepingKeyring || !FileSystem.exists("\(directory)/keyring") {
             try Self.write(ring.plain, to: "\(directory)/keyring")
         }
         if rescue.monMap.minMonRelease >= .pacific {
@@ -84,12 +83,11 @@ package struct NewDataDirectory {
 
     /// Gives a directory tree the owner of its parent, which is the user that the monitor runs as (`ceph`).
     private func adoptOwner(_ directory: String) throws {
-        var parent = stat()
-        guard stat("\(directory)/..", &parent) == 0, parent.st_uid != geteuid() else { return }
+        guard let owner = try? FileStatus(of: "\(directory)/..").owner, owner.user != FileOwner.ofProcess.user
+        else { return }
         let names = try FileManager.default.subpathsOfDirectory(atPath: directory)
-        for name in [directory] + names.map({ "\(directory)/\($0)" })
-        where chown(name, parent.st_uid, parent.st_gid) != 0 {
-            throw RecoveryError.file(name)
+        for name in [directory] + names.map({ "\(directory)/\($0)" }) {
+            try RecoveryError.converting { try FileSystem.setOwner(of: name, to: owner) }
         }
     }
 }

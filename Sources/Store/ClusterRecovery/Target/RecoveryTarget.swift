@@ -1,7 +1,7 @@
 import FoundationEssentials
-import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// The data directory in which a recovered monitor will run. Its keyring and any orchestrator files are kept.
 package struct RecoveryTarget {
@@ -50,8 +50,8 @@ package struct RecoveryTarget {
             ($0 == "store.db" ? 1 : 0, $0) < ($1 == "store.db" ? 1 : 0, $1)
         }
         for name in names where name != "keyring" || !existing.contains(name) {
-            guard rename("\(staging)/\(name)", "\(path)/\(name)") == 0 else {
-                throw RecoveryError.file("\(path)/\(name)")
+            try RecoveryError.converting {
+                try FileSystem.rename("\(staging)/\(name)", to: "\(path)/\(name)")
             }
         }
         try? FileManager.default.removeItem(atPath: staging)

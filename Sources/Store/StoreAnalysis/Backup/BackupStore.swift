@@ -4,10 +4,6 @@ import MonitorStore
 import NIOCore
 import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// Reads a backup as a store. Only the keys and the locations of their values are held in memory.
 public final class BackupStore {
     private struct Location {
@@ -23,31 +19,21 @@ public final class BackupStore {
     let fileSize: Int
     /// The size of the full copy with which the file begins.
     private let copySize: Int
-    private let file: Int32
+    private let file: OpenFile
     private var entries: [(key: [UInt8], location: Location)] = []
     /// The last record that was read, cached because adjacent keys are usually in the same record.
     private var recent: (offset: Int, transaction: StoreTransaction)?
 
     public init(path: String) throws {
-        self.path = path
-        file = open(path, O_RDONLY | O_CLOEXEC)
-        guard file >= 0 else {
-            throw StoreError(SystemError("open", path, .last))
-        }
-        guard let status = try? FileStatus(of: file, named: path), status.isRegularFile else {
-            close(file)
+        let file = try translated { try OpenFile(reading: path) }
+        guard let status = try? file.status(), status.isRegularFile else {
             throw StoreError(.notAStore, "\(path) is not a backup of a monitor's store")
         }
+        (size, copySize, entries) = try Self.index(file, total: status.size)
+        self.path = path
+        self.file = file
         fileSize = status.size
-        do {
-            (size, copySize, entries) = try Self.index(file, path, total: fileSize)
-        } catch {
-            close(file)
-            throw error
-        }
     }
-
-    deinit { close(file) }
 
     /// A warning that the end of the file is unreadable, so that the backup may lack commits; nil if the file
     /// is intact.
@@ -65,7 +51,7 @@ public final class BackupStore {
         try translated {
             let copy = try OpenFile(creating: target, mode: 0o600)
             for offset in stride(from: size, to: fileSize, by: Self.blockSize) {
-                let block = try Self.read(file, path, min(Self.blockSize, fileSize - offset), at: offset)
+                let block = try file.readBuffer(min(Self.blockSize, fileSize - offset), at: offset)
                 try copy.write(block.readableBytesView)
             }
             try copy.sync()
@@ -75,30 +61,30 @@ public final class BackupStore {
     private static let blockSize = 1 << 20
 
     /// Whether a file has only zeros from an offset on, as after a power loss during an append.
-    private static func isZero(_ file: Int32, _ path: String, from start: Int, total: Int) throws -> Bool {
+    private static func isZero(_ file: borrowing OpenFile, from start: Int, total: Int) throws -> Bool {
         try stride(from: start, to: total, by: blockSize).allSatisfy { offset in
-            try read(file, path, min(blockSize, total - offset), at: offset).readableBytesView.allSatisfy {
+            try file.readBuffer(min(blockSize, total - offset), at: offset).readableBytesView.allSatisfy {
                 $0 == 0
             }
         }
     }
 
     private static func index(
-        _ file: Int32, _ path: String, total: Int
+        _ file: borrowing OpenFile, total: Int
     ) throws -> (size: Int, copySize: Int, entries: [(key: [UInt8], location: Location)]) {
         var locations: [StoreKey: Location] = [:]
         var (offset, copySize) = (0, 0)
         while offset < total {
-            guard let header = try? read(file, path, 6, at: offset),
-                let size = BackupFile.size(ofRecord: header),
+            guard total - offset >= BackupFile.headerSize,
+                let size = BackupFile.size(ofRecord: try file.readBuffer(BackupFile.headerSize, at: offset)),
                 size <= total - offset
             else { break }
-            let record = try read(file, path, size, at: offset)
+            let record = try file.readBuffer(size, at: offset)
             let transaction: StoreTransaction
             do {
-                transaction = try BackupFile.decode(record, named: "\(path), byte \(offset)")
+                transaction = try BackupFile.decode(record, named: "\(file.path), byte \(offset)")
             } catch {
-                guard try isZero(file, path, from: offset + size - 4, total: total) else { throw error }
+                guard try isZero(file, from: offset + size - 4, total: total) else { throw error }
                 break
             }
             for (number, operation) in transaction.operations.enumerated() {
@@ -119,35 +105,16 @@ public final class BackupStore {
             if copySize == 0, locations[BackupFile.completed] != nil { copySize = offset }
         }
         guard locations.removeValue(forKey: BackupFile.completed) != nil else {
-            throw StoreError(.notAStore, "\(path) is not a complete backup of a monitor's store")
+            throw StoreError(.notAStore, "\(file.path) is not a complete backup of a monitor's store")
         }
         let entries = locations.map { (key: $0.key.combined, location: $0.value) }
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
         return (offset, copySize, entries)
     }
 
-    private static func read(_ file: Int32, _ path: String, _ count: Int, at offset: Int) throws -> ByteBuffer
-    {
-        var buffer = ByteBuffer()
-        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: count) { space in
-            var done = 0
-            while done < count {
-                let got = pread(file, space.baseAddress.map { $0 + done }, count - done, off_t(offset + done))
-                if got < 0, errno == EINTR { continue }
-                guard got > 0 else { break }
-                done += got
-            }
-            return done
-        }
-        guard buffer.readableBytes == count else {
-            throw StoreError(.inputOutput, "cannot read \(path) at byte \(offset)")
-        }
-        return buffer
-    }
-
     private func value(at location: Location) throws -> ByteBuffer {
         if recent?.offset != location.offset {
-            let record = try Self.read(file, path, location.size, at: location.offset)
+            let record = try file.readBuffer(location.size, at: location.offset)
             recent = (
                 location.offset, try BackupFile.decode(record, named: "\(path), byte \(location.offset)")
             )
