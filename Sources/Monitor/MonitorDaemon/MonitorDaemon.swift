@@ -225,7 +225,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         }
         if let address = configuration.commandLine.metricsAddress {
             guard let endpoint = WebAddress(address) else {
-                throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9283, not \(address)")
+                throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9293, not \(address)")
             }
             do {
                 self.metrics = try await WebServer.open(endpoint, on: loop) { [loop] question in

@@ -47,7 +47,7 @@ package struct WebAddress: Sendable {
     package let host: String
     package let port: Int
 
-    /// - Parameter text: `HOST:PORT`, `[::1]:9283`, or only a port, to listen on all addresses.
+    /// - Parameter text: `HOST:PORT`, `[::1]:9293`, or only a port, to listen on all addresses.
     /// - Returns: nil for anything else.
     package init?(_ text: String) {
         let colon = text.lastIndex(of: ":")

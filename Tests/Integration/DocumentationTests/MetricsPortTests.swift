@@ -1,0 +1,16 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// The manager's Prometheus module listens on port 9283, usually on a monitor's host.
+@Suite struct MetricsPortTests {
+    @Test(arguments: [
+        "docs/operating.md", "deploy/monitoring/prometheus-rules.yaml",
+        "Sources/Monitor/MonitorDaemon/MonitorDaemon.swift",
+    ])
+    func `example addresses avoid the manager's port`(_ path: String) throws {
+        let text = try String(contentsOf: Repository.root.appendingPathComponent(path), encoding: .utf8)
+        let ports = text.matches(of: /\d+\.\d+\.\d+\.\d+:(9\d{3})/).map(\.1)
+        #expect(Set(ports) == ["9293"])
+    }
+}
