@@ -119,7 +119,9 @@ def recover(cluster: Cluster, _: Load) -> None:
     specifications = "---\n".join(cluster.ceph(f"orch ls {kind} --export") for kind in ("mgr", "osd"))
     allow_ssh(cluster)
     destroy_stores(cluster)
-    output = cluster.shell(FIRST, f"monstore-tool recover --yes --hosts {' '.join(OTHERS)}")
+    # OSDs do not store the monmap, so recover asks for the monitor's address.
+    members = f"--members {FIRST}={address(FIRST)}"
+    output = cluster.shell(FIRST, f"monstore-tool recover --yes {members} --hosts {' '.join(OTHERS)}")
     losses, _heading, rest = output.partition("\nnext:\n")
     steps = re.findall(r"^ +\d+\. (.*)$", rest, flags=re.MULTILINE)
     require(steps, f"recover printed no steps: {output}")
