@@ -90,6 +90,18 @@ import Testing
         #expect(String(buffer: log).hasSuffix(" --- reset to 1 ---\n- mon/mon_lease = 7.000000\n"))
     }
 
+    @Test func `A reset that changes nothing does not describe the next change`() throws {
+        let (monitor, _) = try TestEnvironment.newCluster()
+        let version = Int64(monitor.service(ConfigService.self).lastCommitted)
+        #expect(try monitor.ask("config reset", ["num": .int(version)]).code == 0)
+        #expect(
+            try monitor.ask("config set", ["who": "osd", "name": "osd_max_backfills", "value": "2"]).code == 0
+        )
+        let log = String(buffer: try monitor.ask("config log", ["num": .int(1)]).output)
+        #expect(log.hasSuffix("+ osd/osd_max_backfills = 2\n"))
+        #expect(!log.contains("reset to"))
+    }
+
     @Test func `A reset undoes a change that arrives just before it`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))

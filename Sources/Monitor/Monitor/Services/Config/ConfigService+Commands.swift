@@ -110,7 +110,8 @@ extension ConfigService {
                 }
             }
         }
-        service.pendingDescription = "reset to \(target)"
+        // Without a proposal, the description would remain for the next change.
+        if service.reducePending() { service.pendingDescription = "reset to \(target)" }
         return finish(service, CommandReply())
     }
 
