@@ -72,7 +72,17 @@ let package = Package(
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
         .target(name: "SystemSupport", dependencies: [system], path: "Sources/System/SystemSupport"),
         .target(name: "CephEncoding", dependencies: ["CCRC32C", nio], path: "Sources/Ceph/CephEncoding"),
-        .target(name: "CephTypes", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephTypes"),
+        .target(name: "CephCommon", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephCommon"),
+        .target(
+            name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", nio],
+            path: "Sources/Ceph/CephCluster"),
+        .target(
+            name: "CephPlacement", dependencies: ["CephCommon", "CephEncoding", nio],
+            path: "Sources/Ceph/CephPlacement"),
+        .target(
+            name: "CephTypes",
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", nio],
+            path: "Sources/Ceph/CephTypes"),
         .target(
             name: "DatabaseReader",
             dependencies: [
@@ -239,7 +249,10 @@ let package = Package(
             path: "Tests/Unit/CephEncodingTests"),
         .testTarget(
             name: "CephTypesTests",
-            dependencies: ["CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            dependencies: [
+                "CephCluster", "CephEncoding", "CephPlacement", "CephTypes", "SeededRandom", "TestSupport",
+                nio,
+            ],
             path: "Tests/Unit/CephTypesTests"),
         .testTarget(
             name: "DatabaseReaderTests",
@@ -364,7 +377,10 @@ let package = Package(
 // monitor and its benchmark therefore link the runtime statically in every release build, as the released
 // programs do.
 if !Context.packageDirectory.contains("/checkouts/") {
-    let movingBytes = ["CephEncoding", "CephTypes", "CephMessages", "CephAuth", "MonitorStore", "Messenger"]
+    let movingBytes = [
+        "CephEncoding", "CephCommon", "CephCluster", "CephPlacement", "CephTypes", "CephMessages", "CephAuth",
+        "MonitorStore", "Messenger",
+    ]
     for target in package.targets where target.type != .system {
         target.swiftSettings = [
             .unsafeFlags(["-driver-batch-size-limit", "1000"], .when(configuration: .debug))
@@ -394,7 +410,7 @@ if Context.environment["SWIFT_CEPH_MON_DOCS"] != nil {
         .package(url: "https://github.com/swiftlang/swift-docc-plugin", from: "1.5.0"))
 }
 
-// `tools/dev/test-module NAME` builds only one test target and its dependencies.
+// tools/dev/test-module and tools/release build only some targets and their dependencies.
 if let wanted = Context.environment["SWIFT_CEPH_MON_ONLY"] {
     let targets = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
     var reached: Set<String> = []

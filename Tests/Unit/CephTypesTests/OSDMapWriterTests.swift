@@ -1,7 +1,8 @@
 import CephEncoding
+import CephTypes
 import Testing
 
-@testable import CephTypes
+@testable import CephPlacement
 
 /// Tests encoding that reuses the unchanged parts of the previous map.
 @Suite struct OSDMapWriterTests {

@@ -1,7 +1,8 @@
 import CephEncoding
+import CephTypes
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 @Suite struct ConnectionTrackerTests {
     private func report(_ rank: Int32, version: UInt64, peers: [Int32]) -> ConnectionReport {

@@ -1,7 +1,8 @@
 import CephEncoding
+import CephTypes
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 @Suite struct HealthTests {
     @Test("A service's stored checks match ceph health detail")

@@ -1,9 +1,10 @@
 import CephEncoding
+import CephTypes
 import NIOCore
 import SeededRandom
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 /// Corrupt values give an error or a value, and never a trap.
 @Suite struct HostileClusterTests {

@@ -1,8 +1,9 @@
 import CephEncoding
+import CephTypes
 import NIOCore
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 @Suite struct MgrMapTests {
     @Test("JSON equals the output of ceph mgr dump")

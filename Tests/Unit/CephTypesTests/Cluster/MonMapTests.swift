@@ -1,9 +1,10 @@
 import CephEncoding
+import CephTypes
 import Foundation
 import NIOCore
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 @Suite struct MonMapTests {
     @Test(

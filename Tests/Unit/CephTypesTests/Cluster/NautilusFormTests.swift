@@ -1,8 +1,9 @@
 import CephEncoding
+import CephTypes
 import NIOCore
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 /// Tests the 14.2 encodings that no stored fixture covers: MDS daemons, standbys and client releases.
 @Suite struct NautilusFormTests {

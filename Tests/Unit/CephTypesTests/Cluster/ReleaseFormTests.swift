@@ -1,9 +1,10 @@
 import CephEncoding
+import CephTypes
 import Foundation
 import NIOCore
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 /// Compares maps of 18.2 and 20.2 clusters with the output of their own releases.
 @Suite struct ReleaseFormTests {

@@ -1,9 +1,10 @@
 import CephEncoding
+import CephTypes
 import Foundation
 import NIOCore
 import Testing
 
-@testable import CephTypes
+@testable import CephCluster
 
 /// The directory that `MONITOR_STORE_VALUES` names, and each subdirectory that has values.
 private let outsideFolders: [String] = {

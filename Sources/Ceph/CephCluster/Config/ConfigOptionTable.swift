@@ -1,0 +1,102 @@
+import CephCommon
+import CephEncoding
+import Synchronization
+
+/// The options of one Ceph release, as shown by `ceph config ls` and `ceph config help`. Options of manager
+/// modules come from the manager map instead.
+///
+/// Declarations are parsed on first use, because a short-lived program reads only a few of the 2,000 options.
+public final class ConfigOptionTable: Sendable {
+    private static let releases = PerRelease { ConfigOptionTable($0) }
+
+    public static func at(_ level: CephRelease) -> ConfigOptionTable { releases[level] }
+
+    private struct Cache {
+        var byName: [String: ConfigOption] = [:]
+        var sorted: [ConfigOption]?
+    }
+
+    private let level: CephRelease
+    private let cache: Mutex<Cache>
+
+    private init(_ level: CephRelease) {
+        self.level = level
+        let options = (Self.debugOptions(at: level) + Self.own).map { ($0.name, $0) }
+        cache = Mutex(Cache(byName: Dictionary(options, uniquingKeysWith: { first, _ in first })))
+    }
+
+    /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
+    public var sorted: [ConfigOption] {
+        if let sorted = cache.withLock({ $0.sorted }) { return sorted }
+        let sorted = (declared + Self.debugOptions(at: level)).sorted { String.precedes($0.name, $1.name) }
+        cache.withLock { $0.sorted = sorted }
+        return sorted
+    }
+
+    /// The names of `config ls`, in its order.
+    public var listedNames: [String] { Self.ordered(declared.map(\.name), at: level) }
+
+    /// The string options that have a check of their own, which may normalize their defaults.
+    var checked: [ConfigOption] { Self.checks.keys.compactMap(option(named:)).filter { $0.type == .str } }
+
+    private var declared: [ConfigOption] { OptionDeclarations.all.flatMap { Self.parse($0, at: level) } }
+
+    /// An option's definition; nil if this release does not have it.
+    @Sendable
+    public func option(named name: String) -> ConfigOption? {
+        cache.withLock { cache in
+            if let option = cache.byName[name] { return option }
+            let option = Self.index.lines(of: name).flatMap { Self.parse($0, at: level).first }
+            cache.byName[name] = option
+            return option
+        }
+    }
+
+    /// An option's definition in any release, trying the oldest first, because options are set before the
+    /// cluster's release is known.
+    @Sendable
+    public static func option(named name: String) -> ConfigOption? {
+        at(.pacific).option(named: name) ?? at(.newest).option(named: name) ?? at(.reef).option(named: name)
+    }
+
+    /// The boolean option that `no_NAME` turns off; nil if NAME is not one.
+    public static func negated(by name: String) -> ConfigOption? {
+        guard name.hasPrefix("no_"), let option = option(named: String(name.dropFirst(3))) else { return nil }
+        return option.type == .bool ? option : nil
+    }
+
+    private static let index = DeclarationIndex(OptionDeclarations.all)
+
+    /// Options that only swift-ceph-mon has. Lists of all options leave them out.
+    static let own = parse(
+        """
+        mon_fast_failover bool advanced !runtime @mon =true
+         call an election immediately when a lost monitor's host refuses connections
+          A refused connection shows that the monitor's process is gone, so there is no need to wait for its \
+        lease to expire. Set this to false if a firewall can reject connections to monitors that are running.
+        mon_short_lease float advanced !runtime @mon &mon_lease <0 =1
+         lease duration in seconds when every quorum member runs swift-ceph-mon
+          A member that is silent for this long is dropped from the quorum. If it returns soon, the duration \
+        doubles for a few minutes, up to mon_lease. 0 always uses Ceph's timeouts.
+        mon_slow_disk_failover bool advanced !runtime @mon &mon_short_lease =true
+         leave the quorum while this monitor's disk is stalled or far slower than those of a majority
+          Every commit waits for all quorum members. A monitor that has left sends its clients elsewhere, and \
+        returns when its disk has recovered or the others need it for a majority. Requires short leases.
+        mon_old_address_grace secs advanced !runtime @mon =0
+         how long a moved monitor keeps listening on its old address after the last connection to it
+          Clients and daemons use the old addresses until their ceph.conf is updated; 'ceph health detail' \
+        lists them. 0 closes the old address immediately.
+        mon_data_reserve size advanced !runtime @mon &mon_data_avail_warn =67108864
+         disk space reserved for compactions and deletions when the disk is nearly full
+          The reserve is a file in the data directory. It is created when free space is below \
+        mon_data_avail_warn and at most 32 times the size of the reserve.
+        mon_self_repair bool advanced !runtime @mon =true
+         replace a corrupt store with a copy from the other monitors
+          The corrupt store is kept in the data directory. Without self-repair, a monitor with a corrupt store exits, \
+        and one that only differs in a scrub keeps serving.
+        mon_osd_map_may_be_old bool advanced @mon =false
+         allow osdmap updates even if OSDs have seen newer epochs than the monitors have
+          This happens after a backup is restored. OSDs delete every pool that the restored osdmap lacks, so by \
+        default osdmap updates are frozen as soon as an OSD reports a newer epoch.
+        """, at: .pacific)
+}
