@@ -24,14 +24,12 @@ extension OSDMap.Incremental {
         guard mapper.placement.up == pool.inShardOrder(osds) else { return false }
         guard pool.allowsECOptimizations else { return true }
         // Such a pg_temp may exist only to change the primary.
-        guard let leader = mapper.placement.up.firstIndex(of: mapper.placement.upPrimary) else {
-            return false
-        }
-        return !pool.nonprimaryShards.contains(leader)
+        let primary = mapper.primaryWithoutTemporaries(of: pg)
+        guard let shard = mapper.placement.up.firstIndex(of: primary) else { return false }
+        return !pool.nonprimaryShards.contains(shard)
     }
 
     private func isUseless(primaryOf pg: PGID, _ mapper: PGMapper) -> Bool {
-        mapper.locate(pg)
-        return mapper.placement.actingPrimary == mapper.placement.upPrimary
+        mapper.placement(of: pg).actingPrimary == mapper.primaryWithoutTemporaries(of: pg)
     }
 }

@@ -157,6 +157,13 @@ public final class PGMapper {
         return (placement.raw, upmapped(pool.actualPG(pg)))
     }
 
+    /// The primary that a temporary mapping must differ from to be useful (`OSDMap::pg_to_raw_up`). Unlike the up
+    /// primary, it may be down, unless primary affinity has chosen it.
+    func primaryWithoutTemporaries(of pg: PGID) -> Int32 {
+        let osds = rawSets(of: pg).upmapped
+        return upSetHasPrimaryAffinity ? placement.upPrimary : Self.first(of: osds)
+    }
+
     /// The raw set with upmaps applied. An upmap to an OSD that is out is ignored.
     private func upmapped(_ pg: PGID) -> [Int32] {
         var osds = placement.raw
@@ -182,15 +189,19 @@ public final class PGMapper {
         osd != CrushMapper.none && osd >= 0 && osd < map.maxOSD && map.weight(of: osd) == OSDWeight.out
     }
 
+    private var upSetHasPrimaryAffinity: Bool {
+        placement.up.contains {
+            $0 != CrushMapper.none && map.primaryAffinity(of: $0) != OSDWeight.defaultPrimaryAffinity
+        }
+    }
+
     /// Applies primary affinity: an OSD accepts the primary role if a hash of the PG and OSD is below its affinity. If
     /// all OSDs decline, the first one is used.
     private func applyPrimaryAffinity(_ seed: UInt32, _ context: PoolContext) {
-        func affinity(_ osd: Int32) -> UInt32 { map.primaryAffinity(of: osd) }
-        let candidates = placement.up.lazy.filter { $0 != CrushMapper.none }
-        guard candidates.contains(where: { affinity($0) != OSDWeight.defaultPrimaryAffinity }) else { return }
+        guard upSetHasPrimaryAffinity else { return }
         var chosen: Int?
         for (place, osd) in placement.up.enumerated() where osd != CrushMapper.none {
-            let limit = affinity(osd)
+            let limit = map.primaryAffinity(of: osd)
             let refuses =
                 limit < OSDWeight.maxPrimaryAffinity
                 && CrushHash.hash(seed, UInt32(bitPattern: osd)) >> 16 >= limit
