@@ -14,8 +14,9 @@ FIRST, *OTHERS = HOSTS
 class Operator:
     """Carries out printed steps. The commands come from the steps; only their placeholders are filled in here."""
 
-    def __init__(self, cluster: Cluster, specifications: str, losses: str) -> None:
+    def __init__(self, cluster: Cluster, load: Load, specifications: str, losses: str) -> None:
         self._cluster = cluster
+        self._load = load
         self._specifications = specifications
         self._losses = losses
 
@@ -95,8 +96,11 @@ class Operator:
         self._run("ceph config assimilate-conf -i -", stdin=INITIAL_CONFIGURATION)
         # cephadm would otherwise report the hosts and daemons as stray for 30 minutes.
         self._run("ceph config set mgr mgr/cephadm/stray_daemon_check_interval 10")
-        for command in re.findall(r"^ +(ceph mon set .*)$", self._losses, flags=re.MULTILINE):
+        for command in re.findall(r"^ +(ceph (?:mon|config) set .*)$", self._losses, flags=re.MULTILINE):
             self._run(command)
+        if "restart or remount" in self._losses:
+            self._load.stop()
+            self._load.start()
 
 
 def destroy_stores(cluster: Cluster) -> None:
@@ -114,7 +118,7 @@ def allow_ssh(cluster: Cluster) -> None:
         cluster.shell(host, "cat >> /root/.ssh/authorized_keys", stdin=f"\n{key}".encode())
 
 
-def recover(cluster: Cluster, _: Load) -> None:
+def recover(cluster: Cluster, load: Load) -> None:
     # An operator would write the specifications again, or have them in version control.
     specifications = "---\n".join(cluster.ceph(f"orch ls {kind} --export") for kind in ("mgr", "osd"))
     allow_ssh(cluster)
@@ -125,7 +129,7 @@ def recover(cluster: Cluster, _: Load) -> None:
     losses, _heading, rest = output.partition("\nnext:\n")
     steps = re.findall(r"^ +\d+\. (.*)$", rest, flags=re.MULTILINE)
     require(steps, f"recover printed no steps: {output}")
-    operator = Operator(cluster, specifications, losses)
+    operator = Operator(cluster, load, specifications, losses)
     for step in steps:
         progress(step)
         operator.follow(step)
