@@ -404,12 +404,6 @@ for target in package.targets where ["Monitor", "MonitorSimulation"].contains(ta
     target.swiftSettings = (target.swiftSettings ?? []) + [define]
 }
 
-// SwiftPM compiles the plugins of all dependencies with every build, so only tools/docs asks for this one.
-if Context.environment["SWIFT_CEPH_MON_DOCS"] != nil {
-    package.dependencies.append(
-        .package(url: "https://github.com/swiftlang/swift-docc-plugin", from: "1.5.0"))
-}
-
 // tools/dev/test-module and tools/release build only some targets and their dependencies.
 if let wanted = Context.environment["SWIFT_CEPH_MON_ONLY"] {
     let targets = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })

@@ -35,3 +35,15 @@ if [[ ${1-} == -h || ${1-} == --help ]]; then
     print_help
     exit
 fi
+
+# Prints the options with which Swift's tools find the modules of the debug build, one per line. They include the module
+# maps of the C modules.
+module_search_options() {
+    local products map
+    products=$(swift build --show-bin-path)
+    printf '%s\n' -I "$products/Modules"
+    for map in Sources/System/C/*/{,include/}module.modulemap .build/checkouts/*/Sources/*/include/module.modulemap \
+        "$products"/*.build/module.modulemap; do
+        [[ ! -e $map ]] || printf '%s\n' -I "$(dirname "$map")"
+    done
+}

@@ -74,7 +74,7 @@ extension UnknownTail: Hashable {
 
 /// A record that keeps fields which only newer releases know.
 ///
-/// ``CephDecoder/versioned(upTo:compatSince:lengthSince:named:_:)`` sets ``unknownTail`` when its body
+/// `versioned` sets ``unknownTail`` when its body
 /// returns such a record. Pass the tail to the encoder's `versioned(_:compatible:tail:_:)` to write it back.
 public protocol TailKeeping {
     var unknownTail: UnknownTail { get set }

@@ -5,7 +5,7 @@ import CephEncoding
 #endif
 
 extension MonHost {
-    /// Parses `mon_host` as ``parse(_:)`` does, and resolves host names (`resolve_addrs`,
+    /// Parses `mon_host` as `parse` does, and resolves host names (`resolve_addrs`,
     /// src/common/hostname.cc). Each address of a name counts as a monitor.
     /// - Throws: ``MonHostError`` if a name does not resolve.
     public static func resolve(

@@ -9,7 +9,7 @@ public enum MonHost {
     /// ports, and one with only a protocol means that protocol's default port. A default port given alone
     /// determines the protocol. At any other port a client tries both v2 and v1, and a new cluster's monitor
     /// uses v2. Duplicate monitors are dropped.
-    /// - Throws: ``MonHostError`` if an entry is not an address. Names are not looked up: ``resolve(_:)`` does
+    /// - Throws: ``MonHostError`` if an entry is not an address. Names are not looked up: `resolve` does
     ///   that.
     public static func parse(
         _ text: some StringProtocol, forNewCluster isNew: Bool = false

@@ -161,7 +161,7 @@ public struct CephFormatter {
     }
 
     /// Writes a value's description, like Ceph's `dump_stream(name) << value`. The result differs from
-    /// ``string(_:_:)`` in XML, where the name is not sanitized, and in tables.
+    /// `string` in XML, where the name is not sanitized, and in tables.
     public mutating func stream(_ name: String, _ value: some CustomStringConvertible) {
         write(name, .stream, value.description)
     }
