@@ -1,5 +1,3 @@
-import SystemSupport
-
 /// A failure of a recovery step. The description gives the cause and the operator's next step.
 package struct RecoveryError: Error, CustomStringConvertible {
     package enum Kind: Sendable {
@@ -22,13 +20,4 @@ package struct RecoveryError: Error, CustomStringConvertible {
     package let description: String
 
     init(_ kind: Kind, _ description: String) { (self.kind, self.description) = (kind, description) }
-
-    /// Runs `body`, and converts the error of a failed system call.
-    static func converting<Value: ~Copyable>(_ body: () throws -> Value) throws -> Value {
-        do {
-            return try body()
-        } catch let error as SystemError {
-            throw RecoveryError(.inputOutput, error.description)
-        }
-    }
 }

@@ -57,7 +57,7 @@ package struct RecoverySources {
     // MARK: Keyrings
 
     private mutating func readKeyrings(_ path: String) throws {
-        try RecoveryError.converting { try FileSystem.requireReadAccess(to: path) }
+        try translated { try FileSystem.requireReadAccess(to: path) }
         if BackupFile.isFile(path) { return readKeyring(path) }
         guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
             return readKeyring(path)

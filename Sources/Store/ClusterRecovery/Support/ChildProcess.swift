@@ -1,3 +1,4 @@
+import MonitorStore
 import SystemSupport
 
 /// Runs non-interactive programs. By default their output goes to stderr, apart from the caller's own output.
@@ -17,7 +18,7 @@ package enum ChildProcess {
 
     /// Runs a program with its output in a new file that only its owner can read.
     package static func run(_ words: [String], input: String, outputFile path: String) throws -> Int32 {
-        let file = try RecoveryError.converting { try OpenFile(creating: path, mode: 0o600) }
+        let file = try translated { try OpenFile(creating: path, mode: 0o600) }
         let status = try run(words, input: input, output: file.raw)
         try? file.close()
         return status

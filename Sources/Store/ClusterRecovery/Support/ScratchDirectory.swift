@@ -1,4 +1,5 @@
 import FoundationEssentials
+import MonitorStore
 import SystemSupport
 
 /// A private temporary directory for copies that contain the cluster's keys. It is created on first use, and
@@ -26,7 +27,7 @@ package final class ScratchDirectory {
 
     private func made() throws -> String {
         if let path { return path }
-        let new = try RecoveryError.converting { try FileSystem.makeTemporaryDirectory(prefix: base) }
+        let new = try translated { try FileSystem.makeTemporaryDirectory(prefix: base) }
         path = new
         return new
     }

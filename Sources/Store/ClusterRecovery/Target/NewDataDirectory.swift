@@ -32,7 +32,7 @@ package struct NewDataDirectory {
             try MonitorDirectory.sync(path: unfinished)
             try adoptOwner(unfinished)
             try? FileSystem.removeDirectory(path)
-            try RecoveryError.converting { try FileSystem.rename(unfinished, to: path) }
+            try translated { try FileSystem.rename(unfinished, to: path) }
             try translated { try FileSystem.syncDirectory("\(path)/..") }
         } catch {
             try? FileManager.default.removeItem(atPath: unfinished)
@@ -87,7 +87,7 @@ package struct NewDataDirectory {
         else { return }
         let names = try FileManager.default.subpathsOfDirectory(atPath: directory)
         for name in [directory] + names.map({ "\(directory)/\($0)" }) {
-            try RecoveryError.converting { try FileSystem.setOwner(of: name, to: owner) }
+            try translated { try FileSystem.setOwner(of: name, to: owner) }
         }
     }
 }

@@ -50,9 +50,7 @@ package struct RecoveryTarget {
             ($0 == "store.db" ? 1 : 0, $0) < ($1 == "store.db" ? 1 : 0, $1)
         }
         for name in names where name != "keyring" || !existing.contains(name) {
-            try RecoveryError.converting {
-                try FileSystem.rename("\(staging)/\(name)", to: "\(path)/\(name)")
-            }
+            try translated { try FileSystem.rename("\(staging)/\(name)", to: "\(path)/\(name)") }
         }
         try? FileManager.default.removeItem(atPath: staging)
         try MonitorDirectory.sync(path: path)
