@@ -150,7 +150,7 @@ extension Rescue {
                     "every option is back at its default, and manager modules have lost their settings, such as the "
                     + "dashboard's users and cephadm's hosts and services"),
             RescueLoss(
-                what: "the protection against stolen global ids",
+                what: "the setting for insecure global_id reclaim",
                 meaning:
                     "it is off by default; turn it on unless clients are older than 14.2.20, 15.2.11 or 16.2.1",
                 commands: ["ceph config set mon auth_allow_insecure_global_id_reclaim false"]),
@@ -266,7 +266,7 @@ extension Rescue {
                     commands: ["ceph auth import -i /etc/ceph/ceph.client.NAME.keyring"]))
             losses.append(
                 RescueLoss(
-                    what: "the secrets that sign tickets",
+                    what: "the rotating keys of cephx tickets",
                     meaning: "clients that are still running cannot reconnect; restart or remount them"))
         }
         if !authKeys.guessed.isEmpty {
