@@ -163,6 +163,8 @@ class Writer(threading.Thread):
         piece = f"{target.name}/{len(target.versions)} ".encode() * self.random.choice([1, 40, 700, 3000])
         old, name, ioctx = target.content, target.name, self.ioctx
         if kind == "full":
+            if old and "inside" in self.changes:  # the object keeps its length
+                piece = (piece * (len(old) // len(piece) + 1))[:len(old)]
             new, act = piece, lambda: ioctx.write_full(name, piece)
         elif kind == "remove":
             new, act = None, lambda: ioctx.remove_object(name)

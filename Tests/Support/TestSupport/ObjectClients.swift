@@ -12,9 +12,9 @@ public final class ObjectClients {
         case all
         /// Only the writes that an erasure-coded pool without overwrites allows.
         case whole
-        /// Overwrites that do not extend an object, for pools with `allow_ec_optimizations`. If an OSD of
-        /// 20.2.4 dies during an extending write, a read may return the new bytes with the old length, also
-        /// under ceph-mon.
+        /// Overwrites, partial or full, that keep an object's length, for pools with `allow_ec_optimizations`.
+        /// If an OSD of 20.2.4 dies during an extending overwrite, a read may return the new bytes with the
+        /// old length, also under ceph-mon.
         case withinEnds
 
         var names: [String] {
