@@ -153,7 +153,9 @@ struct CrushMapTests {
         #expect(map.isShadow(-4) && !map.isShadow(-3))
     }
 
-    @Test("Objects of the corpus since hammer re-encode to their bytes", .enabled(if: Corpus.isPresent))
+    @Test(
+        "Objects of the corpus since hammer re-encode to their bytes",
+        .enabled(if: Corpus.isPresent, "CEPH_OBJECT_CORPUS is not set"))
     func corpusRoundTrip() throws {
         for object in try Corpus.objects(of: "CrushWrapper") {
             let newest = CorpusTests.written.first { object.version.hasPrefix($0.version) }

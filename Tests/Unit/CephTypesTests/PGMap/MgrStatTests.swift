@@ -16,7 +16,9 @@ import Testing
     /// A directory of such values, one file each (`ceph-kvstore-tool … get mgrstat N out FILE`).
     static let values = ProcessInfo.processInfo.environment["CEPH_MGRSTAT_VALUES"]
 
-    @Test("All versions of complete stores re-encode to the same bytes", .enabled(if: values != nil))
+    @Test(
+        "All versions of complete stores re-encode to the same bytes",
+        .enabled(if: values != nil, "CEPH_MGRSTAT_VALUES is not set"))
     func allStored() throws {
         let folder = try #require(Self.values)
         let files = try #require(FileManager.default.enumerator(atPath: folder)?.allObjects as? [String])
