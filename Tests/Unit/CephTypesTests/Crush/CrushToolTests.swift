@@ -41,7 +41,9 @@ struct CrushToolTests {
         var random = SeededRandom(seed: seed &+ 1000)
         let replicas = Int.random(in: 1...6, using: &random)
         var reweights: [Int: UInt32] = [:]
-        var arguments = ["-i", file, "--test", "--show-mappings", "--min-x", "0", "--max-x", "1023"]
+        // Some random rules retry so often that a debug build needs a tenth of a second for each input.
+        let inputs: Int32 = RandomMaps.isLongRun ? 1024 : 256
+        var arguments = ["-i", file, "--test", "--show-mappings", "--min-x", "0", "--max-x", "\(inputs - 1)"]
         arguments += ["--num-rep", String(replicas)]
         if seed % 2 == 1 {
             for device in 0..<map.maxDevices where Bool.random(using: &random) {
@@ -51,7 +53,7 @@ struct CrushToolTests {
             }
         }
         let expected = try tool.run(arguments).output
-        let found = map.testMappings(inputs: 0..<1024, replicas: replicas, reweights: reweights)
+        let found = map.testMappings(inputs: 0..<inputs, replicas: replicas, reweights: reweights)
         #expect(firstDifference(expected, found) == nil, "mappings of map \(seed)")
     }
 

@@ -50,7 +50,9 @@ struct OSDMapToolTests {
 
 /// How many random maps are compared with Ceph's tools: `RANDOM_MAPS=200` for a thorough run.
 enum RandomMaps {
-    static func count(usually few: UInt64) -> UInt64 {
-        ProcessInfo.processInfo.environment["RANDOM_MAPS"].flatMap(UInt64.init) ?? few
-    }
+    private static let requested = ProcessInfo.processInfo.environment["RANDOM_MAPS"].flatMap { UInt64($0) }
+
+    static var isLongRun: Bool { requested != nil }
+
+    static func count(usually few: UInt64) -> UInt64 { requested ?? few }
 }
