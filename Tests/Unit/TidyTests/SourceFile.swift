@@ -41,13 +41,13 @@ struct SourceFile {
         var isInString = false
         var index = text.startIndex
         while index < text.endIndex {
-            let rest = text[index...]
-            if rest.starts(with: #"""""#.utf8) {
+            let byte = text[index]
+            // Comparing one byte first avoids slicing, which is slow in a debug build.
+            if byte == UInt8(ascii: "\""), text[index...].starts(with: #"""""#.utf8) {
                 isInMultilineString.toggle()
                 index = text.index(index, offsetBy: 3)
                 continue
             }
-            let byte = text[index]
             index = text.index(after: index)
             if isInMultilineString {
                 strings.append(byte)
@@ -64,7 +64,7 @@ struct SourceFile {
                 isInString = true
                 strings.append(UInt8(ascii: " "))
                 code.append(UInt8(ascii: " "))
-            } else if rest.starts(with: "//".utf8) {
+            } else if byte == UInt8(ascii: "/"), index < text.endIndex, text[index] == byte {
                 break
             } else {
                 code.append(byte)
