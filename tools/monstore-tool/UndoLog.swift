@@ -13,7 +13,20 @@ struct UndoOption: ParsableArguments {
     @Option(help: ArgumentHelp("path of the undo trace", valueName: "file"))
     var undoFile: String?
 
-    func open(for directory: MonitorDirectory) throws -> UndoLog {
+    /// Runs `change`, and writes the trace. If `change` fails partway, the trace undoes what it has applied.
+    func record(in directory: MonitorDirectory, _ change: (inout UndoLog) throws -> Void) throws {
+        var log = try open(for: directory)
+        do {
+            try change(&log)
+        } catch {
+            // The first error is the cause. If the trace cannot be written either, its spool remains.
+            try? log.finishAfterFailure()
+            throw error
+        }
+        try log.finish()
+    }
+
+    private func open(for directory: MonitorDirectory) throws -> UndoLog {
         guard undo else { return UndoLog() }
         return try UndoLog(
             path: undoFile ?? Self.freePath(in: directory.path ?? "\(directory.database)/.."),
@@ -21,9 +34,14 @@ struct UndoOption: ParsableArguments {
         )
     }
 
+    /// The spool of a killed command has the only copy of the old values, so its number is taken too.
     private static func freePath(in directory: String) -> String {
         var number = 1
-        while FileSystem.exists("\(directory)/undo-\(number).trace") { number += 1 }
+        while ["trace", "trace.part"].contains(where: {
+            FileSystem.exists("\(directory)/undo-\(number).\($0)")
+        }) {
+            number += 1
+        }
         return "\(directory)/undo-\(number).trace"
     }
 }
@@ -92,11 +110,17 @@ struct UndoLog: ~Copyable {
         return result
     }
 
+    fileprivate consuming func finishAfterFailure() throws {
+        guard let path, reverts.isEmpty else { return try finish() }
+        try FileSystem.remove("\(path).part")
+    }
+
     /// Reverses the order of the file, and prints its path.
-    consuming func finish() throws {
+    fileprivate consuming func finish() throws {
         guard let path else { return }
         let spooled = try OpenFile(reading: "\(path).part")
-        var output = try Output(path: path)
+        // The old values may include cephx keys.
+        var output = try Output(path: path, mode: 0o600)
         for range in reverts.reversed() {
             try output.write(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView)
         }

@@ -73,18 +73,18 @@ struct RemovePrefix: ParsableCommand {
     func run() throws {
         let prefix = try URLEscape.unescape(prefix)
         let database = try store.openForWriting()
-        var log = try undo.open(for: store.directory)
-        var transaction = StoreTransaction()
-        for key in try database.keys(of: prefix) {
-            transaction.erase(prefix, key)
-            // Erase in batches, so that each undo record stays small.
-            if transaction.operations.count >= 1000 {
-                try log.apply(transaction, to: database)
-                transaction = StoreTransaction()
+        try undo.record(in: store.directory) { log in
+            var transaction = StoreTransaction()
+            for key in try database.keys(of: prefix) {
+                transaction.erase(prefix, key)
+                // Erase in batches, so that each undo record stays small.
+                if transaction.operations.count >= 1000 {
+                    try log.apply(transaction, to: database)
+                    transaction = StoreTransaction()
+                }
             }
+            try log.apply(transaction, to: database)
         }
-        try log.apply(transaction, to: database)
-        try log.finish()
     }
 }
 
@@ -92,9 +92,7 @@ extension StoreArgument {
     /// Applies one transaction, and records how to undo it.
     func change(_ transaction: StoreTransaction, _ undo: UndoOption) throws {
         let database = try openForWriting()
-        var log = try undo.open(for: directory)
-        try log.apply(transaction, to: database)
-        try log.finish()
+        try undo.record(in: directory) { try $0.apply(transaction, to: database) }
     }
 }
 
@@ -123,21 +121,21 @@ struct RandomGen: ParsableCommand {
         // Unlike Ceph's tool, this command creates the store if the path does not exist.
         if !FileSystem.exists(store.path) { try StoreArgument.create(at: store.path) }
         let database = try store.openForWriting()
-        var log = try undo.open(for: store.directory)
-        var random = SeededRandom(seed: seed ?? UInt64.random(in: 0...UInt64.max))
-        var number = 0
-        for index in 0..<ntrans {
-            Terminal.note("Applying trans \(index)")
-            let prefix = String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index % 26)))
-            var transaction = StoreTransaction()
-            for _ in 0..<numKeys {
-                transaction.put(prefix, String(number), random.bytes(size))
-                number += 1
+        try undo.record(in: store.directory) { log in
+            var random = SeededRandom(seed: seed ?? UInt64.random(in: 0...UInt64.max))
+            var number = 0
+            for index in 0..<ntrans {
+                Terminal.note("Applying trans \(index)")
+                let prefix = String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index % 26)))
+                var transaction = StoreTransaction()
+                for _ in 0..<numKeys {
+                    transaction.put(prefix, String(number), random.bytes(size))
+                    number += 1
+                }
+                transaction.compact(prefix)
+                try log.apply(transaction, to: database)
             }
-            transaction.compact(prefix)
-            try log.apply(transaction, to: database)
         }
-        try log.finish()
     }
 }
 

@@ -35,10 +35,10 @@ struct Rebuild: ParsableCommand {
         rebuild.monMap.epoch = 0
         try StoreAge.refuseOld(store.directory.database, unless: yes, isAlone: true)
         let database = try store.openForWriting()
-        var log = try undo.open(for: store.directory)
-        Terminal.note("\(rebuild.monMap.description)")
-        try rebuild.apply(to: database) { try log.apply($0, to: database) }
-        try log.finish()
+        try undo.record(in: store.directory) { log in
+            Terminal.note("\(rebuild.monMap.description)")
+            try rebuild.apply(to: database) { try log.apply($0, to: database) }
+        }
     }
 
     private func readKeyring() throws -> KeyRing? {
@@ -107,9 +107,7 @@ struct RewriteCrush: ParsableCommand {
         }
         let content = try rewrite.content { print($0) }
         let transaction = try commit ? rewrite.commit(content) : rewrite.proposal(content) { print($0) }
-        var log = try undo.open(for: store.directory)
-        try log.apply(transaction, to: database)
-        try log.finish()
+        try undo.record(in: store.directory) { try $0.apply(transaction, to: database) }
     }
 
     private func readCrushMap() throws -> CrushMap? {

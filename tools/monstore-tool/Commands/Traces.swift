@@ -106,19 +106,19 @@ struct ReplayTrace: ParsableCommand {
 
     func run() throws {
         let database = try store.openForWriting()
-        var log = try undo.open(for: store.directory)
-        var total = 0
-        for _ in 0..<max(0, numReplays) {
-            var trace = try TraceReader(path: file)
-            var number = 0
-            while let transaction = try trace.next() {
-                Terminal.note("Replaying trans num \(total)")
-                try log.apply(transaction, to: database)
-                number += 1
-                total += 1
+        try undo.record(in: store.directory) { log in
+            var total = 0
+            for _ in 0..<max(0, numReplays) {
+                var trace = try TraceReader(path: file)
+                var number = 0
+                while let transaction = try trace.next() {
+                    Terminal.note("Replaying trans num \(total)")
+                    try log.apply(transaction, to: database)
+                    number += 1
+                    total += 1
+                }
+                Terminal.note("Read up to transaction \(number)")
             }
-            Terminal.note("Read up to transaction \(number)")
         }
-        try log.finish()
     }
 }

@@ -1,0 +1,52 @@
+import Foundation
+import TestSupport
+import Testing
+
+@Suite struct UndoTraceTests {
+    private let folder: TemporaryDirectory
+    private let store: String
+
+    init() throws {
+        folder = try TemporaryDirectory()
+        store = try SmallStore.copy(in: folder)
+    }
+
+    private func contents(of name: String) throws -> Data {
+        try Data(contentsOf: URL(filePath: "\(store)/\(name)"))
+    }
+
+    @Test func `Only the owner can read an undo trace`() throws {
+        try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
+        let attributes = try FileManager.default.attributesOfItem(atPath: "\(store)/undo-1.trace")
+        #expect(attributes[.posixPermissions] as? Int == 0o600)
+    }
+
+    @Test func `A command that fails partway can be undone`() throws {
+        try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
+        let trace = try contents(of: "undo-1.trace")
+        let truncated = "\(folder.path)/truncated"
+        try (trace + trace.prefix(20)).write(to: URL(filePath: truncated))
+        let before = try Tool.run(store, "list-crc").text
+
+        let failed = try Tool.run(store, "replay-trace", truncated)
+        #expect(failed.status == 65)
+        #expect(failed.errorText.contains("replay-trace \(store)/undo-2.trace"))
+        try #require(try Tool.run(store, "list-crc").text != before)
+        #expect(try Tool.run(store, "replay-trace", "\(store)/undo-2.trace", "--no-undo").status == 0)
+        #expect(try Tool.run(store, "list-crc").text == before)
+    }
+
+    @Test func `A command that fails before its first change leaves no file`() throws {
+        #expect(try Tool.run(store, "replay-trace", "\(folder.path)/missing").status != 0)
+        #expect(
+            try FileManager.default.contentsOfDirectory(atPath: store).filter { $0.hasPrefix("undo") } == [])
+    }
+
+    @Test func `The old values that a killed command left are not overwritten`() throws {
+        let left = Data("old values".utf8)
+        try left.write(to: URL(filePath: "\(store)/undo-1.trace.part"))
+        let result = try Tool.run(store, "rm-prefix", "auth")
+        #expect(result.errorText.contains("undo-2.trace"))
+        #expect(try contents(of: "undo-1.trace.part") == left)
+    }
+}
