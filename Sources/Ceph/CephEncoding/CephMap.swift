@@ -47,18 +47,11 @@ public struct CephMap<Key: CephOrdered, Value> {
     /// Hostile input may have them in any order: sorting once prevents quadratic time.
     @inlinable public init(inAnyOrder pairs: [Element]) {
         storage = pairs
-        let isInOrder = zip(pairs, pairs.dropFirst()).allSatisfy { Key.precedes($0.key, $1.key) }
-        guard !isInOrder else { return }
-        let sorted = pairs.enumerated().sorted { left, right in
-            if Key.precedes(left.element.key, right.element.key) { return true }
-            if Key.precedes(right.element.key, left.element.key) { return false }
-            return left.offset < right.offset
-        }
-        storage.removeAll(keepingCapacity: true)
-        for (_, pair) in sorted {
-            if let last = storage.last, !Key.precedes(last.key, pair.key) { storage.removeLast() }
-            storage.append(pair)
-        }
+        var index = 1
+        while index < count, Key.precedes(key(at: index - 1), key(at: index)) { index += 1 }
+        guard index < count else { return }
+        let order = sortedUniqueIndices(count: count) { Key.precedes(key(at: $0), key(at: $1)) }
+        storage = order.map { pairs[$0] }
     }
 
     @inlinable public var count: Int { storage.count }
@@ -148,6 +141,18 @@ public struct CephMap<Key: CephOrdered, Value> {
     }
 }
 
+/// The indices of `count` keys in ascending order of the keys. Of equal keys, only the last is included.
+///
+/// It is not generic, because a copy of the sort for each type of map takes up to a third of a module's build time.
+@usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
+func sortedUniqueIndices(count: Int, by precedes: (Int, Int) -> Bool) -> [Int] {
+    // The sort is stable, so equal keys stay in their order.
+    let sorted = (0..<count).sorted(by: precedes)
+    return sorted.indices.filter { $0 + 1 == count || precedes(sorted[$0], sorted[$0 + 1]) }.map {
+        sorted[$0]
+    }
+}
+
 /// Conforms to `Sequence` but not `Collection`: with integer keys, a subscript by index would be mistaken for
 /// the subscript by key.
 extension CephMap: Sequence {
@@ -158,7 +163,16 @@ extension CephMap: Sequence {
 }
 
 extension CephMap: ExpressibleByDictionaryLiteral {
-    @inlinable public init(dictionaryLiteral pairs: (Key, Value)...) { self.init(pairs) }
+    @inlinable public init(dictionaryLiteral pairs: (Key, Value)...) {
+        storage = []
+        if !pairs.isEmpty { insertUnspecialized(pairs) }
+    }
+
+    /// Most literals are empty. Without the attributes, each would still compile an insertion for its types.
+    @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
+    mutating func insertUnspecialized(_ pairs: [(Key, Value)]) {
+        for (key, value) in pairs { self[key] = value }
+    }
 }
 
 extension CephMap: Equatable where Key: Equatable, Value: Equatable {

@@ -1,5 +1,6 @@
 import CephEncoding
 import NIOCore
+import SeededRandom
 import Testing
 
 @Suite struct DecoderTests {
@@ -130,6 +131,19 @@ import Testing
         #expect(map.keys == ["a", "ab", "b"])
         try roundTrip(map, [3, 0, 0, 0, 1, 0, 0, 0, 0x61, 1, 2, 0, 0, 0, 0x61, 0x62, 3, 1, 0, 0, 0, 0x62, 2])
         try roundTrip(CephSet<Int32>([3, -1]), [2, 0, 0, 0, 0xff, 0xff, 0xff, 0xff, 3, 0, 0, 0])
+    }
+
+    @Test func `Pairs in any order are sorted, and the last of equal keys wins`() {
+        var random = SeededRandom(seed: 1)
+        for count in 0..<100 {
+            let pairs = (0..<count).map { (key: UInt8.random(in: 0..<40, using: &random), value: $0) }
+            let expected = Dictionary(pairs.map { ($0.key, $0.value) }) { _, last in last }.sorted {
+                $0.key < $1.key
+            }
+            let map = CephMap(inAnyOrder: pairs)
+            #expect(map.keys == expected.map(\.key))
+            #expect(map.values == expected.map(\.value))
+        }
     }
 
     @Test func `A map finds, replaces and removes`() {
