@@ -25,25 +25,11 @@ import Testing
         for seed in seeds {
             let plan = SimulationPlan(
                 seed: seed, monitors: seed % 2 == 0 ? 5 : 3, seconds: 30,
-                // Upgrades are tested separately below, because one run in hundreds locks out an old monitor.
+                // UpgradeTests has the upgrades, because one run in hundreds locks out an old monitor.
                 kinds: Self.allKinds.subtracting([.upgrade]))
             let violation = try Simulation(plan).runPlan()
             #expect(violation == nil, "seed \(seed), \(plan.monitors) monitors, 30 s, no upgrades")
         }
-    }
-
-    @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
-        var levels: Set<String> = []
-        for seed: UInt64 in 1...12 {
-            let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 60, kinds: [.upgrade])
-            let simulation = try Simulation(plan)
-            let violation = simulation.runPlan()
-            #expect(
-                violation == nil, "`monsim replay \(seed) --seconds 60 --monitors 3 --faults upgrade --trace`"
-            )
-            levels.insert(simulation.level.name)
-        }
-        #expect(levels.count > 2, "\(levels)")
     }
 
     @Test func `the same seed gives the same trace`() throws {
@@ -57,26 +43,6 @@ import Testing
             }
             #expect(traces[0].count > 500)
             #expect(traces[0] == traces[1])
-        }
-    }
-
-    @Test func `a lost leader is replaced within two seconds`() throws {
-        let gaps = try (UInt64(1)...20).map {
-            try Simulation.failover(seed: $0, monitors: 3, by: .death)
-        }.sorted()
-        #expect(gaps[10] <= 1)
-        #expect(gaps[19] <= 2)
-    }
-
-    @Test(arguments: [MonitorLoss.cut, .hang], [false, true])
-    func `writes resume within two seconds after a monitor goes silent`(
-        by loss: MonitorLoss, ofPeon: Bool
-    ) throws {
-        for seed: UInt64 in 1...6 {
-            let gap = try Simulation.failover(
-                seed: seed, monitors: seed % 2 == 0 ? 5 : 3, by: loss, ofPeon: ofPeon)
-            // Detecting the failure takes one lease duration.
-            #expect(gap > 0.7 && gap < 2, "seed \(seed): \(gap) s")
         }
     }
 

@@ -1,0 +1,24 @@
+import MonitorSimulation
+import Testing
+
+@Suite struct FailoverTimeTests {
+    @Test func `a lost leader is replaced within two seconds`() throws {
+        let gaps = try (UInt64(1)...20).map {
+            try Simulation.failover(seed: $0, monitors: 3, by: .death)
+        }.sorted()
+        #expect(gaps[10] <= 1)
+        #expect(gaps[19] <= 2)
+    }
+
+    @Test(arguments: [MonitorLoss.cut, .hang], [false, true])
+    func `writes resume within two seconds after a monitor goes silent`(
+        by loss: MonitorLoss, ofPeon: Bool
+    ) throws {
+        for seed: UInt64 in 1...6 {
+            let gap = try Simulation.failover(
+                seed: seed, monitors: seed % 2 == 0 ? 5 : 3, by: loss, ofPeon: ofPeon)
+            // Detecting the failure takes one lease duration.
+            #expect(gap > 0.7 && gap < 2, "seed \(seed): \(gap) s")
+        }
+    }
+}

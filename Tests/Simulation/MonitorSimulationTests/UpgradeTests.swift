@@ -1,0 +1,19 @@
+import Monitor
+import MonitorSimulation
+import Testing
+
+@Suite struct UpgradeTests {
+    @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
+        var levels: Set<String> = []
+        for seed: UInt64 in 1...12 {
+            let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 60, kinds: [.upgrade])
+            let simulation = try Simulation(plan)
+            let violation = simulation.runPlan()
+            #expect(
+                violation == nil, "`monsim replay \(seed) --seconds 60 --monitors 3 --faults upgrade --trace`"
+            )
+            levels.insert(simulation.level.name)
+        }
+        #expect(levels.count > 2, "\(levels)")
+    }
+}
