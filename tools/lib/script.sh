@@ -30,6 +30,9 @@ debian_mirror() {
     echo "${mirror:-http://deb.debian.org/debian}"
 }
 
+# Runs `swift build`. The compiler is a tenth faster with tcmalloc, which tools/setup installs for the monitor.
+swift_build() { LD_PRELOAD=libtcmalloc_minimal.so.4 swift build "$@"; }
+
 # A sourced file sees the arguments of its caller, so every script handles --help here.
 if [[ ${1-} == -h || ${1-} == --help ]]; then
     print_help
