@@ -152,7 +152,7 @@ extension Rescue {
             RescueLoss(
                 what: "the setting for insecure global_id reclaim",
                 meaning:
-                    "it is off by default; turn it on unless clients are older than 14.2.20, 15.2.11 or 16.2.1",
+                    "insecure reclaim is allowed again; forbid it unless clients are older than 14.2.20, 15.2.11 or 16.2.1",
                 commands: ["ceph config set mon auth_allow_insecure_global_id_reclaim false"]),
         ]
     }
