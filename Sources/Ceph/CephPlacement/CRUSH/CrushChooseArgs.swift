@@ -53,7 +53,7 @@ extension CrushChooseArgs.Bucket: CephCodable {
 extension CrushChooseArgs: CephEncodable {
     /// - Parameter bucketCount: the size of the map's bucket array, to which all arguments must refer.
     init(from decoder: inout CephDecoder, bucketCount: Int) throws {
-        var found: [(Int32, Bucket)] = []
+        var found: [(key: Int32, value: Bucket)] = []
         for _ in 0..<(try decoder.count(minimumSize: 12)) {
             let index = try decoder.integer(UInt32.self)
             guard let position = Int32(exactly: index), Int(position) < bucketCount else {
@@ -72,21 +72,5 @@ extension CrushChooseArgs: CephEncodable {
             encoder.integer(UInt32(bitPattern: index))
             bucket.encode(into: &encoder)
         }
-    }
-}
-
-extension CephMap where Key: Comparable {
-    /// Sorts the pairs before inserting them, because inserting hostile keys in descending order would take
-    /// quadratic time. For duplicate keys the last wins, as with std::map's `operator[]`.
-    init(inAnyOrder pairs: [(Key, Value)]) {
-        let isSorted = zip(pairs, pairs.dropFirst()).allSatisfy { Key.precedes($0.0, $1.0) }
-        guard !isSorted else {
-            self.init(pairs)
-            return
-        }
-        let order = pairs.indices.sorted {
-            (pairs[$0].0, $0) < (pairs[$1].0, $1)
-        }
-        self.init(order.map { pairs[$0] })
     }
 }

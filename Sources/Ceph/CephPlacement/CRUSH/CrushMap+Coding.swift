@@ -64,7 +64,7 @@ extension CrushMap: CephCodable {
     /// Decodes a name map. Keys have 32 bits, or 64 in some old releases. No name is empty, so a length of
     /// zero must be the upper half of a 64-bit key.
     private static func names(_ decoder: inout CephDecoder) throws -> CephMap<Int32, String> {
-        var pairs: [(Int32, String)] = []
+        var pairs: [(key: Int32, value: String)] = []
         for _ in 0..<(try decoder.count(minimumSize: 8)) {
             let key = try decoder.integer(Int32.self)
             var length = try decoder.integer(UInt32.self)
@@ -78,14 +78,14 @@ extension CrushMap: CephCodable {
         guard decoder.remaining > 0 else { return }
         itemClasses = try decoder.field("class_map") { CephMap(inAnyOrder: try Self.pairs(&$0)) }
         classNames = try decoder.field("class_name") { decoder in
-            var pairs: [(Int32, String)] = []
+            var pairs: [(key: Int32, value: String)] = []
             for _ in 0..<(try decoder.count(minimumSize: 8)) {
                 pairs.append((try decoder.integer(), try String(from: &decoder)))
             }
             return CephMap(inAnyOrder: pairs)
         }
         shadowBuckets = try decoder.field("class_bucket") { decoder in
-            var pairs: [(Int32, CephMap<Int32, Int32>)] = []
+            var pairs: [(key: Int32, value: CephMap<Int32, Int32>)] = []
             for _ in 0..<(try decoder.count(minimumSize: 8)) {
                 pairs.append((try decoder.integer(), CephMap(inAnyOrder: try Self.pairs(&decoder))))
             }
@@ -93,8 +93,8 @@ extension CrushMap: CephCodable {
         }
     }
 
-    private static func pairs(_ decoder: inout CephDecoder) throws -> [(Int32, Int32)] {
-        var pairs: [(Int32, Int32)] = []
+    private static func pairs(_ decoder: inout CephDecoder) throws -> [(key: Int32, value: Int32)] {
+        var pairs: [(key: Int32, value: Int32)] = []
         for _ in 0..<(try decoder.count(minimumSize: 8)) {
             pairs.append((try decoder.integer(), try decoder.integer()))
         }
@@ -103,7 +103,7 @@ extension CrushMap: CephCodable {
 
     private mutating func decodeChooseArgs(_ decoder: inout CephDecoder) throws {
         guard decoder.remaining > 0 else { return }
-        var pairs: [(Int64, CrushChooseArgs)] = []
+        var pairs: [(key: Int64, value: CrushChooseArgs)] = []
         for index in 0..<(try decoder.count(minimumSize: 12)) {
             let bucketCount = buckets.count
             try decoder.field("choose_args[\(index)]") { decoder in
