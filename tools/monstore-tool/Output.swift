@@ -15,12 +15,12 @@ struct Output: ~Copyable {
     }
 
     /// Writes to a new file; nil or `-` is standard output.
-    init(path: String?, mode: UInt32 = 0o644) throws {
+    init(path: String?) throws {
         guard let path, path != "-" else {
             self.init()
             return
         }
-        self.init(try OpenFile(overwriting: path, mode: mode))
+        self.init(try OpenFile(overwriting: path, mode: 0o644))
     }
 
     private init(_ file: consuming OpenFile) {

@@ -119,8 +119,7 @@ struct UndoLog: ~Copyable {
     fileprivate consuming func finish() throws {
         guard let path else { return }
         let spooled = try OpenFile(reading: "\(path).part")
-        // The old values may include cephx keys.
-        var output = try Output(path: path, mode: 0o600)
+        var output = try Output(path: path)
         for range in reverts.reversed() {
             try output.write(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView)
         }
