@@ -143,7 +143,7 @@ public struct CephMap<Key: CephOrdered, Value> {
 
 /// The indices of `count` keys in ascending order of the keys. Of equal keys, only the last is included.
 ///
-/// It is not generic, because a copy of the sort for each type of map takes up to a third of a module's build time.
+/// The function is not generic, because compiling the sort for each type of map slows the release build.
 @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
 func sortedUniqueIndices(count: Int, by precedes: (Int, Int) -> Bool) -> [Int] {
     // The sort is stable, so equal keys stay in their order.
@@ -168,7 +168,8 @@ extension CephMap: ExpressibleByDictionaryLiteral {
         if !pairs.isEmpty { insertUnspecialized(pairs) }
     }
 
-    /// Most literals are empty. Without the attributes, each would still compile an insertion for its types.
+    /// Inserts the pairs of a literal. The attributes prevent a specialized copy for each type of map, which
+    /// would slow the release build although most literals are empty.
     @usableFromInline @inline(never) @_semantics("optimize.no.crossmodule")
     mutating func insertUnspecialized(_ pairs: [(Key, Value)]) {
         for (key, value) in pairs { self[key] = value }

@@ -41,7 +41,7 @@ struct CrushToolTests {
         var random = SeededRandom(seed: seed &+ 1000)
         let replicas = Int.random(in: 1...6, using: &random)
         var reweights: [Int: UInt32] = [:]
-        // Some random rules retry so often that a debug build needs a tenth of a second for each input.
+        // Some random rules retry so often that 1,024 inputs take minutes in a debug build.
         let inputs: Int32 = RandomMaps.isLongRun ? 1024 : 256
         var arguments = ["-i", file, "--test", "--show-mappings", "--min-x", "0", "--max-x", "\(inputs - 1)"]
         arguments += ["--num-rep", String(replicas)]
