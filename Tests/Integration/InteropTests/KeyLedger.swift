@@ -102,10 +102,11 @@ final class KeyLedger: Sendable {
     }
 
     /// Reads everything through one monitor, and starts over while it is not in a quorum.
-    func verify(via name: String, _ context: String) async throws {
+    func verify(via name: String, of cluster: OwnCluster, _ context: String) async throws {
         var timeout = Timeout(60)
         while !(await read(via: name, within: .seconds(10), context)) {
-            try #require(timeout.isOver() == false, "\(context): mon.\(name) does not serve reads")
+            try #require(
+                timeout.isOver() == false, "\(context): mon.\(name) does not serve reads \(cluster.exits)")
             try await Task.sleep(for: .milliseconds(20))
         }
     }

@@ -46,7 +46,8 @@ struct PowerLossTests {
                 try cutPower(of: victims, cluster, disks)
                 for name in victims { try cluster.start(name) }
             }
-            try await ledger.verify(via: victims[0], "round \(round), after \(victims) lost power")
+            try await ledger.verify(
+                via: victims[0], of: cluster, "round \(round), after \(victims) lost power")
             #expect(try Self.names.flatMap(cluster.corruptStores) == [], "round \(round)")
         }
         print(

@@ -82,7 +82,7 @@ struct SelfRepairTests {
             try cluster.start(victim)
             let seconds = try? cluster.waitForQuorum(limit: 30)
             slowest = max(slowest, try #require(seconds, "\(context): \(cluster.log(victim).suffix(2000))"))
-            try await ledger.verify(via: victim, context)
+            try await ledger.verify(via: victim, of: cluster, context)
             for path in try cluster.corruptStores(victim) {
                 repairs += 1
                 try FileManager.default.removeItem(atPath: path)
@@ -127,7 +127,7 @@ struct SelfRepairTests {
             }
             for name in ["a", "b"] where needsOperator { try cluster.start(name) }
             try cluster.waitForQuorum()
-            try await ledger.verify(via: "c", context)
+            try await ledger.verify(via: "c", of: cluster, context)
         }
     }
 
@@ -164,7 +164,7 @@ struct SelfRepairTests {
         try corruptTables(of: "a", cluster)
         _ = try? AdminClient.ask("compact", at: cluster.socket("a"))
         try cluster.wait(["health", "detail"], limit: 120) { $0.contains("store.db.corrupt-1") }
-        try await ledger.verify(via: "a", "after the repair")
+        try await ledger.verify(via: "a", of: cluster, "after the repair")
         #expect(cluster.processID("a") == process && cluster.exitStatus("a", limit: 0.1) == nil)
         for path in try cluster.corruptStores("a") { try FileManager.default.removeItem(atPath: path) }
         try cluster.wait(["health", "detail"]) {
@@ -196,7 +196,7 @@ struct SelfRepairTests {
 
         try cluster.start("b")
         try cluster.waitForQuorum()
-        try await ledger.verify(via: "c", "after --force-sync")
+        try await ledger.verify(via: "c", of: cluster, "after --force-sync")
         #expect(try cluster.corruptStores("c").count == 1)
     }
 

@@ -37,6 +37,10 @@ public final class LoopDisk {
     /// Mounts the file system again. No process may have a file open on it.
     public func restorePower() throws {
         try Self.run("umount", directory)
+        // A mount namespace that another test has created meanwhile keeps the dead file system alive, and
+        // `mount` would attach that one again. A new image file gets a new device.
+        try Self.run("cp", "--sparse=always", image, "\(image).new")
+        try Self.run("mv", "\(image).new", image)
         try Self.run("mount", "-o", "loop", image, directory)
     }
 

@@ -226,7 +226,16 @@ public final class OwnCluster {
             }
             usleep(50_000)
         }
-        throw Failure(description: "no quorum of \(members) after \(limit) s: \(seen)")
+        throw Failure(description: "no quorum of \(members) after \(limit) s: \(seen) \(exits)")
+    }
+
+    /// The status and last error output of each monitor that has exited by itself, for a failure message.
+    public var exits: [String] {
+        names.compactMap { name in
+            guard let process = processes[name], !process.isRunning else { return nil }
+            let errors = (try? String(contentsOfFile: "\(folder.path)/\(name).err", encoding: .utf8)) ?? ""
+            return "mon.\(name) exited with status \(process.terminationStatus): \(errors.suffix(400))"
+        }
     }
 
     /// The leader's name; nil if there is no leader.
