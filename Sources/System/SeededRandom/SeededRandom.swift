@@ -11,4 +11,16 @@ public struct SeededRandom: RandomNumberGenerator {
         mixed = (mixed ^ (mixed >> 27)) &* 0x94D0_49BB_1331_11EB
         return mixed ^ (mixed >> 31)
     }
+
+    /// - Parameter compressible: whether eight spaces follow every eight random bytes.
+    package mutating func bytes(_ count: Int, compressible: Bool) -> [UInt8] {
+        var bytes = [UInt8](repeating: 0x20, count: count + 8)
+        bytes.withUnsafeMutableBytes { bytes in
+            for offset in stride(from: 0, to: count, by: compressible ? 16 : 8) {
+                bytes.storeBytes(of: next().littleEndian, toByteOffset: offset, as: UInt64.self)
+            }
+        }
+        bytes.removeLast(8)
+        return bytes
+    }
 }

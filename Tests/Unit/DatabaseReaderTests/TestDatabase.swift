@@ -192,10 +192,7 @@ extension DatabaseSnapshot {
 }
 
 extension SeededRandom {
-    mutating func bytes(_ count: Int) -> [UInt8] {
-        // Half of the bytes repeat, so that snappy can compress them.
-        (0..<count).map { $0 % 2 == 0 ? UInt8.random(in: 0...255, using: &self) : 0x20 }
-    }
+    mutating func bytes(_ count: Int) -> [UInt8] { bytes(count, compressible: true) }
 }
 
 /// Puts, overwrites and deletes at random among `keys` keys of a few prefixes.

@@ -158,12 +158,7 @@ extension SeededRandom {
     /// Generates bytes that are usually half repeats, and so compressible, but sometimes entirely random.
     mutating func bytes(_ count: Int) -> Data {
         let compressible = below(4) != 0
-        var bytes = Data(capacity: count + 8)
-        while bytes.count < count {
-            withUnsafeBytes(of: next()) { bytes.append(contentsOf: $0) }
-            if compressible { bytes.append(contentsOf: repeatElement(0x20, count: 8)) }
-        }
-        return bytes.prefix(count)
+        return Data(bytes(count, compressible: compressible))
     }
 
     /// Puts, overwrites, deletes and occasionally compacts a range, which yields tables on several levels and
