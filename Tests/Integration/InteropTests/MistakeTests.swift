@@ -108,6 +108,7 @@ struct MistakeTests {
             Mistake(
                 "monctl", "-c", conf, "-n", "client.bob", "status",
                 says: ["no key for client.bob", "--keyring"]),
+            Mistake("monctl", "-c", "/dev/zero", "status", says: ["not a regular file"]),
             Mistake("monctl", "-c", conf, "-k", damaged, "status", says: ["corrupt key"]),
             Mistake("monctl", "-c", "\(folder)/none.conf", "status", says: ["none.conf", "No such file"]),
             Mistake(
@@ -125,6 +126,9 @@ struct MistakeTests {
         // As with `ceph`, options may come last, and the whole command may be one word.
         let late = try Program.run(Program.built("monctl"), ["-c", conf, "osd ls", "-f", "json"])
         #expect(late.text == "[]\n", "\(late.errorText)")
+        let withoutFile = ["-c", "/dev/null", "-m", address, "-k", "\(folder)/keyring", "osd", "stat"]
+        let direct = try Program.run(Program.built("monctl"), withoutFile)
+        #expect(direct.text.hasPrefix("0 osds: 0 up"), "\(direct.errorText)")
         let help = try Program.run(Program.built("monctl"), ["help", "osd", "pool", "create"])
         #expect(help.text.contains("erasure-coded pool"), "\(help.errorText)")
     }

@@ -58,7 +58,10 @@ extension MonClientConfiguration {
 
     private static func contents(of path: String) throws(ClusterFileError) -> [UInt8] {
         do throws(SystemError) {
-            if try FileStatus(of: path).isRegularFile { return try FileSystem.contents(of: path) }
+            let status = try FileStatus(of: path)
+            if status.isRegularFile { return try FileSystem.contents(of: path) }
+            // `-c /dev/null` is the usual way to run Ceph's programs without a configuration file.
+            if status.identity == (try? FileStatus(of: "/dev/null"))?.identity { return [] }
         } catch {
             throw ClusterFileError("cannot read \(path): \(error.code)")
         }
