@@ -126,10 +126,12 @@ package struct CommandSession: Sendable {
         case .daemon(let daemon):
             return "  \(daemon.name) at \(daemon.addresses) is still running the command, or is overloaded"
         case .connection, .monitor:
-            var lines: [String] = []
-            for monitor in configuration.monitors {
-                lines.append("  \(monitor): \(await state(of: monitor))")
+            // Each silent monitor takes seconds to diagnose, so all are asked at once.
+            let tasks = configuration.monitors.map { monitor in
+                Task { "  \(monitor): \(await state(of: monitor))" }
             }
+            var lines: [String] = []
+            for task in tasks { lines.append(await task.value) }
             return lines.joined(separator: "\n")
         }
     }

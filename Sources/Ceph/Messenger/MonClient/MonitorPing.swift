@@ -10,7 +10,8 @@ public struct MonitorPing: Sendable {
     /// - Parameter configuration: the client's name, key and policy.
     public init(_ configuration: MonClientConfiguration) { self.configuration = configuration }
 
-    /// - Returns: the monitor's health and `mon_status` as JSON; nil if it does not reply within `timeout`.
+    /// - Returns: the monitor's health and `mon_status` as JSON; nil if it refuses the connection, or does not
+    ///   reply within `timeout`.
     public func ask(
         _ monitor: EntityAddressVector, _ group: any EventLoopGroup, timeout: TimeAmount = .seconds(3)
     ) async -> String? {
@@ -42,6 +43,8 @@ public struct MonitorPing: Sendable {
         ) {
             if let ping = message.body as? MPing { answer.succeed(ping.status) }
         }
-        func reset(_ connection: Connection, _ kind: ResetKind) {}
+        func reset(_ connection: Connection, _ kind: ResetKind) {
+            if kind == .refused { answer.succeed(nil) }
+        }
     }
 }
