@@ -1,4 +1,5 @@
 import Foundation
+import NIOConcurrencyHelpers
 import TestSupport
 import Testing
 
@@ -89,30 +90,33 @@ struct OrchestratorTests {
         "manual", "standalone tests", "Rook", "cephadm", "Proxmox", "MicroCeph", "ceph-ansible", "DNS",
     ]
 
-    /// Each procedure runs in its own isolated host, so they can run concurrently.
-    private static func walk(_ release: String, _ root: String?) async throws -> [String: ProgramResult] {
+    /// Each procedure runs in its own isolated host, and waits for elections half of the time. Swift's tasks would run only
+    /// one per core, because they block.
+    private static func walk(_ release: String, _ root: String?) throws -> [String: ProgramResult] {
         let program = "\(Fixtures.folder)/orchestrators/run-ways"
         let environment = root.map { ["CEPH_ROOT": $0] } ?? [:]
-        return try await withThrowingTaskGroup(of: (String, ProgramResult).self) { tasks in
-            for who in people {
-                tasks.addTask {
-                    let words = [Program.built("swift-ceph-mon"), release, who]
-                    return (who, try Program.run(program, words, environment: environment, limit: 240))
-                }
+        let results = NIOLockedValueBox<[String: Result<ProgramResult, any Error>]>([:])
+        let queue = OperationQueue()
+        queue.maxConcurrentOperationCount = 4
+        for who in people {
+            queue.addOperation {
+                let words = [Program.built("swift-ceph-mon"), release, who]
+                let result = Result { try Program.run(program, words, environment: environment, limit: 240) }
+                results.withLockedValue { $0[who] = result }
             }
-            return try await tasks.reduce(into: [:]) { $0[$1.0] = $1.1 }
         }
+        queue.waitUntilAllOperationsAreFinished()
+        return try results.withLockedValue { $0 }.mapValues { try $0.get() }
     }
 
-    @Test func `monitors start, join, move and leave with the procedures of common tools and guides`()
-        async throws
+    @Test func `monitors start, join, move and leave with the procedures of common tools and guides`() throws
     {
         let steps = try String(contentsOfFile: "\(Fixtures.folder)/orchestrators/ways", encoding: .utf8)
             .split(separator: "\n").filter { $0.hasPrefix("== ") }.map { String($0.dropFirst(3)) }
         #expect(Set(steps.map { String($0.prefix { $0 != ":" }) }) == Set(Self.people))
         let releases: [(String, String?)] = [("pacific", nil)] + CephRoot.all.map { ($0.release, $0.path) }
         for (release, root) in releases {
-            for (who, result) in try await Self.walk(release, root) {
+            for (who, result) in try Self.walk(release, root) {
                 let wanted = steps.filter { $0.hasPrefix("\(who):") }
                 #expect(
                     result.text.split(separator: "\n").map(String.init) == wanted,
