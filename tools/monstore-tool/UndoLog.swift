@@ -72,7 +72,8 @@ struct UndoLog: ~Copyable {
     /// Records on disk how to undo a transaction, then applies it.
     mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
         if path != nil {
-            let bytes = CephEncoder.encode(try revert(of: transaction, in: database))
+            let encoded = CephEncoder.encode(try revert(of: transaction, in: database))
+            let bytes = try TraceChecksum.appended(to: encoded)
             let start = reverts.last?.upperBound ?? 0
             try spool?.writeBuffer(bytes, at: start)
             try spool?.syncData()

@@ -36,6 +36,22 @@ import Testing
         #expect(try Tool.run(store, "list-crc").text == before)
     }
 
+    @Test func `A corrupt undo trace is an error, and its values are not written`() throws {
+        try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
+        let trace = try contents(of: "undo-1.trace")
+        let before = try Tool.run(store, "list-crc").text
+        let corrupt = "\(folder.path)/corrupt"
+        // The version, a value, and the checksum itself.
+        for offset in [0, trace.count / 2, trace.count - 1] {
+            var bytes = trace
+            bytes[offset] ^= 4
+            try bytes.write(to: URL(filePath: corrupt))
+            let replay = try Tool.run(store, "replay-trace", corrupt)
+            #expect(replay.status == 65 && replay.errorText.contains("wrong checksum"), "byte \(offset)")
+        }
+        #expect(try Tool.run(store, "list-crc").text == before)
+    }
+
     @Test func `A command that fails before its first change leaves no file`() throws {
         #expect(try Tool.run(store, "replay-trace", "\(folder.path)/missing").status != 0)
         #expect(

@@ -35,6 +35,11 @@ struct TraceReader: ~Copyable {
                 "\(path) is truncated: the transaction at byte \(offset) needs \(length) bytes")
         }
         let bytes = try read(6 + length, at: offset)
+        if TraceChecksum.isWrong(in: bytes) {
+            throw ToolError.corrupt(
+                "\(path) is corrupt: the transaction at byte \(offset) has a wrong checksum; "
+                    + "restore its keys from a backup or from another monitor")
+        }
         defer { offset += 6 + length }
         return try CephDecoder.decode(
             StoreTransaction.self, from: bytes, named: "\(path), transaction at byte \(offset)")

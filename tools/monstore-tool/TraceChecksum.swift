@@ -1,0 +1,34 @@
+import CephEncoding
+import NIOCore
+
+/// The checksum of one transaction in an undo trace.
+///
+/// Ceph's trace format has none. A marker and a CRC-32C therefore follow the transaction's fields, inside its
+/// envelope, where other readers skip them.
+enum TraceChecksum {
+    private static let marker = ByteBuffer(string: "UNDO-CRC")
+    private static let trailerSize = marker.readableBytes + 4
+    /// The envelope: version, compat, length.
+    private static let (lengthOffset, headerSize) = (2, 6)
+
+    static func appended(to transaction: ByteBuffer) throws -> ByteBuffer {
+        var bytes = transaction.slice()
+        guard let length = UInt32(exactly: bytes.readableBytes - headerSize + trailerSize) else {
+            throw ToolError(
+                status: 74, description: "the old values exceed 4 GiB, too much for an undo trace")
+        }
+        bytes.setInteger(length, at: lengthOffset, endianness: .little)
+        bytes.writeImmutableBuffer(marker)
+        bytes.writeInteger(CRC32C.checksum(bytes, seed: .max), endianness: .little)
+        return bytes
+    }
+
+    /// Whether a transaction has a checksum that does not match. Traces of Ceph and of earlier versions have none.
+    static func isWrong(in transaction: ByteBuffer) -> Bool {
+        var rest = transaction
+        guard let covered = rest.readSlice(length: transaction.readableBytes - 4),
+            covered.readableBytesView.suffix(marker.readableBytes).elementsEqual(marker.readableBytesView)
+        else { return false }
+        return rest.readInteger(endianness: .little) != CRC32C.checksum(covered, seed: .max)
+    }
+}
