@@ -1,4 +1,4 @@
-import CephEncoding
+import MonitorStore
 import NIOCore
 
 /// The checksum of one transaction in an undo trace.
@@ -15,20 +15,23 @@ enum TraceChecksum {
         var bytes = transaction.slice()
         guard let length = UInt32(exactly: bytes.readableBytes - headerSize + trailerSize) else {
             throw ToolError(
-                status: 74, description: "the old values exceed 4 GiB, too much for an undo trace")
+                status: 74,
+                description:
+                    "cannot write the undo trace: the old values exceed 4 GiB; back up the store and pass --no-undo"
+            )
         }
         bytes.setInteger(length, at: lengthOffset, endianness: .little)
         bytes.writeImmutableBuffer(marker)
-        bytes.writeInteger(CRC32C.checksum(bytes, seed: .max), endianness: .little)
-        return bytes
+        return CheckedFile.sealed(bytes)
     }
 
     /// Whether a transaction has a checksum that does not match. Traces of Ceph and of earlier versions have none.
     static func isWrong(in transaction: ByteBuffer) -> Bool {
-        var rest = transaction
-        guard let covered = rest.readSlice(length: transaction.readableBytes - 4),
+        guard
+            let covered = transaction.getSlice(
+                at: transaction.readerIndex, length: transaction.readableBytes - 4),
             covered.readableBytesView.suffix(marker.readableBytes).elementsEqual(marker.readableBytesView)
         else { return false }
-        return rest.readInteger(endianness: .little) != CRC32C.checksum(covered, seed: .max)
+        return CheckedFile.sealed(covered) != transaction
     }
 }
