@@ -56,10 +56,6 @@ struct SelfRepairTests {
         return false
     }
 
-    private func errors(of name: String, _ cluster: OwnCluster) throws -> String {
-        try String(contentsOfFile: "\(cluster.folder.path)/\(name).err", encoding: .utf8)
-    }
-
     @Test(arguments: ["leveldb", "rocksdb"])
     func `a monitor with any corrupt file gives no wrong answer, and rejoins by itself`(engine: String)
         async throws
@@ -184,7 +180,7 @@ struct SelfRepairTests {
 
         try cluster.start("c")
         #expect(cluster.exitStatus("c", limit: 60) == 1)
-        #expect(try errors(of: "c", cluster).contains("mon_self_repair is off"))
+        #expect(try cluster.errorOutput("c").contains("mon_self_repair is off"))
 
         try cluster.start("c", "--force-sync", "--yes-i-really-mean-it")
         var timeout = Timeout(60)
@@ -215,7 +211,7 @@ struct SelfRepairTests {
         let before = try FileState.all(below: "\(cluster.dataDirectory("a"))/store.db")
         try cluster.start("a")
         #expect(cluster.exitStatus("a", limit: 60) == 1)
-        #expect(try errors(of: "a", cluster).contains("monstore-tool \(cluster.dataDirectory("a")) repair"))
+        #expect(try cluster.errorOutput("a").contains("monstore-tool \(cluster.dataDirectory("a")) repair"))
         let check = try Program.run(Program.built("monstore-tool"), [cluster.dataDirectory("a"), "check"])
         #expect(check.status != 0)
         if kind == .truncation { #expect(check.text.contains("store_synced")) }

@@ -147,6 +147,11 @@ public final class OwnCluster {
         (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
+    /// The standard error output of a monitor's latest run.
+    public func errorOutput(_ name: String) throws -> String {
+        try String(contentsOfFile: "\(folder.path)/\(name).err", encoding: .utf8)
+    }
+
     /// Starts a new monitor, which joins the cluster at the last rank.
     public func join(_ name: String) throws {
         let map = try ceph("mon", "getmap", "-o", monMap)
@@ -233,7 +238,7 @@ public final class OwnCluster {
     public var exits: [String] {
         names.compactMap { name in
             guard let process = processes[name], !process.isRunning else { return nil }
-            let errors = (try? String(contentsOfFile: "\(folder.path)/\(name).err", encoding: .utf8)) ?? ""
+            let errors = (try? errorOutput(name)) ?? ""
             return "mon.\(name) exited with status \(process.terminationStatus): \(errors.suffix(400))"
         }
     }
