@@ -12,6 +12,7 @@ public struct SeededRandom: RandomNumberGenerator {
         return mixed ^ (mixed >> 31)
     }
 
+    /// Returns `count` random bytes.
     /// - Parameter compressible: whether eight spaces follow every eight random bytes.
     package mutating func bytes(_ count: Int, compressible: Bool) -> [UInt8] {
         var bytes = [UInt8](repeating: 0x20, count: count + 8)

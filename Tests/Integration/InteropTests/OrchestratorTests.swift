@@ -90,8 +90,8 @@ struct OrchestratorTests {
         "manual", "standalone tests", "Rook", "cephadm", "Proxmox", "MicroCeph", "ceph-ansible", "DNS",
     ]
 
-    /// Each procedure runs in its own isolated host, and waits for elections half of the time. Swift's tasks would run only
-    /// one per core, because they block.
+    /// Each procedure runs in its own isolated host, and is idle half of the time. The calls block, so Swift tasks would run
+    /// only one procedure per core.
     private static func walk(_ release: String, _ root: String?) throws -> [String: ProgramResult] {
         let program = "\(Fixtures.folder)/orchestrators/run-ways"
         let environment = root.map { ["CEPH_ROOT": $0] } ?? [:]
