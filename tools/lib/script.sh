@@ -30,8 +30,8 @@ debian_mirror() {
     echo "${mirror:-http://deb.debian.org/debian}"
 }
 
-# Runs `swift build`. The compiler is a tenth faster with tcmalloc, which tools/setup installs for the monitor.
-swift_build() { LD_PRELOAD=libtcmalloc_minimal.so.4 swift build "$@"; }
+# Runs `swift build`. The compiler is about a fifth faster with mimalloc, which tools/setup installs.
+swift_build() { LD_PRELOAD=libmimalloc.so swift build "$@"; }
 
 # A sourced file sees the arguments of its caller, so every script handles --help here.
 if [[ ${1-} == -h || ${1-} == --help ]]; then
