@@ -5,6 +5,37 @@ import Testing
 
 /// After a timeout, `monctl` explains the state of each monitor. An operator must not wait for them one by one.
 @Suite struct SilentMonitorsTests {
+    /// Runs `monctl status` with a new key until it times out.
+    private func status(monitors: [String]) throws -> ProgramResult {
+        let folder = try TemporaryDirectory()
+        let keyring = "\(folder.path)/keyring"
+        try Program.run(Program.built("swift-ceph-mon"), ["--generate-keyring", keyring])
+        let options = [
+            "-c", "/dev/null", "-k", keyring, "-m", monitors.joined(separator: ","), "--timeout", "1",
+        ]
+        let result = try Program.run(Program.built("monctl"), options + ["status"], limit: 30)
+        #expect(result.status == 1)
+        return withExtendedLifetime(folder) { result }
+    }
+
+    @Test func `a port that closes connections at once is reachable, and is listed once`() async throws {
+        var listeners: [any Channel] = []
+        defer { for listener in listeners { listener.close(promise: nil) } }
+        // Whether the listener or monctl closes first is a race, so there are several.
+        for _ in 0..<8 {
+            let bootstrap = ServerBootstrap(group: DirectClient.group).childChannelInitializer { $0.close() }
+            listeners.append(try await bootstrap.bind(host: "127.0.0.1", port: 0).get())
+        }
+        let addresses = listeners.compactMap(\.localAddress?.port).map { "127.0.0.1:\($0)" }
+        let lines = try status(monitors: addresses).errorText.split(separator: "\n")
+        for address in addresses {
+            #expect(
+                lines.filter { $0.contains("\(address)/") } == [
+                    "  v2:\(address)/0: accepts connections, but is out of quorum or overloaded"
+                ])
+        }
+    }
+
     @Test func `monctl diagnoses many silent and stopped monitors soon after its timeout`() async throws {
         var listeners: [any Channel] = []
         defer { for listener in listeners { listener.close(promise: nil) } }
@@ -14,15 +45,8 @@ import Testing
         }
         let silent = listeners.compactMap(\.localAddress?.port).map { "v2:127.0.0.1:\($0)" }
         let stopped = "v2:127.0.0.1:\(try CephMonitor.freePort())"
-        let folder = try TemporaryDirectory()
-        let keyring = "\(folder.path)/keyring"
-        try Program.run(Program.built("swift-ceph-mon"), ["--generate-keyring", keyring])
-
-        let monitors = (silent + [stopped]).joined(separator: ",")
-        let words = ["-c", "/dev/null", "-k", keyring, "-m", monitors, "--timeout", "1", "status"]
         // A silent monitor takes three seconds.
-        let result = try Program.run(Program.built("monctl"), words, limit: 30)
-        #expect(result.status == 1)
+        let result = try status(monitors: silent + [stopped])
         for address in silent {
             #expect(result.errorText.contains("\(address)/0: accepts connections"), "\(result.errorText)")
         }

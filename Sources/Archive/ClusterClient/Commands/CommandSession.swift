@@ -4,7 +4,6 @@ import FoundationEssentials
 import Messenger
 import NIOCore
 import NIOPosix
-import SystemPackage
 
 /// A client connection that sends commands with timeouts, and reports the likely cause when a reply is late.
 package struct CommandSession: Sendable {
@@ -126,33 +125,9 @@ package struct CommandSession: Sendable {
         case .daemon(let daemon):
             return "  \(daemon.name) at \(daemon.addresses) is still running the command, or is overloaded"
         case .connection, .monitor:
-            // Each silent monitor takes seconds to diagnose, so all are asked at once.
-            let tasks = configuration.monitors.map { monitor in
-                Task { "  \(monitor): \(await state(of: monitor))" }
-            }
-            var lines: [String] = []
-            for task in tasks { lines.append(await task.value) }
-            return lines.joined(separator: "\n")
+            let lines = await MonitorDiagnosis(configuration: configuration, group: group).lines()
+            return lines.map { "  \($0)" }.joined(separator: "\n")
         }
-    }
-
-    /// Describes a monitor's state from its reply to a ping, or else from a TCP connection attempt.
-    private func state(of monitor: EntityAddressVector) async -> String {
-        struct Pong: Decodable {
-            struct Status: Decodable {
-                var name: String
-                var state: String
-                var whyNoQuorum: String?
-            }
-            var monStatus: Status
-        }
-        guard let text = await MonitorPing(configuration).ask(monitor, group),
-            let status = try? JSONDecoder.forReplies.decode(Pong.self, from: Data(text.utf8)).monStatus
-        else { return await monitor.reachability(group) }
-        if let reason = status.whyNoQuorum { return "mon.\(status.name): \(reason)" }
-        let isInQuorum = status.state == "leader" || status.state == "peon"
-        return "mon.\(status.name) is "
-            + (isInQuorum ? "in quorum, but busy" : "out of quorum (\(status.state))")
     }
 
     private func advice(_ awaited: Awaited) -> String {
@@ -165,24 +140,6 @@ package struct CommandSession: Sendable {
                 + "'systemctl start ceph-mon@ID'. For a running monitor, see /var/log/ceph/ceph-mon.ID.log and "
                 + "'ceph daemon mon.ID mon_status'."
         }
-    }
-}
-
-extension EntityAddressVector {
-    /// Describes the result of a TCP connection attempt to these addresses.
-    fileprivate func reachability(_ group: any EventLoopGroup) async -> String {
-        var isRefused = false
-        for target in addresses.compactMap({ try? $0.socketAddress() }) {
-            do {
-                let attempt = ClientBootstrap(group: group).connectTimeout(.seconds(2)).connect(to: target)
-                try await attempt.get().close().get()
-                return "accepts connections, but is out of quorum or overloaded"
-            } catch {
-                isRefused = (error as? IOError)?.errnoCode == Errno.connectionRefused.rawValue
-            }
-        }
-        return isRefused
-            ? "connection refused; the host is up, but no monitor is listening" : "host unreachable"
     }
 }
 
