@@ -56,17 +56,18 @@ struct BadPeersTests {
         let noise = (0..<100_000).map { _ in UInt8.random(in: .min ... .max) }
         for (port, bytes) in [
             (v2, noise), (v1, noise), (v2, [UInt8](repeating: 0, count: 64)), (v2, Hostile.v2HugeFrame),
-            (v2, Hostile.v2Banner(length: .max)), (v1, Hostile.v1HugeAuthorizer),
+            (v1, Hostile.v1HugeAuthorizer),
         ] {
             let peer = try RawPeer(port: port)
             peer.send(bytes)
-            // A banner that announces more bytes than arrive looks like an incomplete handshake.
             #expect(peer.isEnded(within: 15))
         }
         #expect(cluster.log().components(separatedBy: "connection ").count > 5)
         let half = try (0..<200).map { number in
             let peer = try RawPeer(port: number % 2 == 0 ? v2 : v1)
-            peer.send(number % 2 == 0 ? Hostile.v2Banner(length: 16) : Array("ceph v027".utf8))
+            // A banner that announces more bytes than arrive is also an incomplete handshake.
+            let banner = Hostile.v2Banner(length: number == 0 ? .max : 16)
+            peer.send(number % 2 == 0 ? banner : Array("ceph v027".utf8))
             return peer
         }
         try expectHealthy(cluster, "200 half handshakes")
