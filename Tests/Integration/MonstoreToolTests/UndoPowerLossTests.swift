@@ -1,3 +1,4 @@
+import Foundation
 import TestSupport
 import Testing
 
@@ -9,12 +10,10 @@ struct UndoPowerLossTests {
         let disk = try LoopDisk(replacing: store)
         let before = try Tool.run(store, "list-crc").text
         try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
-        // A sync of any new file commits the journal, and with it the removal of the trace's spool.
-        let sync = try Program.run("dd", ["if=/dev/zero", "of=\(store)/other", "count=1", "conv=fsync"])
-        try #require(sync.status == 0)
         try disk.cutPower()
         try disk.restorePower()
         #expect(try Tool.run(store, "list-crc").text != before)
+        #expect(!FileManager.default.fileExists(atPath: "\(store)/undo-1.trace.part"))
         let undo = try Tool.run(store, "replay-trace", "\(store)/undo-1.trace", "--no-undo")
         #expect(undo.status == 0, "\(undo.errorText)")
         #expect(try Tool.run(store, "list-crc").text == before)

@@ -63,6 +63,7 @@ import Testing
         try left.write(to: URL(filePath: "\(store)/undo-1.trace.part"))
         let result = try Tool.run(store, "rm-prefix", "auth")
         #expect(result.errorText.contains("undo-2.trace"))
+        #expect(try Tool.run(store, "rm-prefix", "logm", "--undo-file", "\(store)/undo-1.trace").status == 0)
         #expect(try contents(of: "undo-1.trace.part") == left)
     }
 }

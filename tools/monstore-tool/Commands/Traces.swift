@@ -3,55 +3,6 @@ import CephEncoding
 import CephTypes
 import FoundationEssentials
 import MonitorStore
-import NIOCore
-import SystemSupport
-
-/// A file of encoded transactions, one after the other, as a monitor writes it
-/// (`mon_debug_dump_transactions`).
-struct TraceReader: ~Copyable {
-    private let file: OpenFile
-    private let path: String
-    private let size: Int
-    private var offset = 0
-
-    init(path: String) throws {
-        let status = try FileStatus(of: path)
-        guard status.isRegularFile else {
-            throw ToolError(status: 74, description: "cannot read \(path): not a regular file")
-        }
-        file = try OpenFile(reading: path)
-        self.path = path
-        size = status.size
-    }
-
-    /// The next transaction, or nil at the end of the file.
-    mutating func next() throws -> StoreTransaction? {
-        guard offset < size else { return nil }
-        // The envelope: version, compat, length.
-        let head = try read(6, at: offset)
-        let length = Int(head.getInteger(at: 2, endianness: .little, as: UInt32.self) ?? 0)
-        guard length <= size - offset - 6 else {
-            throw ToolError.corrupt(
-                "\(path) is truncated: the transaction at byte \(offset) needs \(length) bytes")
-        }
-        let bytes = try read(6 + length, at: offset)
-        if TraceChecksum.isWrong(in: bytes) {
-            throw ToolError.corrupt(
-                "\(path) is corrupt: the transaction at byte \(offset) has a wrong checksum; "
-                    + "restore its keys from a backup or from another monitor")
-        }
-        defer { offset += 6 + length }
-        return try CephDecoder.decode(
-            StoreTransaction.self, from: bytes, named: "\(path), transaction at byte \(offset)")
-    }
-
-    private func read(_ count: Int, at offset: Int) throws -> ByteBuffer {
-        guard count <= size - offset else {
-            throw ToolError.corrupt("\(path): short read at byte \(offset)")
-        }
-        return try file.readBuffer(count, at: offset)
-    }
-}
 
 /// `dump-trace`
 struct DumpTrace: ParsableCommand {
@@ -102,7 +53,8 @@ struct DumpTrace: ParsableCommand {
 /// `replay-trace`
 struct ReplayTrace: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "replay-trace", abstract: "Applies the transactions of a trace file.")
+        commandName: "replay-trace", abstract: "Applies the transactions of a trace file.",
+        discussion: "To undo a command that was killed, replay the file undo-N.trace.part that it left.")
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "the trace file") var file: String
@@ -114,7 +66,7 @@ struct ReplayTrace: ParsableCommand {
         try undo.record(in: store.directory) { log in
             var total = 0
             for _ in 0..<max(0, numReplays) {
-                var trace = try TraceReader(path: file)
+                var trace = try TraceReader.replaying(file)
                 var number = 0
                 while let transaction = try trace.next() {
                     Terminal.note("Replaying trans num \(total)")

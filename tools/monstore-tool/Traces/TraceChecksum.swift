@@ -7,13 +7,13 @@ import NIOCore
 /// envelope, where other readers skip them.
 enum TraceChecksum {
     private static let marker = ByteBuffer(string: "UNDO-CRC")
-    private static let trailerSize = marker.readableBytes + 4
+    static let trailerSize = marker.readableBytes + 4
     /// The envelope: version, compat, length.
-    private static let (lengthOffset, headerSize) = (2, 6)
+    static let (lengthOffset, envelopeSize) = (2, 6)
 
     static func appended(to transaction: ByteBuffer) throws -> ByteBuffer {
         var bytes = transaction.slice()
-        guard let length = UInt32(exactly: bytes.readableBytes - headerSize + trailerSize) else {
+        guard let length = UInt32(exactly: bytes.readableBytes - envelopeSize + trailerSize) else {
             throw ToolError(
                 status: 74,
                 description:
@@ -25,12 +25,17 @@ enum TraceChecksum {
         return CheckedFile.sealed(bytes)
     }
 
-    /// Whether a transaction has a checksum that does not match. Traces of Ceph and of earlier versions have none.
+    /// Whether the bytes end with a checksum. Traces of Ceph and of earlier versions have none.
+    static func isPresent(in bytes: ByteBuffer) -> Bool {
+        let start = bytes.writerIndex - trailerSize
+        return start >= bytes.readerIndex && bytes.getSlice(at: start, length: marker.readableBytes) == marker
+    }
+
+    /// Whether a transaction has a checksum that does not match.
     static func isWrong(in transaction: ByteBuffer) -> Bool {
-        guard
+        guard isPresent(in: transaction),
             let covered = transaction.getSlice(
-                at: transaction.readerIndex, length: transaction.readableBytes - 4),
-            covered.readableBytesView.suffix(marker.readableBytes).elementsEqual(marker.readableBytesView)
+                at: transaction.readerIndex, length: transaction.readableBytes - 4)
         else { return false }
         return CheckedFile.sealed(covered) != transaction
     }

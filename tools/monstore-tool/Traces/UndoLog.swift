@@ -2,7 +2,6 @@ import ArgumentParser
 import CephEncoding
 import FoundationEssentials
 import MonitorStore
-import NIOCore
 import StoreAnalysis
 import SystemSupport
 
@@ -49,36 +48,22 @@ struct UndoOption: ParsableArguments {
 /// Writes a reverting transaction before each transaction is applied. At the end, the file has them in
 /// reverse order, so that `replay-trace` restores the store.
 struct UndoLog: ~Copyable {
-    private let path: String?
+    private let path: String
     private let storePath: String
-    /// The position of each reverting transaction in the spool.
-    private var reverts: [Range<Int>] = []
-    private let spool: OpenFile?
+    /// Nil if the changes are not recorded.
+    private let spool: UndoSpool?
 
-    init() {
-        path = nil
-        storePath = ""
-        spool = nil
-    }
+    init() { (path, storePath, spool) = ("", "", nil) }
 
     init(path: String, store: MonitorDirectory) throws {
-        let spool = try OpenFile(overwriting: "\(path).part", mode: 0o600)
-        try FileSystem.syncDirectory(FileSystem.parent(of: path))
+        spool = try UndoSpool(forTrace: path)
         self.path = path
         storePath = store.path ?? store.database
-        self.spool = consume spool
     }
 
     /// Records on disk how to undo a transaction, then applies it.
     mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
-        if path != nil {
-            let encoded = CephEncoder.encode(try revert(of: transaction, in: database))
-            let bytes = try TraceChecksum.appended(to: encoded)
-            let start = reverts.last?.upperBound ?? 0
-            try spool?.writeBuffer(bytes, at: start)
-            try spool?.syncData()
-            reverts.append(start..<start + bytes.readableBytes)
-        }
+        try spool?.append(revert(of: transaction, in: database))
         try database.apply(transaction)
     }
 
@@ -112,25 +97,15 @@ struct UndoLog: ~Copyable {
     }
 
     fileprivate consuming func finishAfterFailure() throws {
-        guard let path, reverts.isEmpty else { return try finish() }
-        try FileSystem.remove("\(path).part")
+        guard let spool, spool.isEmpty else { return try finish() }
+        try spool.remove()
     }
 
-    /// Reverses the order of the file, and prints its path.
+    /// Replaces the spool by the trace, and prints its path.
     fileprivate consuming func finish() throws {
-        guard let path else { return }
-        let spooled = try OpenFile(reading: "\(path).part")
-        var output = try Output(path: path)
-        for range in reverts.reversed() {
-            try output.write(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView)
-        }
-        try output.finish()
-        // The change is durable, so a power loss must not take both the trace and its spool.
-        if FileSystem.isRegularFile(path) {
-            try FileSystem.sync(path)
-            try FileSystem.syncDirectory(FileSystem.parent(of: path))
-        }
-        try? FileSystem.remove(spooled.path)
+        guard let spool else { return }
+        try spool.writeTrace(to: path)
+        try? spool.remove()
         Terminal.note(
             "to undo: monstore-tool \(ShellWord.quoted(storePath)) replay-trace "
                 + "\(ShellWord.quoted(path))"
