@@ -1,3 +1,4 @@
+import Glibc
 import NIOCore
 import NIOPosix
 import TestSupport
@@ -21,9 +22,14 @@ import Testing
     @Test func `a port that closes connections at once is reachable, and is listed once`() async throws {
         var listeners: [any Channel] = []
         defer { for listener in listeners { listener.close(promise: nil) } }
-        // Whether the listener or monctl closes first is a race, so there are several.
-        for _ in 0..<8 {
-            let bootstrap = ServerBootstrap(group: DirectClient.group).childChannelInitializer { $0.close() }
+        // Whether the listener or monctl closes first is a race, so there are several. Half of them send a reset.
+        for number in 0..<8 {
+            let bootstrap = ServerBootstrap(group: DirectClient.group).childChannelInitializer { channel in
+                guard number < 4, let socket = channel as? any SocketOptionProvider else {
+                    return channel.close()
+                }
+                return socket.setSoLinger(linger(l_onoff: 1, l_linger: 0)).flatMap { channel.close() }
+            }
             listeners.append(try await bootstrap.bind(host: "127.0.0.1", port: 0).get())
         }
         let addresses = listeners.compactMap(\.localAddress?.port).map { "127.0.0.1:\($0)" }

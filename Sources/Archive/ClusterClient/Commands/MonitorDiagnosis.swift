@@ -61,12 +61,13 @@ struct MonitorDiagnosis: Sendable {
                 let attempt = ClientBootstrap(group: group).connectTimeout(.seconds(2)).connect(to: target)
                 // Closing fails if the peer has closed first, which does not make it unreachable.
                 try await attempt.get().close(promise: nil)
-                return "accepts connections, but is out of quorum or overloaded"
-            } catch let error as IOError where error.errnoCode == Errno.connectionRefused.rawValue {
-                isRefused = true
             } catch {
-                continue
+                let code = (error as? IOError).map { Errno(rawValue: $0.errnoCode) }
+                if code == .connectionRefused { isRefused = true }
+                // Only a connection that was accepted can be reset.
+                guard code == .connectionReset else { continue }
             }
+            return "accepts connections, but is out of quorum or overloaded"
         }
         return isRefused
             ? "connection refused; the host is up, but no monitor is listening" : "host unreachable"
