@@ -194,7 +194,7 @@ let package = Package(
         .executableTarget(
             name: "monctl",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
+                "CLinux", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
                 "ClusterPlan", "ClusterWatch",
                 "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, nioPosix, system,

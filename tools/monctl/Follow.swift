@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLinux
 import CephTypes
 import ClusterArchive
 import ClusterClient
@@ -110,6 +111,8 @@ struct Follow: AsyncParsableCommand {
     }
 
     func run() async throws {
+        // By default, malloc keeps freed frames in the arena of each thread that has used one, long after the daily copy.
+        _ = mallopt(M_MMAP_THRESHOLD, 4 << 20)
         let cluster = try monctl.connection.clientConfiguration(as: "mon.")
         let keeping = try keeping
         let secret = try archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
