@@ -115,7 +115,8 @@ final class ManualHost {
     /// Runs a command that has no effect on this host, and checks that its stand-in was called.
     func runStandIn(_ fragment: String) throws {
         try run(fragment)
-        #expect(try shell("tail -n 1 calls") == substituted(take(fragment)) + "\n")
+        let unquoted = try substituted(take(fragment)).filter { $0 != "'" }
+        #expect(try shell("tail -n 1 calls") == unquoted + "\n")
     }
 
     /// Runs a command of the pages in the background during `body`, and requires that it does not exit by itself.

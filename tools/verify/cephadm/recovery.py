@@ -105,8 +105,8 @@ class Operator:
 
 def destroy_stores(cluster: Cluster) -> None:
     for host in HOSTS:
-        cluster.shell(host, "systemctl stop ceph.target")
-    wait_for("all containers to stop", lambda: not any(cluster.shell(host, "podman ps --quiet") for host in HOSTS))
+        # systemctl waits only for the units that it is given, and `podman ps` hides containers that are stopping.
+        cluster.shell(host, "systemctl stop ceph.target 'ceph-*@*'")
     for host in HOSTS:
         cluster.shell(host, "rm -r /var/lib/ceph/*/mon.*/store.db")
 
