@@ -62,7 +62,10 @@ struct BadPeersTests {
             peer.send(bytes)
             #expect(peer.isEnded(within: 15))
         }
-        #expect(cluster.log().components(separatedBy: "connection ").count > 5)
+        // A line can reach the log after its connection was closed.
+        try waitUntil("the five connections are logged", seconds: 8) {
+            cluster.log().components(separatedBy: "connection ").count > 5
+        }
         let half = try (0..<200).map { number in
             let peer = try RawPeer(port: number % 2 == 0 ? v2 : v1)
             // A banner that announces more bytes than arrive is also an incomplete handshake.
@@ -72,7 +75,9 @@ struct BadPeersTests {
         }
         try expectHealthy(cluster, "200 half handshakes")
         #expect(half.allSatisfy { $0.isEnded(within: 20) })
-        #expect(cluster.log().contains("the handshake timed out after 10000 ms"))
+        try waitUntil("the timeout is logged", seconds: 8) {
+            cluster.log().contains("the handshake timed out after 10000 ms")
+        }
         try expectHealthy(cluster, "afterwards")
     }
 
