@@ -74,6 +74,7 @@ struct BadPeersTests {
             return peer
         }
         try expectHealthy(cluster, "200 half handshakes")
+        #expect(half[0].isEnded(within: 15), "the oversized banner")
         #expect(half.allSatisfy { $0.isEnded(within: 20) })
         try waitUntil("the timeout is logged", seconds: 8) {
             cluster.log().contains("the handshake timed out after 10000 ms")
