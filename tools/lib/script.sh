@@ -30,7 +30,7 @@ debian_mirror() {
     echo "${mirror:-http://deb.debian.org/debian}"
 }
 
-# Runs `swift build`. The compiler is about a fifth faster with mimalloc, which tools/setup installs.
+# Runs `swift build`. The compiler needs less CPU time with mimalloc, which tools/setup installs.
 swift_build() { LD_PRELOAD=libmimalloc.so swift build "$@"; }
 
 # A sourced file sees the arguments of its caller, so every script handles --help here.
