@@ -25,6 +25,8 @@ extension AuthPolicy {
         emergencyCiphers =
             [CryptoKey.Kind](names: options.string("mon_auth_emergency_allowed_ciphers")) ?? []
         signsMessages = options.bool("cephx_sign_messages")
+        verifiesDataChecksums = options.bool("ms_crc_data")
+        verifiesHeaderChecksums = options.bool("ms_crc_header")
         monTicketLifetime = options.float("auth_mon_ticket_ttl")
         serviceTicketLifetime = options.float("auth_service_ticket_ttl")
         allowsInsecureReclaim = options.bool("auth_allow_insecure_global_id_reclaim")

@@ -29,6 +29,11 @@ public struct AuthPolicy: Hashable, Sendable {
     public var serviceRequirements = CephXRequirements()
     /// `cephx_sign_messages`: whether messages of msgr v1 are signed, and signatures verified.
     public var signsMessages = true
+    /// `ms_crc_data`: whether the checksums of msgr v2 segments and of msgr v1 data are verified. Checksums are always
+    /// sent, so that peers with either setting accept them.
+    public var verifiesDataChecksums = true
+    /// `ms_crc_header`: whether the other checksums of a msgr v1 message are verified.
+    public var verifiesHeaderChecksums = true
 
     /// `auth_mon_ticket_ttl`, in seconds: the lifetime of a client's ticket for the monitors.
     public var monTicketLifetime: Double = 72 * 3600

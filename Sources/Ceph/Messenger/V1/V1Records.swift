@@ -147,7 +147,7 @@ struct V1MessageHeader: Hashable, Sendable {
         buffer.writeInteger(crc, endianness: .little)
     }
 
-    init(from buffer: inout ByteBuffer) throws(WireError) {
+    init(from buffer: inout ByteBuffer, verifying: Bool) throws(WireError) {
         let start = buffer.readerIndex
         let whole = buffer
         guard
@@ -158,7 +158,9 @@ struct V1MessageHeader: Hashable, Sendable {
                 endianness: .little, as: (UInt8, Int64, UInt16, UInt16, UInt32).self)
         else { throw WireError("a truncated message header") }
         crc = second.4
-        guard crc == Self.crc(whole, at: start) else { throw WireError("bad crc in a message header") }
+        guard !verifying || crc == Self.crc(whole, at: start) else {
+            throw WireError("bad crc in a message header")
+        }
         header = MessageHeader(
             seq: first.0, tid: first.1, type: MessageType(first.2), priority: first.3, version: first.4,
             compatible: second.2, dataOffset: first.8,

@@ -48,7 +48,8 @@ extension WireV1 {
 
     mutating func readMessageHeader() throws(WireError) -> WireEvent? {
         guard var bytes = input.readSlice(length: V1MessageHeader.size) else { return nil }
-        let header = try V1MessageHeader(from: &bytes)
+        let header = try V1MessageHeader(
+            from: &bytes, verifying: configuration.authPolicy.verifiesHeaderChecksums)
         guard header.bodySize <= configuration.maximumMessageSize else {
             throw WireError(
                 "a message of \(header.bodySize) bytes exceeds the limit of \(configuration.maximumMessageSize)"
@@ -79,8 +80,10 @@ extension WireV1 {
             throw WireError("the sender aborted a message")
         }
         let expected = V1MessageFooter(message)
-        let hasDataCRC = footer.flags & V1MessageFooter.noDataCRC == 0
-        guard footer.frontCRC == expected.frontCRC, footer.middleCRC == expected.middleCRC,
+        let policy = configuration.authPolicy
+        let hasDataCRC = policy.verifiesDataChecksums && footer.flags & V1MessageFooter.noDataCRC == 0
+        let isFrontIntact = footer.frontCRC == expected.frontCRC && footer.middleCRC == expected.middleCRC
+        guard isFrontIntact || !policy.verifiesHeaderChecksums,
             !hasDataCRC || footer.dataCRC == expected.dataCRC
         else { throw WireError("bad crc in a message") }
         guard let signer else { return }

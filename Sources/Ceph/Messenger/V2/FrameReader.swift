@@ -28,6 +28,7 @@ struct FrameReader: Sendable {
     /// The negotiated compression method.
     var compression: FrameCompression?
     var limits: Limits
+    var verifiesChecksums = true
     private var announced: FramePreamble?
     /// The decrypted bytes that came with that preamble. The buffer is reused.
     private var inline = ByteBuffer()
@@ -121,7 +122,7 @@ struct FrameReader: Sendable {
         var frame = Frame(tag: preamble.tag)
         if preamble.lengths[0] > 0 {
             frame.first = try Self.take(Int(preamble.lengths[0]), &body)
-            try Self.check(frame.first, body.readInteger(endianness: .little))
+            try check(frame.first, body.readInteger(endianness: .little))
         }
         guard preamble.segmentCount > 1 else { return .frame(frame) }
         frame.second = try Self.take(Int(preamble.lengths[1]), &body)
@@ -130,7 +131,7 @@ struct FrameReader: Sendable {
         let status = body.readInteger(as: UInt8.self) ?? 0
         for (index, segment) in [frame.second, frame.third, frame.fourth].enumerated() {
             let crc = body.readInteger(endianness: .little, as: UInt32.self)
-            if index + 1 < preamble.segmentCount { try Self.check(segment, crc) }
+            if index + 1 < preamble.segmentCount { try check(segment, crc) }
         }
         return try LateStatus.isComplete(status) ? .frame(frame) : .aborted
     }
@@ -166,7 +167,9 @@ struct FrameReader: Sendable {
         return segment
     }
 
-    private static func check(_ segment: ByteBuffer, _ crc: UInt32?) throws(WireError) {
-        guard crc == FrameWriter.crc(segment) else { throw WireError("bad crc in a frame segment") }
+    private func check(_ segment: ByteBuffer, _ crc: UInt32?) throws(WireError) {
+        guard !verifiesChecksums || crc == FrameWriter.crc(segment) else {
+            throw WireError("bad crc in a frame segment")
+        }
     }
 }

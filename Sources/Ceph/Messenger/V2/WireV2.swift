@@ -71,6 +71,7 @@ struct WireV2: WireProtocol {
     init(_ configuration: WireConfiguration) {
         self.configuration = configuration
         reader = FrameReader(limits: FrameReader.Limits(message: configuration.maximumMessageSize))
+        reader.verifiesChecksums = configuration.authPolicy.verifiesDataChecksums
     }
 
     var isReady: Bool { state == .ready }
