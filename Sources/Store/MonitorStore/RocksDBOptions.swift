@@ -96,23 +96,41 @@ public struct RocksDBOptions: Sendable {
             "block_based_table_factory={\(tableText.joined(separator: ";"))}",
             // RocksDB's info log is in the database directory, so keep only warnings and only two files.
             "info_log_level=WARN_LEVEL", "keep_log_file_num=2", "stats_dump_period_sec=0",
-            Self.separated(settings),
+            entries.filter { !Self.cephSettings.contains(Self.name(of: $0)) }.joined(separator: ";"),
         ].joined(separator: ";")
     }
 
-    /// Ceph separates options by commas, semicolons and newlines, RocksDB by semicolons only. Text in braces is left
-    /// alone.
-    private static func separated(_ settings: String) -> String {
+    /// The settings that Ceph interprets itself, and RocksDB's parser rejects. `disableWAL` is never applied, because
+    /// it would lose acknowledged commits.
+    private static let cephSettings = [
+        "compaction_threads", "flusher_threads", "compact_on_mount", "disableWAL",
+    ]
+
+    /// The value of an entry in ``settings``.
+    func setting(_ name: String) -> String? {
+        entries.last { Self.name(of: $0) == name }.map {
+            String($0.drop { $0 != "=" }.dropFirst().filter { !$0.isWhitespace })
+        }
+    }
+
+    /// Whether ``settings`` turns a flag on.
+    package func isOn(_ name: String) -> Bool { setting(name).flatMap { Bool(cephOption: $0) } ?? false }
+
+    /// Checks the options without opening a database.
+    /// - Throws: ``StoreError`` if RocksDB rejects them.
+    package func validate() throws { _ = try RocksDBResources(self) }
+
+    private static func name(of entry: String) -> String {
+        String(entry.prefix { $0 != "=" }.filter { !$0.isWhitespace })
+    }
+
+    /// The entries of ``settings``. Ceph separates them by commas, semicolons and newlines, except within braces.
+    private var entries: [String] {
         var depth = 0
-        return String(
-            settings.map { character in
-                switch character {
-                case "{": depth += 1
-                case "}": depth -= 1
-                case ",", "\n": if depth == 0 { return ";" }
-                default: break
-                }
-                return character
-            })
+        let parts = settings.split { character in
+            if character == "{" { depth += 1 } else if character == "}" { depth -= 1 }
+            return depth == 0 && ",;\n".contains(character)
+        }
+        return parts.filter { !$0.allSatisfy(\.isWhitespace) }.map(String.init)
     }
 }

@@ -14,10 +14,31 @@ final class RocksDBResources {
         } catch {
             throw StoreError(.unsupported, "RocksDB rejects these options: \(error)")
         }
+        try Self.sizeThreadPools(settings)
         rocksdb_options_set_create_if_missing(options, settings.createIfMissing ? 1 : 0)
         if settings.compactsOnDeletion {
             rocksdb_options_add_compact_on_deletion_collector_factory(
                 options, settings.deletionWindow, settings.deletionTrigger)
+        }
+    }
+
+    /// Applies Ceph's settings for the thread pools, which all databases of the process share.
+    private static func sizeThreadPools(_ settings: RocksDBOptions) throws {
+        func count(_ name: String) throws -> Int32? {
+            guard let text = settings.setting(name) else { return nil }
+            guard let count = Int32(text), (0...1024).contains(count) else {
+                throw StoreError(
+                    .unsupported, "mon_rocksdb_options: \(name)=\(text) is not a number from 0 to 1024")
+            }
+            return count
+        }
+        let environment = rocksdb_create_default_env()
+        defer { rocksdb_env_destroy(environment) }
+        if let count = try count("compaction_threads") {
+            rocksdb_env_set_background_threads(environment, count)
+        }
+        if let count = try count("flusher_threads") {
+            rocksdb_env_set_high_priority_background_threads(environment, count)
         }
     }
 
