@@ -230,6 +230,9 @@ final class ConnectionHandler: ChannelInboundHandler {
         if isLossless, let timeout = messenger.configuration.unsentTimeout {
             context?.channel.setUnsentTimeout(timeout)
         }
+        if isLossless, messenger.configuration.socketOptions.prioritizesMonitors {
+            context?.channel.setMinimumDelay()
+        }
         messenger.dispatcher.messengerReady(connection)
         needsFlush = true
     }

@@ -60,7 +60,7 @@ extension Messenger {
         let isV1 = target.kind == .legacy
         let loop = loop(for: attempt.type)
         let future = loop.makeCompletedFuture { try target.socketAddress() }.flatMap { address in
-            ClientBootstrap(group: loop)
+            self.bootstrap(on: loop, for: target)
                 .connectTimeout(self.configuration.connectTimeout)
                 .channelInitializer { channel in
                     channel.eventLoop.makeCompletedFuture {
@@ -75,6 +75,19 @@ extension Messenger {
         future.whenFailure { error in
             self.connectFailed(connection, attempt: attempt.number, error)
         }
+    }
+
+    private func bootstrap(on loop: any EventLoop, for target: EntityAddress) -> ClientBootstrap {
+        let bootstrap = ClientBootstrap(group: loop)
+        guard configuration.socketOptions.bindsBeforeConnect else { return bootstrap }
+        // The newest listener has the current address. The announced address may be translated, and so not local.
+        var source = registry.withLockedValue { registry in
+            registry.listeners.map(\.address).last {
+                $0.socket.family == target.socket.family && registry.former[$0] == nil
+            }
+        }
+        source?.socket.port = 0
+        return (try? source?.socketAddress()).map(bootstrap.bind(to:)) ?? bootstrap
     }
 
     private func connectFailed(_ connection: Connection, attempt: Int, _ error: any Error) {

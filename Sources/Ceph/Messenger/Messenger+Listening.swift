@@ -18,8 +18,14 @@ extension Messenger {
         var bound = addresses
         // A peer may connect before the last of the addresses is bound.
         own.withLockedValue { $0 = announced ?? addresses }
-        for index in bound.addresses.indices {
-            bound.addresses[index].socket.port = try await listen(at: bound.addresses[index])
+        do {
+            for index in bound.addresses.indices {
+                bound.addresses[index].socket.port = try await listen(at: bound.addresses[index])
+            }
+        } catch {
+            // The caller may try again.
+            await closeListeners { _ in true }
+            throw error
         }
         let made = bound
         own.withLockedValue { $0 = announced ?? made }

@@ -39,4 +39,15 @@ extension Channel {
                 .whenFailure { _ in }
         #endif
     }
+
+    /// Marks the socket's packets with DSCP class CS6, and gives them the highest unprivileged queue priority.
+    func setMinimumDelay() {
+        typealias Option = ChannelOptions.Types.SocketOption
+        // The numbers are Linux's IPV6_TCLASS, IP_TOS and SO_PRIORITY. Setting the class resets the priority.
+        let trafficClass =
+            localAddress?.protocol == .inet6
+            ? Option(level: .ipv6, name: .init(rawValue: 67)) : Option(level: .ip, name: .init(rawValue: 1))
+        setOption(trafficClass, value: 0xc0).whenFailure { _ in }
+        setOption(Option(level: .socket, name: .init(rawValue: 12)), value: 6).whenFailure { _ in }
+    }
 }

@@ -9,6 +9,10 @@ public struct SocketOptions: Hashable, Sendable {
     public var receiveBuffer: Int
     /// `ms_tcp_listen_backlog`: how many peers may wait to be accepted.
     public var backlog: Int
+    /// `ms_bind_before_connect`: whether outgoing connections use the listening address as their source.
+    public var bindsBeforeConnect = false
+    /// `mon_use_min_delay_socket`: whether packets between monitors are marked as network control traffic.
+    public var prioritizesMonitors = false
 
     public init(noDelay: Bool = true, receiveBuffer: Int = 0, backlog: Int = 512) {
         self.noDelay = noDelay
