@@ -49,6 +49,19 @@ import Testing
         }
     }
 
+    @Test func `ops lists the reports that the leader holds, until they are cancelled`() throws {
+        let cluster = try Cluster(osdsAt: 1)
+        func listed() -> Int {
+            var formatter = CephFormatter(.json)
+            formatter.object("ops") { cluster.quorum.monitors[0].dumpOperations(to: &$0) }
+            return formatter.text.ranges(of: "osd_failure(").count
+        }
+        try cluster.report(.failed)
+        #expect(listed() == 2)
+        try cluster.report([])
+        #expect(listed() == 0)
+    }
+
     @Test func `reports reach the next leader when their leader becomes a peon`() throws {
         let cluster = try Cluster(osdsAt: 1)
         cluster.quorum.isolated = 0

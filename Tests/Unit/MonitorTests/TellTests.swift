@@ -74,7 +74,7 @@ import Testing
         environment.monotonicTime += .seconds(12)
         #expect(monitor.operations.count == 1)
         var formatter = CephFormatter(.json)
-        formatter.object("ops") { monitor.operations.dumpInFlight(to: &$0) }
+        formatter.object("ops") { monitor.dumpOperations(to: &$0) }
         #expect(formatter.text.contains("config-key set"))
         #expect(formatter.text.contains("\"age\":12"))
         #expect(formatter.text.hasSuffix("\"num_ops\":1}"))

@@ -14,7 +14,7 @@ public final class OperationTracker {
         public let source: EntityName
         public let addresses: EntityAddressVector
         public let received: Duration
-        public let duration: Duration
+        public fileprivate(set) var duration: Duration
         public let events: [(time: Duration, what: String)]
         let isForwarded: Bool
     }
@@ -131,9 +131,18 @@ public final class OperationTracker {
 
     // MARK: Dumps
 
+    /// Returns the record of a request that a service remembers without keeping it in flight.
+    func record(of request: Request) -> Operation { describe(request) }
+
     /// Writes the output of `ops`, oldest request first.
-    public func dumpInFlight(to formatter: inout CephFormatter) {
-        let operations = inFlight.map { describe($0.request) }.sorted { $0.received < $1.received }
+    /// - Parameter held: records from ``record(of:)`` that are still open.
+    func dumpInFlight(and held: [Operation], to formatter: inout CephFormatter) {
+        let open = held.map { record in
+            var record = record
+            record.duration = environment.monotonicTime - record.received
+            return record
+        }
+        let operations = (inFlight.map { describe($0.request) } + open).sorted { $0.received < $1.received }
         formatter.array("ops") { list in for one in operations { dump(one, to: &list) } }
         formatter.int("num_ops", operations.count)
     }
@@ -185,5 +194,12 @@ public final class OperationTracker {
                 }
             }
         }
+    }
+}
+
+extension Monitor {
+    /// Writes the output of `ops`: the requests in flight, and the failure reports that wait for more reporters.
+    public func dumpOperations(to formatter: inout CephFormatter) {
+        operations.dumpInFlight(and: service(OSDMapService.self).failures.heldReports, to: &formatter)
     }
 }

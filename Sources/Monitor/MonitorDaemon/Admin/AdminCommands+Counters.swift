@@ -4,7 +4,18 @@ import Monitor
 
 /// Counters under Ceph's names (`perf …`; src/common/perf_counters.cc).
 extension AdminCommands {
-    static let counterEntries: [Entry] = [
+    static let counterEntries = currentCounterEntries + oldCounterEntries
+
+    /// Ceph's old names for `perf dump` and `perf schema`, which are hidden from the help. collectd sends the numbers.
+    private static let oldCounterEntries: [Entry] =
+        ["perfcounters_dump", "1"].map { name in
+            Entry(name, "") { commands, call in try commands.dumpCounters(call) { $0.dumpValue(to: &$1) } }
+        }
+        + ["perfcounters_schema", "2"].map { name in
+            Entry(name, "") { commands, call in try commands.dumpCounters(call) { $0.dumpSchema(to: &$1) } }
+        }
+
+    private static let currentCounterEntries: [Entry] = [
         Entry("perf dump" + selection, "print perf counters: all, one group, or one counter") {
             commands, call in
             try commands.dumpCounters(call) { $0.dumpValue(to: &$1) }
@@ -19,13 +30,6 @@ extension AdminCommands {
         Entry("counter schema", "like 'perf schema', in the format that ceph-exporter reads") {
             commands, call in
             commands.dumpLabeled(call) { $0.dumpSchema(to: &$1) }
-        },
-        // Ceph's old names for these commands, which are hidden from the help.
-        Entry("perfcounters_dump", "") { commands, call in
-            try commands.dumpCounters(call) { $0.dumpValue(to: &$1) }
-        },
-        Entry("perfcounters_schema", "") { commands, call in
-            try commands.dumpCounters(call) { $0.dumpSchema(to: &$1) }
         },
         // As in Ceph's monitor, no counter is a histogram, and the groups are empty.
         Entry("perf histogram dump" + selection, "print perf histograms; a monitor has none") {

@@ -4,10 +4,10 @@ import Monitor
 extension AdminCommands {
     static let operationEntries: [Entry] = [
         Entry("ops", "list the requests that this monitor is handling now") { commands, call in
-            call.formatted("ops") { commands.monitor.operations.dumpInFlight(to: &$0) }
+            call.formatted("ops") { commands.monitor.dumpOperations(to: &$0) }
         },
         Entry("dump_ops_in_flight", "same as 'ops'") { commands, call in
-            call.formatted("ops") { commands.monitor.operations.dumpInFlight(to: &$0) }
+            call.formatted("ops") { commands.monitor.dumpOperations(to: &$0) }
         },
         Entry("dump_historic_ops_by_duration", "list recently completed requests, slowest first") {
             commands, call in

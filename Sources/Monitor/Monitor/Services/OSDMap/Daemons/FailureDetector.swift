@@ -74,7 +74,9 @@ final class FailureDetector: OSDMapComponent {
             return .changed()
         }
         monitor.clusterLog(.debug, "osd.\(target) reported failed by \(request.session.name)")
-        reports.add(target, by: reporter, since: Self.failedSince(message, request))
+        reports.add(
+            target, by: reporter, since: Self.failedSince(message, request),
+            operation: monitor.operations.record(of: request))
         return checkFailure(of: target) ? .changed() : .answered
     }
 
@@ -191,6 +193,9 @@ final class FailureDetector: OSDMapComponent {
     private var longestFailure: Duration {
         .seconds(settings.heartbeatGrace) + .seconds(settings.heartbeatStale)
     }
+
+    /// The reports that the leader holds, for `ops`.
+    var heldReports: [OperationTracker.Operation] { monitor.isLeader ? reports.operations : [] }
 
     func forgetReports(about osd: Int32) { reports.remove(osd) }
 
