@@ -23,14 +23,30 @@ extension Monitor {
     }
 
     /// Chooses the Ceph version to report (`ceph versions`, `ceph mon metadata`): the newest version of the
-    /// cluster's release that a ceph-mon has reported. The cluster then looks as it would with ceph-mon, and
-    /// programs that compare versions, such as the health check for old daemons, do not see an unfinished
-    /// upgrade.
+    /// cluster's release that is installed on this host or runs in the cluster. The cluster then looks as it would with
+    /// ceph-mon, and programs that compare versions do not see an unfinished upgrade.
     func chooseVersion() {
-        let reported = ((try? storedMonitorMetadata())?.monitors.values ?? [])
-            .filter { $0[Self.programKey] == nil }
-            .compactMap { $0["ceph_version"].map(ProgramVersion.init(pretty:)) }
-            .filter { $0.release == level }
-        version = reported.max { $0.numbers.lexicographicallyPrecedes($1.numbers) } ?? .typical(of: level)
+        // With equal numbers the first wins. A daemon's own text is exact, and `ceph versions` groups by the text.
+        let observed = newest(of: [versionOfCephDaemons, installedVersion].compactMap(\.self))
+        version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: level)
+    }
+
+    /// The newest version of the cluster's release that a ceph-mon or a manager runs. Upgrades begin with these
+    /// daemons.
+    var versionOfCephDaemons: ProgramVersion? {
+        let managers = (try? DaemonInventory(monitor: self).managers())?.daemons.compactMap(\.metadata) ?? []
+        return newest(in: reportedMonitorMetadata.filter { $0[Self.programKey] == nil } + managers)
+    }
+
+    private var reportedMonitorMetadata: [DaemonMetadata] {
+        (try? storedMonitorMetadata())?.monitors.map(\.value) ?? []
+    }
+
+    private func newest(in metadata: [DaemonMetadata]) -> ProgramVersion? {
+        newest(of: metadata.compactMap { $0["ceph_version"].map(ProgramVersion.init(pretty:)) })
+    }
+
+    private func newest(of versions: [ProgramVersion]) -> ProgramVersion? {
+        versions.filter { $0.release == level }.max { $0.isOlder(than: $1) }
     }
 }

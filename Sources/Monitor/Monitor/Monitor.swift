@@ -36,6 +36,7 @@ public final class Monitor {
     public internal(set) var monmap: MonMap {
         didSet {
             addressesByRank = monmap.addressesByRank
+            if addressesByRank != oldValue.addressesByRank { elector.membersChanged(from: oldValue) }
             mapChanged(from: oldValue)
         }
     }
@@ -60,6 +61,8 @@ public final class Monitor {
     public package(set) var tunables: MonitorTunables
     /// The Ceph version that this monitor reports.
     public internal(set) var version = ProgramVersion.typical(of: .pacific)
+    /// The version of the Ceph programs on this host; nil if there are none. Set before the monitor loads.
+    package var installedVersion: ProgramVersion?
     /// The program that this monitor presents itself as to its peers.
     package var program = MonitorProgram.own
     /// Handles `ceph tell` commands for this process.
@@ -165,6 +168,7 @@ public final class Monitor {
     private func loadMaps() throws {
         try paxos.load()
         try serviceSet.load()
+        chooseVersion()
         rank = monmap.rank(of: name) ?? -1
     }
 
@@ -247,6 +251,8 @@ public final class Monitor {
         guard isInQuorum else { return }
         serviceSet.tick()
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
+        chooseVersion()
+        MonitorMetadataStore(monitor: self).proposeVersionsIfOutdated()
     }
 
     // MARK: The monmap

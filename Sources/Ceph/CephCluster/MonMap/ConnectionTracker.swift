@@ -112,6 +112,31 @@ public struct ConnectionTracker: Hashable, Sendable {
         return advanceVersion()
     }
 
+    /// Moves all reports and scores to the ranks of a new monmap.
+    /// - Parameter newRank: the new rank for an old one; nil for a monitor that was removed.
+    package mutating func renumber(_ newRank: (Int32) -> Int32?) {
+        func moved<Value>(_ map: CephMap<Int32, Value>) -> CephMap<Int32, Value> {
+            map.reduce(into: [:]) { result, entry in
+                if let key = newRank(entry.key) { result[key] = entry.value }
+            }
+        }
+        func renumbered(_ old: ConnectionReport) -> ConnectionReport {
+            var report = old
+            report.rank = newRank(old.rank) ?? -1
+            (report.current, report.history) = (moved(old.current), moved(old.history))
+            return report
+        }
+        own = renumbered(own)
+        rank = own.rank
+        reports = moved(reports).mapValues(renumbered)
+        _ = advanceVersion()
+    }
+
+    /// Forgets the reports of this rank and all higher ranks, which a peer with an older monmap may still send.
+    package mutating func dropReports(from first: Int32) {
+        while let last = reports.last?.key, last >= first { reports.removeValue(forKey: last) }
+    }
+
     /// Whether this monitor's rank matches the monmap, and no report refers to a rank that the monmap lacks.
     public func isClean(rank mapRank: Int32, monitorCount: Int) -> Bool {
         guard rank == mapRank, own.rank == mapRank else { return false }

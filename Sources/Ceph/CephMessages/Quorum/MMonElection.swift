@@ -43,7 +43,8 @@ public struct MMonElection: CephMessage, Equatable {
     /// In ``Op/ack``: the nanoseconds for which leases that depend on the sender's acknowledgments may still
     /// be valid.
     public var leaseLeft: UInt64
-    /// In ``Op/nak``: the encoded features that the leader requires.
+    /// In ``Op/nak``: the encoded features that the leader requires. In ``Op/victory``: the leader's commands. In
+    /// ``Op/propose``, with the connectivity strategy: the candidate's scores at the start of the election.
     public var sharing: ByteBuffer
     public var monFeatures: MonFeatures
     /// In ``Op/ack``: the peon's metadata.

@@ -19,6 +19,9 @@ final class TimeCheck {
     /// The number of consecutive rounds that found a skew. Clocks are compared more often while one persists.
     private var roundsWithSkew = 0
 
+    /// The number of warnings about messages from the future, and the time of the last.
+    private var futureWarnings: (count: Int, last: Duration) = (0, .zero)
+
     init(monitor: Monitor) { self.monitor = monitor }
 
     private var environment: any Environment { monitor.environment }
@@ -61,6 +64,20 @@ final class TimeCheck {
         next.add(
             "MON_CLOCK_SKEW", .warning, "clock skew detected on \(names.joined(separator: ", "))",
             count: Int64(names.count), detail: detail)
+    }
+
+    /// Warns of a lease message whose sender's clock is ahead. The interval between warnings grows exponentially.
+    func checkStamp(of message: MMonPaxos, from peer: Int) {
+        guard message.op == .lease || message.op == .leaseAck else { return }
+        let (lead, now) = (message.sentTimestamp.since(environment.now), environment.monotonicTime)
+        guard lead > monitor.tunables.clockDriftAllowed else { return }
+        let factor = max(monitor.options.float("mon_clock_drift_warn_backoff"), 1)
+        let pause = repeatElement(factor, count: min(futureWarnings.count, 64)).reduce(1, *)
+        guard (now - futureWarnings.last).inSeconds > pause else { return }
+        futureWarnings = (futureWarnings.count + 1, now)
+        let seconds = CephNumber.fixed(lead.inSeconds, precision: 6)
+        monitor.clusterLog(
+            .warn, "the clock of mon.\(peer) is at least \(seconds)s ahead; synchronize the monitors' clocks")
     }
 
     private func startRound() {

@@ -72,6 +72,8 @@ public protocol Environment: AnyObject {
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String)
     /// Writes committed lines of the cluster log to its file and to syslog.
     func writeClusterLog(_ entries: [LogEntry])
+    /// Sends an entry that this monitor has just created to the destinations of the `clog_to_…` options.
+    func writeOwnLogEntry(_ entry: LogEntry)
     /// Writes a small file in the data directory, such as `min_mon_release`, which is read at the next start.
     func writeFile(_ name: String, _ text: String)
     /// The metadata of this process and its host, for `ceph mon metadata`.
@@ -113,6 +115,7 @@ extension Environment {
     public func move(to addresses: EntityAddressVector) {}
     public func leaveFormerAddresses() {}
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
+    public func writeOwnLogEntry(_ entry: LogEntry) {}
     public func writeFile(_ name: String, _ text: String) {}
     public func didAuthenticate(_ connection: ConnectionID) {}
     public func silence(of connection: ConnectionID) -> Duration? { nil }

@@ -27,7 +27,11 @@ public struct ProgramVersion: Hashable, Sendable {
     /// The release type, such as `stable`.
     public var type: String { String(word(5).filter { $0 != "(" && $0 != ")" }) }
     /// The components of the version number, such as `[18, 2, 7]`, for comparison.
-    var numbers: [Int] { short.split { !$0.isNumber }.map { Int($0) ?? 0 } }
+    package var numbers: [Int] { short.split { !$0.isNumber }.map { Int($0) ?? 0 } }
+
+    package func isOlder(than other: ProgramVersion) -> Bool {
+        numbers.lexicographicallyPrecedes(other.numbers)
+    }
 
     private func word(_ index: Int) -> String {
         pretty.split(separator: " ").dropFirst(index).first.map(String.init) ?? ""
@@ -43,8 +47,13 @@ public struct ProgramVersion: Hashable, Sendable {
             case .squid: ("19.2.3", "c92aebb279828e9c3c1f5d24613efca272649e62")
             default: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")
             }
+        return ProgramVersion(number: number, commit: commit, release: level)
+    }
+
+    /// The version string of a daemon.
+    package init(number: String, commit: String, release: CephRelease, type: String = "stable") {
         // Since Ceph 20 the string includes the build type, which is the same for all published builds.
-        let kind = level >= .tentacle ? "stable - RelWithDebInfo" : "stable"
-        return ProgramVersion(pretty: "ceph version \(number) (\(commit)) \(level) (\(kind))")
+        let kind = release >= .tentacle ? "\(type) - RelWithDebInfo" : type
+        self.init(pretty: "ceph version \(number) (\(commit)) \(release) (\(kind))")
     }
 }

@@ -50,14 +50,18 @@ extension Monitor {
 
     /// Reads everything that a monitor reads at startup, and changes nothing.
     /// - Throws: ``MonitorStartError`` with the reason why a monitor would not start.
-    public static func tryStart(on store: any KeyValueReader) throws {
+    @discardableResult
+    public static func tryStart(
+        on store: any KeyValueReader, name: String? = nil, options: MonitorOptions = MonitorOptions()
+    ) throws -> Monitor {
         let monmap = try MonMap.stored(in: store)
         let environment = OfflineEnvironment(store: store, now: UTime())
         let monitor = Monitor(
-            name: monmap.ranks.first ?? "a", monmap: monmap, environment: environment,
-            options: MonitorOptions())
+            name: name ?? monmap.ranks.first ?? "a", monmap: monmap, environment: environment,
+            options: options)
         try monitor.load()
         if let reason = environment.errors.first { throw MonitorStartError(reason) }
+        return monitor
     }
 }
 

@@ -41,20 +41,38 @@ extension MonMap {
     /// (`obtain_monmap`).
     /// - Throws: ``MonitorStartError`` if the store's monmap is missing or corrupt.
     public static func stored(in store: any KeyValueReader) throws -> MonMap {
-        try MonitorStartError.naming { try newest(in: store) }
+        try MonitorStartError.naming {
+            let map = try newest(in: store)
+            // ceph-mon saves a peer's monmap here before it restarts on the new addresses that the map gives it.
+            guard let learned = try saved("temp_newer_monmap", in: store), learned.epoch > map.epoch else {
+                return map
+            }
+            return learned
+        }
+    }
+
+    private static func saved(_ key: String, in store: any KeyValueReader) throws -> MonMap? {
+        try store.value(of: StoreKey(MonitorKeys.sync, key)).map {
+            try CephDecoder.decode(MonMap.self, from: $0, named: "mon_sync/\(key)")
+        }
     }
 
     private static func newest(in store: any KeyValueReader) throws -> MonMap {
         if let value = try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")), value.readableBytes > 0,
-            let backup = try store.value(of: StoreKey(MonitorKeys.sync, "latest_monmap"))
+            let backup = try saved("latest_monmap", in: store)
         {
-            return try CephDecoder.decode(MonMap.self, from: backup, named: "mon_sync/latest_monmap")
+            return backup
         }
         if let latest = try store.version("monmap", "last_committed"), latest > 0 {
             guard let value = try store.value(of: StoreKey("monmap", String(latest))) else {
                 throw MonitorStartError("monmap/\(latest), the last committed monmap, is not in the store")
             }
             return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(latest)")
+        }
+        if try store.value(of: StoreKey(MonitorKeys.sync, "force_sync")) != nil,
+            let backup = try saved("latest_monmap", in: store)
+        {
+            return backup
         }
         guard let value = try store.value(of: StoreKey(MonitorKeys.mkfs, "monmap")) else {
             throw MonitorStartError("the store has neither a committed monmap nor one from --mkfs")

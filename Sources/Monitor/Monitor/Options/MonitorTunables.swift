@@ -79,6 +79,10 @@ public final class MonitorTunables {
     public lazy var electorPingTimeout = time("mon_elector_ping_timeout")
     /// `mon_con_tracker_score_halflife`
     public lazy var electorScoreHalfLife = options.float("mon_con_tracker_score_halflife")
+    /// `mon_con_tracker_persist_interval`
+    lazy var electorScorePersistInterval: UInt64 = options.int("mon_con_tracker_persist_interval")
+    /// `clog_to_monitors`
+    lazy var commitsOwnLog = ChannelValues(options.string("clog_to_monitors"))
     /// `mon_elector_ping_divisor`: the number of pings within a timeout.
     public lazy var electorPingDivisor = max(options.int("mon_elector_ping_divisor"), 1)
     /// `mon_elector_ignore_propose_margin`

@@ -126,6 +126,7 @@ struct MessageDispatcher: MonitorComponent {
     private func receivePaxos(_ message: MMonPaxos, _ request: Request) {
         guard monitor.state != .synchronizing, let sender = monitor.rank(of: request.session) else { return }
         paxos.receive(message, from: sender)
+        if monitor.isInQuorum { monitor.timeCheck.checkStamp(of: message, from: sender) }
     }
 
     private func receiveElection(_ message: MMonElection, _ request: Request) {

@@ -8,7 +8,7 @@ import Testing
 
 extension Monitor {
     /// Starts a manager whose module `prometheus` has the integer option `server_port`, and lets it become available.
-    func startManager(named name: String) throws {
+    func startManager(named name: String, metadata: CephMap<String, String>? = nil) throws {
         let environment = try #require(environment as? SteppedEnvironment)
         let addresses = try #require(EntityAddressVector("v2:127.0.0.1:7900/7"))
         let session = Session(
@@ -25,7 +25,7 @@ extension Monitor {
             var beacon = MMgrBeacon(
                 serverAddresses: addresses, gid: 4300, isAvailable: isAvailable, name: name,
                 fsid: monmap.fsid,
-                metadata: ["hostname": name], features: CephFeatures.all.rawValue)
+                metadata: metadata ?? ["hostname": name], features: CephFeatures.all.rawValue)
             beacon.modules = [module]
             receive(MessageEnvelope(beacon, tid: 1, source: session.name), on: session.connection)
             try environment.advance(by: .seconds(2))

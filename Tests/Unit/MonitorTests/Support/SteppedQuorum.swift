@@ -17,6 +17,8 @@ final class SteppedQuorum {
     var isolated: Int?
     /// The messages that the monitors have sent to peers other than monitors.
     private(set) var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
+    /// The messages between monitors, including the lost ones.
+    var peerMessages: [(message: MessageEnvelope, from: Int, to: Int)] = []
     /// The connections below this number are the monitors' ranks.
     private var nextConnection: UInt64 = 3
 
@@ -45,6 +47,18 @@ final class SteppedQuorum {
         for _ in 0..<seconds * 4 {
             for environment in environments { try environment.advance(by: .milliseconds(250)) }
             while try deliver() {}
+        }
+    }
+
+    /// Runs a command on the leader, and lets the quorum settle.
+    func run(_ prefix: String, _ arguments: [String: CommandValue]) throws {
+        var reply: CommandReply?
+        monitors.first(where: \.isLeader)?.execute(
+            CommandArguments(prefix: prefix, arguments), session: .localAdministrator
+        ) { reply = $0 }
+        try advance(seconds: 15)
+        guard reply?.code == 0 else {
+            throw CommandError(.invalid, "\(prefix): \(reply?.status ?? "no reply")")
         }
     }
 
@@ -81,6 +95,7 @@ final class SteppedQuorum {
             }
             (environment.sentToMonitors, environment.sent) = ([], [])
         }
+        peerMessages += messages
         for (message, from, to) in messages where from != isolated && to != isolated {
             let connection = ConnectionID(UInt64(from))
             if monitors[to].sessions[connection] == nil {

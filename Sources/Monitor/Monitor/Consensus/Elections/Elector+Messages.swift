@@ -31,7 +31,9 @@ extension Elector {
             monRelease: host.program.newest,
             strategy: strategy)
         if strategy == .connectivity {
-            message.scoring = CephEncoder.encode(op == .propose ? stableTracker : tracker)
+            message.scoring = CephEncoder.encode(tracker)
+            // ceph-mon keeps the scores of the candidate that it votes for, and crashes if a proposal has none.
+            if op == .propose { message.sharing = CephEncoder.encode(stableTracker) }
         }
         return message
     }

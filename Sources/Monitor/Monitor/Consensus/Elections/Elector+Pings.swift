@@ -9,6 +9,9 @@ struct PeerPinger {
     /// When each peer last replied, and when it was last scored as alive or dead.
     var lastReply: [Int: Duration] = [:]
     var lastScored: [Int: Duration] = [:]
+    /// The peers that have this monitor in their monmap. ceph-mon aborts on a ping from an unknown address, and a
+    /// peer that was down while this monitor was added or moved does not know it yet.
+    var contacts: Set<Int> = []
 }
 
 /// Pings between monitors. The replies, or their absence, produce the connectivity scores.
@@ -18,6 +21,7 @@ extension Elector {
     func loadTracker() throws {
         tracker = ConnectionTracker(
             rank: Int32(clamping: host.rank), halfLife: host.tunables.electorScoreHalfLife)
+        defer { tracker.persistInterval = host.tunables.electorScorePersistInterval }
         guard
             let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, Self.scoresKey)),
             value.readableBytes > 0
@@ -30,7 +34,16 @@ extension Elector {
     }
 
     func decodedTracker(_ bytes: ByteBuffer) -> ConnectionTracker? {
-        try? CephDecoder.decode(ConnectionTracker.self, from: bytes, named: "scoring")
+        guard bytes.readableBytes > 0 else { return nil }
+        return try? CephDecoder.decode(ConnectionTracker.self, from: bytes, named: "scoring")
+    }
+
+    /// Handles a ping or election message, which monitors send only to the members of their monmap.
+    func noteContact(with sender: Int, scores: ByteBuffer) {
+        pinger.contacts.insert(sender)
+        guard let scores = decodedTracker(scores) else { return }
+        tracker.receive(scores)
+        tracker.dropReports(from: Int32(clamping: host.monmap.count))
     }
 
     private func storeTracker() {
@@ -41,19 +54,17 @@ extension Elector {
         }
     }
 
-    /// Updates the scores after a new monmap has changed this monitor's rank or removed other monitors.
-    func ranksChanged(removed: CephSet<UInt32>) {
-        for rank in removed.reversed() { _ = tracker.rankRemoved(Int32(clamping: rank)) }
-        _ = tracker.rankChanged(to: Int32(clamping: host.rank))
-        if !tracker.isClean(rank: Int32(clamping: host.rank), monitorCount: host.monmap.count) {
-            tracker.reset()
-        }
+    /// Updates the scores after monitors were added, removed, moved or reordered.
+    func membersChanged(from old: MonMap) {
+        let map = host.monmap
+        tracker.renumber { old.name(ofRank: Int($0)).flatMap(map.rank(of:)).map(Int32.init(clamping:)) }
         pinger = PeerPinger()
     }
 
     /// Starts pinging if the election strategy is `connectivity` and the whole quorum supports pings.
     func startPinging() {
-        guard !pingTimer.isRunning, strategy == .connectivity,
+        pinger.contacts.formUnion(host.quorum)
+        guard strategy == .connectivity,
             host.quorumMonFeatures.contains(.electorPinging)
         else { return }
         let now = environment.monotonicTime
@@ -61,7 +72,7 @@ extension Elector {
             if pinger.lastReply[peer] == nil { pinger.lastReply[peer] = now }
             if pinger.lastScored[peer] == nil { pinger.lastScored[peer] = now }
         }
-        schedulePing()
+        if !pingTimer.isRunning { schedulePing() }
     }
 
     func stopPinging() { pingTimer.cancel() }
@@ -85,6 +96,7 @@ extension Elector {
                 pinger.lastScored[peer] = now
                 if tracker.reportDead(Int32(peer), seconds: since.inSeconds) { storeTracker() }
             }
+            guard pinger.contacts.contains(peer) else { continue }
             let ping = MMonPing(
                 op: .ping, stamp: stamp(now), tracker: CephEncoder.encode(tracker), minimumSize: 0)
             host.send(ping, toRank: peer)
@@ -95,7 +107,7 @@ extension Elector {
     private func stamp(_ time: Duration) -> UTime { UTime.zero.advanced(by: time) }
 
     func handlePing(_ message: MMonPing, from sender: Int) {
-        if let peerScores = decodedTracker(message.tracker) { tracker.receive(peerScores) }
+        noteContact(with: sender, scores: message.tracker)
         switch message.op {
         case .ping:
             startPinging()

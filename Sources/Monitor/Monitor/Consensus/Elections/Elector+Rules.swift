@@ -81,6 +81,14 @@ extension Elector {
     private func compareConnectivity(
         from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?
     ) {
+        // A failed site returns through the leader. While the sites are split, its proposals would only take the
+        // tiebreaker away from the surviving site.
+        let map = host.monmap
+        if map.name(ofRank: rank) == map.tiebreakerMonitor, let name = map.name(ofRank: sender),
+            map.stretchMarkedDownMonitors.contains(name)
+        {
+            return environment.log(5, .mon, "ignoring proposal from mon.\(name), whose site is marked down")
+        }
         if epoch % 2 == 0, lastWinner != rank, !host.quorum.contains(sender), !wouldVoteOtherwise() {
             return environment.log(
                 5, .mon, "ignoring proposal from rank \(sender), which would not change this monitor's vote")

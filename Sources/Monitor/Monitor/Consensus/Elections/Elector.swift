@@ -243,6 +243,7 @@ final class Elector {
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
         host.shortLease.heard(from: sender, at: environment.monotonicTime, majority: host.monmap.majority)
         guard adoptsNoNewerMap(message) else { return }
+        noteContact(with: sender, scores: message.scoring)
         switch message.op {
         case .propose: handlePropose(message, from: sender, features)
         case .ack where isLate(message, from: sender): host.startElection()
@@ -279,9 +280,7 @@ final class Elector {
             environment.log(5, .mon, "rank \(sender) lacks required features, nak")
             return sendNak(to: sender)
         }
-        let peerScores = message.scoring.readableBytes > 0 ? decodedTracker(message.scoring) : nil
-        if let peerScores { tracker.receive(peerScores) }
-        receivePropose(from: sender, epoch: message.epoch, peerScores)
+        receivePropose(from: sender, epoch: message.epoch, decodedTracker(message.sharing))
     }
 
     private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {

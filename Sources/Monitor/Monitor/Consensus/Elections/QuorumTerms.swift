@@ -29,6 +29,14 @@ struct QuorumTerms {
     var reach: CephRelease
     /// The most times that any member has doubled the short lease; nil if a member does not use short leases.
     var leaseDoublings: Int?
+    /// Whether a member runs ceph-mon. Only the leader knows this.
+    private var hasCephMon = false
+
+    /// The features that the monmap adopts without a command. Features of point releases need a ceph-mon that has them,
+    /// because the ceph-mon that was replaced may lack them.
+    var automaticFeatures: MonFeatures {
+        hasCephMon ? monFeatures : monFeatures.subtracting([.cephxAES256K, .nvmeofBeaconDiff])
+    }
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, reach: CephRelease) {
         (self.features, self.monFeatures, self.release, self.reach) = (features, monFeatures, release, reach)
@@ -43,7 +51,8 @@ struct QuorumTerms {
         release = min(voters.filter { !$0.supportsEveryRelease }.map(\.release).min() ?? level, .newest)
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
         // Ceph backports features, so its monitors may have more than their release implies.
-        let backported = voters.allSatisfy(\.supportsEveryRelease) ? [] : MonFeatures.cephxAES256K
+        hasCephMon = !voters.allSatisfy(\.supportsEveryRelease)
+        let backported = hasCephMon ? MonFeatures.cephxAES256K : []
         let offered = MonFeatures.supported(by: release).union(required).union(backported)
         monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
         if voters.allSatisfy(\.supportsShortLeases) {

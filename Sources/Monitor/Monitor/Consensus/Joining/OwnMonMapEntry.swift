@@ -58,8 +58,8 @@ final class OwnMonMapEntry: MonitorComponent {
             environment.log(0, .mon, "my rank is now \(newRank) (was \(monitor.rank))")
             monitor.rank = newRank
             environment.rankChanged(to: monitor.rank)
-            monitor.elector.ranksChanged(removed: monmap.removedRanks)
         }
+        _ = monitor.elector.tracker.rankChanged(to: Int32(clamping: newRank))
         return true
     }
 

@@ -66,7 +66,10 @@ final class StoreSync {
         if host.hasFault(.resumeHalfSync) { return done() }
         guard try needsFullSync() else { return done() }
         environment.log(1, .mon, "clean up potentially inconsistent store state")
-        submit(try erasure(), sync: true, done)
+        var transaction = try erasure()
+        // Without a monmap, neither program could start again before the sync has begun.
+        transaction.put(MonitorKeys.sync, "latest_monmap", host.encodedMonMap)
+        submit(transaction, sync: true, done)
     }
 
     /// Whether the store needs a full sync, because one was interrupted or forced.

@@ -215,6 +215,7 @@ final class StoreScrub {
 
     private func finish() {
         guard let tally = run?.tally else { return }
+        monitor.environment.log(10, .mon, "scrub_finish")
         end()
         var record = record
         (record.finished, record.isUnfinished) = (monitor.environment.now, false)

@@ -172,7 +172,9 @@ public final class AuthService: ServiceState, PaxosService {
     // MARK: Entities
 
     /// The committed key and capabilities of an entity, or those in this monitor's own keyring.
-    func auth(of name: AuthEntityName) -> EntityAuth? { state.keys.secrets[name] ?? keyring.keys[name] }
+    package func auth(of name: AuthEntityName) -> EntityAuth? {
+        state.keys.secrets[name] ?? keyring.keys[name]
+    }
 
     /// Whether the entity has an uncommitted change.
     func isPending(_ name: AuthEntityName) -> Bool {

@@ -4,7 +4,7 @@ import CephTypes
 /// The facts about a monitor's LevelDB store that only its daemon knows.
 package struct LevelDBStoreNote {
     var dataDirectory: String
-    /// The release of the `ceph-mon` that this daemon is installed to replace; nil if it runs under its own name.
+    /// The release of the `ceph-mon` that this daemon replaces; nil if this host has none.
     var replacedRelease: CephRelease?
 
     package init(dataDirectory: String, replacedRelease: CephRelease?) {

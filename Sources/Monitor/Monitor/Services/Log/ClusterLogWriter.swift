@@ -21,6 +21,8 @@ final class ClusterLogWriter: MonitorComponent {
                 ?? EntityAddressVector(),
             stamp: environment.now,
             sequence: logSequence, priority: priority, message: text, channel: channel)
+        environment.writeOwnLogEntry(entry)
+        guard monitor.tunables.commitsOwnLog.isOn(channel) else { return }
         monitor.service(LogService.self).append([entry], canWait: canWait)
     }
 }

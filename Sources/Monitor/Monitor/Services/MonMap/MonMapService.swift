@@ -90,7 +90,7 @@ public final class MonMapService: ServiceState, PaxosService {
     /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
     private func adoptQuorumFeatures() {
         guard isWriteable, monitor.quorum.count >= monitor.monmap.count else { return }
-        let features = pending.persistentFeatures.union(monitor.quorumMonFeatures)
+        let features = pending.persistentFeatures.union(monitor.quorumState.terms.automaticFeatures)
         let release = max(pending.minMonRelease, monitor.quorumMinRelease)
         guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
         pending.persistentFeatures = features

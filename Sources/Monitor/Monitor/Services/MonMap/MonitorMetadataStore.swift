@@ -45,6 +45,28 @@ struct MonitorMetadataStore: MonitorComponent {
         }
     }
 
+    /// Lets the recorded versions of swift-ceph-mon follow an upgrade of Ceph's daemons. Monitors report their metadata
+    /// only in elections, and this program need not restart for an upgrade.
+    func proposeVersionsIfOutdated() {
+        guard monitor.isLeader, paxos.isActive, paxos.proposals.isEmpty,
+            let wanted = monitor.versionOfCephDaemons, let known = try? stored()
+        else { return }
+        // Where Ceph is installed, a newer version means that the upgrade has begun with that monitor's host.
+        let keepsNewer = monitor.installedVersion?.release == monitor.level
+        var changed: [Int: DaemonMetadata] = [:]
+        for (rank, metadata) in known.monitors where metadata[Monitor.programKey] != nil {
+            let old = ProgramVersion(pretty: metadata["ceph_version"] ?? "")
+            guard old != wanted, !(keepsNewer && wanted.isOlder(than: old)) else { continue }
+            var values = metadata.values
+            (values["ceph_version"], values["ceph_version_short"]) = (wanted.pretty, wanted.short)
+            values["ceph_release"] = wanted.release.name
+            changed[Int(rank)] = DaemonMetadata(values)
+        }
+        guard !changed.isEmpty else { return }
+        propose(changed)
+        paxos.triggerPropose()
+    }
+
     /// Proposes a fingerprint if the cluster is older than fingerprints.
     func proposeFingerprintIfMissing() {
         guard monitor.isLeader, paxos.isActive, (try? fingerprint().isZero) == true else { return }

@@ -1,0 +1,50 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import Testing
+
+@testable import Monitor
+
+/// The conditions on election messages and pings without which ceph-mon crashes or miscounts.
+@Suite struct ElectionMessageTests {
+    private let quorum: SteppedQuorum
+
+    init() throws {
+        quorum = try SteppedQuorum(settings: [:])
+        try quorum.run("mon set election_strategy", ["strategy": "connectivity"])
+    }
+
+    @Test func `every proposal of the connectivity strategy shares the candidate's scores`() throws {
+        let proposals = quorum.peerMessages.compactMap { $0.message.body as? MMonElection }.filter {
+            $0.op == .propose && $0.strategy == .connectivity
+        }
+        try #require(!proposals.isEmpty)
+        for proposal in proposals {
+            #expect(try CephDecoder.decode(ConnectionTracker.self, from: proposal.sharing).rank >= 0)
+        }
+    }
+
+    @Test func `a peer that has missed a change of members is not pinged until it has the new monmap`() throws
+    {
+        func pinged() throws -> Set<Int> {
+            quorum.peerMessages = []
+            try quorum.advance(seconds: 15)
+            return Set(quorum.peerMessages.filter { $0.message.body is MMonPing && $0.from != 2 }.map(\.to))
+        }
+        quorum.isolated = 2
+        try quorum.advance(seconds: 15)
+        try quorum.run("mon set-rank", ["name": "b", "rank": .int(0)])
+        #expect(try pinged() == [0, 1])
+        quorum.isolated = nil
+        #expect(try pinged() == [0, 1, 2])
+    }
+
+    @Test func `the scores forget a removed monitor of the highest rank`() throws {
+        try #require(quorum.monitors[0].elector.tracker.reports.count == 3)
+        try quorum.run("mon rm", ["name": "c"])
+        for monitor in quorum.monitors.prefix(2) {
+            #expect(monitor.elector.tracker.isClean(rank: Int32(monitor.rank), monitorCount: 2))
+            #expect(monitor.elector.tracker.totalScore(of: 2).liveCount == 0)
+        }
+    }
+}
