@@ -42,6 +42,7 @@ public final class DaemonEnvironment: Environment {
     /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
     private let fileWriter = DispatchQueue(label: "file-writer")
     public var transport: (any MessageTransport)?
+    var transactionDump: TransactionDump?
     /// Connects to managers; nil in a process without a network.
     var managerLink: ManagerLink?
     private var pendingWrites: [UInt64: (StoreError?) -> Void] = [:]
@@ -104,6 +105,7 @@ public final class DaemonEnvironment: Environment {
         submitted = []
         writer?.close()
         fileWriter.sync {}
+        transactionDump = nil
         (writer, logPrefix, managerLink, pendingWrites) = (nil, nil, nil, [:])
     }
 
@@ -186,6 +188,7 @@ public final class DaemonEnvironment: Environment {
         _ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void
     ) {
         guard !isStoreCorrupt() else { return }
+        transactionDump?.append(transaction)
         nextWrite += 1
         pendingWrites[nextWrite] = completion
         submitted.append(StoreWriter.Job(id: nextWrite, transaction: transaction, sync: sync && isSynced))
@@ -291,6 +294,8 @@ public final class DaemonEnvironment: Environment {
     }
 
     public func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
+
+    public func writeOwnLogEntry(_ entry: LogEntry) { sink.writeOwn(entry) }
 
     /// The host's metadata, read once because it does not change while the process runs.
     private lazy var hostMetadata = HostMetadata.collect(dataDirectory: dataDirectory)

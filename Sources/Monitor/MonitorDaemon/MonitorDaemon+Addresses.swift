@@ -1,11 +1,38 @@
 import CephEncoding
+import CephTypes
 import Messenger
 import Monitor
 import NIOCore
 import SystemSupport
 
-/// Changing the monitor's addresses while it runs.
+/// Listening at the monitor's addresses, and changing them while it runs.
 extension MonitorDaemon {
+    /// Makes `ms_bind_retry_count` attempts, because an address may not be ready yet when the host boots.
+    func bind(_ messenger: Messenger, to addresses: OwnAddresses, _ options: MonitorOptions) async throws {
+        var attemptsLeft: Int = options.int("ms_bind_retry_count")
+        let delay: UInt16 = options.int("ms_bind_retry_delay")
+        while true {
+            do {
+                return try await messenger.bind(addresses.bound, announcing: addresses.announced)
+            } catch let error as IOError {
+                let text =
+                    "cannot listen at \(addresses.bound): \(Self.reason(error))\(Self.advice(error.errnoCode))"
+                guard attemptsLeft > 1 else { throw UsageError(text) }
+                attemptsLeft -= 1
+                log.note("\(text); retrying in \(delay) s", level: -1)
+                guard try await pause(.seconds(Int64(delay))) else { throw UsageError(text) }
+            }
+        }
+    }
+
+    /// Waits, and returns false as soon as the monitor is asked to stop.
+    private func pause(_ time: TimeAmount) async throws -> Bool {
+        let result = loop.makePromise(of: Bool.self)
+        loop.scheduleTask(in: time) { result.succeed(true) }
+        ended.futureResult.whenComplete { _ in result.succeed(false) }
+        return try await result.futureResult.get()
+    }
+
     /// Listens at the monitor's new addresses from the monmap. If this host does not have them yet, the
     /// monitor keeps using the old addresses to reach its peers, and retries.
     func move(to addresses: EntityAddressVector) {

@@ -41,6 +41,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         loop = group.next()
         descriptors = .raise()
         try StoreTasks.requireFreeSpace(configuration)
+        // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
+        DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 4 * DiskWatch.least)
         try StoreTasks.requireConsentToSync(configuration)
         daemonStore = try DaemonStore(configuration, after: handover)
         // Report the engine of the existing store, not the default for new stores.
@@ -53,41 +55,23 @@ public final class MonitorDaemon: @unchecked Sendable {
 
     /// Loads the store, listens, and joins the quorum.
     func start() async throws {
-        if configuration.options.bool("mon_compact_on_start") || configuration.commandLine.compact {
-            note("compacting monitor store ...")
-            try store.compactAll()
-            note("done compacting")
-        }
         if configuration.commandLine.forceSync, case .none = daemonStore.handover { try markForSync() }
         let snapshot = KeySnapshot(keyring: configuration.monitorKeyring)
         let (network, addresses, rank) = try await loop.submit { try self.makeMonitor(snapshot) }.get()
-        let authEnvironment = snapshot.environment(loop: loop) { [weak self] in self?.monitor }
-        var settings = MessengerConfiguration.monitor(
-            rank: Int64(rank), authServer: MonitorAuthServer(authEnvironment),
-            authClient: MonitorPeerAuthClient(
-                name: AuthEntityName(.mon, configuration.id), environment: authEnvironment),
-            clientBytes: configuration.options.int("mon_client_bytes"),
-            daemonBytes: configuration.options.int("mon_daemon_bytes"))
-        settings.adopt(configuration.options)
-        settings.authPolicy = snapshot.currentPolicy
-        settings.compression = CompressionPolicy(options: configuration.options)
-        settings.sockets = descriptors.sockets
-        let limiter = LogLimiter(linesPerSecond: 50)
-        settings.logLevel = 0
-        settings.log = { [log] level, line in
-            for line in limiter.admit(line, at: .now()) { log.write(level, .mon, line, at: SystemTime.now) }
+        // From here on, the options include those in the cluster's database.
+        let options = try await loop.submit { self.monitor?.options ?? self.configuration.options }.get()
+        let ignored = options.withoutEffect
+        if !ignored.isEmpty {
+            note("options without effect in swift-ceph-mon: \(ignored.joined(separator: ", "))")
         }
-        try await loop.submit { [settings] in self.openManagerLink(settings) }.get()
+        try compactIfRequested(options)
+        let settings = messengerSettings(rank: rank, snapshot, options)
+        try await loop.submit { self.openManagerLink(settings) }.get()
         let messenger = Messenger(
             group: group, unauthenticatedGroup: unauthenticatedGroup, configuration: settings,
             dispatcher: network,
             dispatcherLoop: loop)
-        do {
-            try await messenger.bind(addresses.bound, announcing: addresses.announced)
-        } catch let error as IOError {
-            throw UsageError(
-                "cannot listen at \(addresses.bound): \(Self.reason(error))\(Self.advice(error.errnoCode))")
-        }
+        try await bind(messenger, to: addresses, options)
         network.messenger = messenger
         await listenAtFormerAddresses(messenger)
         // Options may have changed meanwhile.
@@ -102,6 +86,40 @@ public final class MonitorDaemon: @unchecked Sendable {
             self.watchForStalls(messenger)
         }.get()
         watchDisk()
+        touchHeartbeatFile(options)
+    }
+
+    private func compactIfRequested(_ options: MonitorOptions) throws {
+        let isEngineSetting =
+            store.counters.engine == .rocksdb
+            ? StoreOptions(options).rocksdb.isOn("compact_on_mount")
+            : options.bool("leveldb_compact_on_mount")
+        guard isEngineSetting || options.bool("mon_compact_on_start") || configuration.commandLine.compact
+        else { return }
+        note("compacting monitor store ...")
+        try store.compactAll()
+        note("done compacting")
+    }
+
+    private func messengerSettings(rank: Int, _ snapshot: KeySnapshot, _ options: MonitorOptions)
+        -> MessengerConfiguration
+    {
+        let authEnvironment = snapshot.environment(loop: loop) { [weak self] in self?.monitor }
+        var settings = MessengerConfiguration.monitor(
+            rank: Int64(rank), authServer: MonitorAuthServer(authEnvironment),
+            authClient: MonitorPeerAuthClient(
+                name: AuthEntityName(.mon, configuration.id), environment: authEnvironment),
+            clientBytes: options.int("mon_client_bytes"), daemonBytes: options.int("mon_daemon_bytes"))
+        settings.adopt(options)
+        settings.authPolicy = snapshot.currentPolicy
+        settings.compression = CompressionPolicy(options: options)
+        settings.sockets = descriptors.sockets
+        let limiter = LogLimiter(linesPerSecond: 50)
+        settings.logLevel = 0
+        settings.log = { [log] level, line in
+            for line in limiter.admit(line, at: .now()) { log.write(level, .mon, line, at: SystemTime.now) }
+        }
+        return settings
     }
 
     private func watchForStalls(_ messenger: Messenger) {
@@ -121,6 +139,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
+        monitor.installedVersion = configuration.installed?.version
+        environment.transactionDump = openTransactionDump()
         let auth = monitor.service(AuthService.self)
         auth.keyring = configuration.monitorKeyring
         auth.prefersKeyring = configuration.commandLine.prefersKeyring
@@ -152,12 +172,7 @@ public final class MonitorDaemon: @unchecked Sendable {
                 "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)
         }
-        let resolved = Result { try OwnAddresses(configuration, monmap: monitor.monmap) }
-        monitor.listeningAddresses = (try? resolved.get().announced) ?? EntityAddressVector()
-        // Check for removal first: a removed monitor may have no address, and that error would hide the
-        // cause.
-        if let reason = monitor.removal { throw UsageError(reason) }
-        let own = try resolved.get()
+        let own = try OwnAddresses(configuration, assigningTo: monitor)
         if !monitor.monmap.contains(configuration.id) {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")
         }
@@ -177,6 +192,17 @@ public final class MonitorDaemon: @unchecked Sendable {
         environment.transport = network
         (self.environment, self.monitor, self.network) = (environment, monitor, network)
         return (network, own, monitor.rank)
+    }
+
+    private func openTransactionDump() -> TransactionDump? {
+        do {
+            return try TransactionDump(configuration.options)
+        } catch {
+            log.note(
+                "cannot open mon_debug_dump_location \(configuration.path("mon_debug_dump_location")): \(error)",
+                level: -1)
+            return nil
+        }
     }
 
     private func openManagerLink(_ settings: MessengerConfiguration) {

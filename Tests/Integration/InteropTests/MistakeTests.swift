@@ -51,7 +51,7 @@ struct MistakeTests {
             Mistake(daemon, "-c", conf, "-i", "b", "-f", says: ["\(folder)/mon.b", "'mkfs'", "mon.a"]),
             Mistake(daemon, "-c", conf, "-i", "a", "-f", says: ["is open in swift-ceph-mon (pid "]),
             Mistake(
-                daemon, "-c", second, "-i", "a", "-f",
+                daemon, "-c", second, "-i", "a", "-f", "--ms-bind-retry-delay=0",
                 says: ["127.0.0.1:", "Address already in use", "ss -ltnp"]),
             Mistake(daemon, "-c", conf, "-f", says: ["no monitor id given", "-i ID"]),
             Mistake(

@@ -98,7 +98,7 @@ import Testing
         #expect(file.isRenamed)
     }
 
-    @Test(arguments: [["--fly"], ["-i"], ["stray"], ["--mon-data"], ["-n", "osd.1"]])
+    @Test(arguments: [["--fly"], ["-i"], ["stray"], ["--mon-data"], ["-n", "osd.1"], ["--check", "--mkfs"]])
     func `invalid arguments are rejected`(_ words: [String]) {
         #expect(throws: UsageError.self) { try MonitorCommandLine(words) }
     }
@@ -108,5 +108,17 @@ import Testing
             "default=/var/log/ceph/x.$channel.log cluster=/var/log/ceph/x.log")
         #expect(paths["cluster"] == "/var/log/ceph/x.log")
         #expect(paths["audit"] == "/var/log/ceph/x.audit.log")
+    }
+
+    @Test func `the arguments that all of Ceph's daemons share are understood`() throws {
+        let line = try MonitorCommandLine([
+            "--user", "a", "--log-to-stderr", "false", "--no-mon-config", "--log-to-file", "-M=map", "--bind",
+            "10.0.0.1", "--no-config-file", "--",
+        ])
+        #expect(line.id == "a" && line.monMap == "map" && line.skipsDefaultFiles)
+        #expect(
+            line.options.map { "\($0.name)=\($0.value)" } == [
+                "log_to_stderr=false", "log_to_file=true", "public_addr=10.0.0.1",
+            ])
     }
 }

@@ -19,6 +19,7 @@ import Testing
         func write(_ level: Int, _ subsystem: LogSubsystem, _ line: String, at time: UTime) {
             lines.withLockedValue { $0.append(line) }
         }
+        func writeOwn(_ entry: LogEntry) {}
         func writeCluster(_ entries: [LogEntry]) {}
     }
 

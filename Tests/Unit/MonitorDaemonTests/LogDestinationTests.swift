@@ -94,5 +94,12 @@ import Testing
         log.writeCluster([entry(.error, "two")])
         let cluster = next()
         #expect(cluster.hasPrefix("<155>") && cluster.hasSuffix("mon.a mon.0 0 : two"))
+        log.adopt(options)
+        try set("clog_to_syslog", "true")
+        log.adopt(options)
+        log.writeOwn(entry(.debug, "too little"))
+        log.writeOwn(entry(.warn, "three"))
+        let direct = next()
+        #expect(direct.hasPrefix("<28>") && direct.hasSuffix(" : three"))
     }
 }

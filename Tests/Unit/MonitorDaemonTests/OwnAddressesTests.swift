@@ -78,6 +78,21 @@ import Testing
         #expect(throws: UsageError.self) { try pick("--public-network", "10.1.0.0") }
     }
 
+    @Test func `a wide public network yields a loopback address only if there is no other`() throws {
+        func pick(_ network: String, _ hosts: String..., down: String = "") throws -> String? {
+            let addresses = try hosts.map {
+                HostAddress(interface: "x", address: try #require(SocketAddress("\($0):0")), isUp: $0 != down)
+            }
+            return try PublicNetwork(configuration("--public-network", network).options)?.pick(
+                from: addresses
+            ).hostDescription
+        }
+        #expect(try pick("0.0.0.0/0", "127.0.0.1", "10.0.0.1", "10.0.0.2") == "10.0.0.1")
+        #expect(try pick("0.0.0.0/0", "127.0.0.1", "10.0.0.1", "10.0.0.2", down: "10.0.0.1") == "10.0.0.2")
+        #expect(try pick("0.0.0.0/0", "127.0.0.1") == "127.0.0.1")
+        #expect(try pick("::/0", "[::1]", "[fd00::5]") == "[fd00::5]")
+    }
+
     @Test func `log lines above the rate limit are dropped and counted`() {
         let limiter = LogLimiter(linesPerSecond: 2)
         let start = NIODeadline.uptimeNanoseconds(5_000_000_000)

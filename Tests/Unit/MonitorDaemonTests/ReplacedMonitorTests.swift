@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import Foundation
+import Monitor
 import MonitorStore
 import NIOCore
 import TestSupport
@@ -34,9 +35,12 @@ import Testing
             program: program)
     }
 
-    private func installCeph(_ release: Int) throws {
-        try write(
-            "#!/usr/bin/python3\nCEPH_RELEASE_NAME = \"x\"\nCEPH_RELEASE = \"\(release)\"\n".utf8, to: "ceph")
+    private func installCeph(_ release: Int, point: Int = 9) throws {
+        let lines = [
+            "CEPH_GIT_VER = \"abc\"", "CEPH_GIT_NICE_VER = \"\(release).2.\(point)\"",
+            "CEPH_RELEASE_NAME = \"x\"", "CEPH_RELEASE = \"\(release)\"",
+        ]
+        try write(lines.joined(separator: "\n").utf8, to: "ceph")
     }
 
     @Test func `the key of mon. comes from the data directory, whichever keyring the configuration names`()
@@ -53,8 +57,8 @@ import Testing
         #expect(try configuration(file: file).monitorKeyring == KeyRing(text: own))
     }
 
-    @Test(arguments: ["ceph-mon", "/nowhere/ceph-mon"])
-    func `installed as ceph-mon 19, mkfs makes a RocksDB store of that release`(program: String) throws {
+    @Test(arguments: ["ceph-mon", "/nowhere/ceph-mon", "/nowhere/swift-ceph-mon"])
+    func `on a host with Ceph 19, mkfs makes a RocksDB store of that release`(program: String) throws {
         try installCeph(19)
         let installed = try configuration(as: program)
         #expect(try StoreTasks.engineOfNewStore(installed) == .rocksdb)
@@ -64,17 +68,15 @@ import Testing
                 == .leveldb)
     }
 
-    @Test func `LevelDB stays the default under the program's own name, without Ceph, and with Ceph 16`()
+    @Test func `LevelDB stays the default without Ceph, and with Ceph 16`()
         throws
     {
         #expect(try StoreTasks.engineOfNewStore(configuration(as: "ceph-mon")) == .leveldb)
         try installCeph(16)
         #expect(try StoreTasks.engineOfNewStore(configuration(as: "ceph-mon")) == .leveldb)
-        try installCeph(20)
-        #expect(try StoreTasks.engineOfNewStore(configuration(as: "/usr/bin/swift-ceph-mon")) == .leveldb)
     }
 
-    @Test func `a monitor that joins a cluster of 17 or later gets RocksDB`() throws {
+    @Test func `a monitor that joins or creates a cluster of 17 or later gets RocksDB`() throws {
         func engine(epoch: UInt32, _ release: CephRelease) throws -> StoreEngine {
             var map = MonMap()
             (map.epoch, map.minMonRelease) = (epoch, release)
@@ -83,6 +85,56 @@ import Testing
         }
         #expect(try engine(epoch: 3, .quincy) == .rocksdb)
         #expect(try engine(epoch: 3, .pacific) == .leveldb)
-        #expect(try engine(epoch: 0, .tentacle) == .leveldb)
+        #expect(try engine(epoch: 0, .tentacle) == .rocksdb)
+    }
+
+    @Test func `the program shows the installed version of Ceph`() throws {
+        #expect(try configuration().version == .typical(of: .pacific))
+        try installCeph(20)
+        #expect(
+            try configuration().version.pretty
+                == "ceph version 20.2.9 (abc) tentacle (stable - RelWithDebInfo)")
+    }
+
+    @Test func `the way back depends on the backend, the release and the features`() throws {
+        func verdict(_ release: CephRelease, _ engine: StoreEngine = .rocksdb) throws -> String {
+            var map = MonMap()
+            (map.minMonRelease, map.persistentFeatures) = (release, .supported(by: release))
+            return
+                "\(WayBack(to: try configuration().installed, monmap: map, engine: engine, directory: "d"))"
+        }
+        #expect(try verdict(.reef).hasPrefix("unknown"))
+        try installCeph(18)
+        #expect(try verdict(.reef).hasPrefix("open") && verdict(.pacific).hasPrefix("open"))
+        #expect(try verdict(.reef, .leveldb).contains("convert --to rocksdb"))
+        #expect(try verdict(.squid).contains("is older"))
+        try installCeph(20, point: 1)
+        #expect(try verdict(.quincy).contains("more than two releases"))
+        #expect(try verdict(.tentacle).contains("cephx_auth_aes256k"))
+        try installCeph(20, point: 4)
+        #expect(try verdict(.tentacle).hasPrefix("open"))
+    }
+
+    @Test func `the first readable file of a list is the configuration, and names the cluster`() throws {
+        let file = try write("[mon]\nmon_lease = 7\n".utf8, to: "backup.conf")
+        let options = try configuration(["-c", "/nowhere/ceph.conf,\(file)"]).options
+        #expect(options.float("mon_lease") == 7 && options.identity.cluster == "backup")
+        #expect(try configuration(["-c", file, "--cluster", "x"]).options.identity.cluster == "x")
+        #expect(try configuration(["-c", file, "--show-conf"]).requestedOutput == "[mon]\n\tmon_lease = 7")
+        // A store that exists under the default name stays in use.
+        try FileManager.default.createDirectory(
+            atPath: "\(directory.path)/ceph/store.db", withIntermediateDirectories: true)
+        #expect(
+            try configuration(["-c", file, "--mon-data=\(directory.path)/$cluster"]).dataDirectory.hasSuffix(
+                "/ceph"))
+    }
+
+    @Test func `mkfs takes the key from a key file`() throws {
+        let key = "AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA=="
+        let given = try configuration([
+            "-K", try write("\(key)\n".utf8, to: "secret"), "--mon-host=127.0.0.1",
+        ])
+        try StoreTasks.makeStore(given, FileLog(AdminTesting.settings(logFile: nil)))
+        #expect(given.monitorKeyring.plain.contains(key))
     }
 }

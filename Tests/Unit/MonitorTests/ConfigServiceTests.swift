@@ -50,14 +50,14 @@ import Testing
                 "config set", ["who": .string(who), "name": .string(name), "value": .string(value)])
         }
         let note =
-            "mon_debug_dump_json is stored, and has no effect on this monitor: swift-ceph-mon doesn't use it"
+            "mon_sync_debug is stored, and has no effect on this monitor: swift-ceph-mon doesn't use it"
         for who in ["mon", "mon.a", "global"] {
-            #expect(try set(who, "mon_debug_dump_json", "true") == CommandReply(status: note))
+            #expect(try set(who, "mon_sync_debug", "true") == CommandReply(status: note))
         }
         // No warning is given if the option is set for other daemons, or if this monitor uses it.
-        #expect(try set("osd", "ms_crc_data", "false") == CommandReply())
+        #expect(try set("osd", "ms_die_on_bug", "false") == CommandReply())
         #expect(try set("mon", "mon_lease", "6") == CommandReply())
-        let help = try monitor.ask("config help", ["key": "mon_debug_dump_json"])
+        let help = try monitor.ask("config help", ["key": "mon_sync_debug"])
         #expect(String(buffer: help.output).hasSuffix("swift-ceph-mon doesn't use this option.\n"))
     }
 

@@ -41,7 +41,18 @@ final class CounterCollection {
     }
 
     private var counted: [PerfCounter] {
-        (messenger?.counters ?? []) + store.counters + monitor.perfCounters
+        var counters = (messenger?.counters ?? []) + store.counters + monitor.perfCounters
+        if !monitor.options.bool("throttler_perf_counter") {
+            counters.removeAll { $0.group.hasPrefix("throttle-") }
+        }
+        // ceph-exporter reads the ID from the counter's name.
+        let id = monitor.options.string("service_unique_id")
+        if !id.isEmpty {
+            counters.append(
+                PerfCounter(
+                    "service_unique_id", id, "the ID that this daemon was given", .gauge(0), priority: 0))
+        }
+        return counters
     }
 
     /// Resets the counters of a group, or of all groups with `all`. Gauges keep their values.

@@ -1,4 +1,5 @@
 import CephTypes
+import Monitor
 
 /// The destinations and severity filters of the cluster log, from the `mon_cluster_log_…` options. Each
 /// option has one value for all channels or a value per channel (`default=false cluster=true`).
@@ -6,26 +7,44 @@ struct ClusterLogSettings: Equatable, Sendable {
     /// Files by channel; `default` stands for all other channels.
     var paths: [String: String]
     var toStandardError: Bool
-    private let journal: [String: String]
-    private let syslog: [String: String]
-    private let facilities: [String: String]
-    private let levels: [String: String]
-    private let graylog: [String: String]
-    private let graylogHosts: [String: String]
-    private let graylogPorts: [String: String]
+    private let journal: ChannelValues
+    private let syslog: ChannelValues
+    private let syslogLevels: ChannelValues
+    private let facilities: ChannelValues
+    private let levels: ChannelValues
+    private let graylog: ChannelValues
+    private let graylogHosts: ChannelValues
+    private let graylogPorts: ChannelValues
 
     init(_ options: MonitorOptions) {
         paths = Self.channels(options.expand(options.string("mon_cluster_log_file")))
         if !options.bool("mon_cluster_log_to_file") { paths = [:] }
         toStandardError = options.bool("mon_cluster_log_to_stderr")
-        journal = Self.values(options.string("mon_cluster_log_to_journald"))
-        syslog = Self.values(options.string("mon_cluster_log_to_syslog"))
-        facilities = Self.values(options.string("mon_cluster_log_to_syslog_facility"))
-        graylog = Self.values(options.string("mon_cluster_log_to_graylog"))
-        graylogHosts = Self.values(options.string("mon_cluster_log_to_graylog_host"))
-        graylogPorts = Self.values(options.string("mon_cluster_log_to_graylog_port"))
+        journal = ChannelValues(options.string("mon_cluster_log_to_journald"))
+        syslog = ChannelValues(options.string("mon_cluster_log_to_syslog"))
+        facilities = ChannelValues(options.string("mon_cluster_log_to_syslog_facility"))
+        graylog = ChannelValues(options.string("mon_cluster_log_to_graylog"))
+        graylogHosts = ChannelValues(options.string("mon_cluster_log_to_graylog_host"))
+        graylogPorts = ChannelValues(options.string("mon_cluster_log_to_graylog_port"))
         let isNew = options.level >= .reef
-        levels = Self.values(options.string(isNew ? "mon_cluster_log_level" : "mon_cluster_log_file_level"))
+        levels = ChannelValues(options.string(isNew ? "mon_cluster_log_level" : "mon_cluster_log_file_level"))
+        syslogLevels = ChannelValues(isNew ? "" : options.string("mon_cluster_log_to_syslog_level"))
+    }
+
+    /// The destinations to which this monitor sends its own entries directly, from the `clog_to_…` options.
+    init(ownEntries options: MonitorOptions) {
+        (paths, toStandardError, journal, levels) = ([:], false, ChannelValues(""), ChannelValues(""))
+        syslog = ChannelValues(options.string("clog_to_syslog"))
+        syslogLevels = ChannelValues(options.string("clog_to_syslog_level"))
+        facilities = ChannelValues(options.string("clog_to_syslog_facility"))
+        graylog = ChannelValues(options.string("clog_to_graylog"))
+        graylogHosts = ChannelValues(options.string("clog_to_graylog_host"))
+        graylogPorts = ChannelValues(options.string("clog_to_graylog_port"))
+    }
+
+    /// Whether any channel goes to syslog or Graylog.
+    var hasRemoteDestination: Bool {
+        syslog.all.values.contains("true") || graylog.all.values.contains("true")
     }
 
     /// The severity filter and destinations of one channel. A nil destination is turned off.
@@ -34,52 +53,45 @@ struct ClusterLogSettings: Equatable, Sendable {
         fileprivate let level: ClogType?
         let path: String?
         let toJournal: Bool
-        let syslogFacility: String?
+        fileprivate let syslogFacility: String?
+        fileprivate let syslogLevel: ClogType?
         let graylog: Graylog.Server?
 
         func takes(_ entry: LogEntry) -> Bool { level.map(entry.priority.isAtLeast) ?? true }
+
+        /// The syslog facility for an entry; nil if the entry does not go to syslog.
+        func facility(for entry: LogEntry) -> String? {
+            syslogLevel.map(entry.priority.isAtLeast) ?? true ? syslogFacility : nil
+        }
     }
 
     func route(_ channel: String) -> Route {
-        let toSyslog = Self.value(syslog, channel) == "true"
+        let toSyslog = syslog.isOn(channel)
         return Route(
-            channel: channel, level: Self.value(levels, channel).flatMap(ClogType.init(level:)),
-            path: path(channel), toJournal: Self.value(journal, channel) == "true",
-            syslogFacility: toSyslog ? Self.value(facilities, channel) ?? "daemon" : nil,
-            graylog: graylog(channel))
+            channel: channel, level: levels[channel].flatMap(ClogType.init(level:)),
+            path: path(channel), toJournal: journal.isOn(channel),
+            syslogFacility: toSyslog ? facilities[channel] ?? "daemon" : nil,
+            syslogLevel: syslogLevels[channel].flatMap(ClogType.init(level:)), graylog: graylog(channel))
     }
 
     private func graylog(_ channel: String) -> Graylog.Server? {
-        guard Self.value(graylog, channel) == "true", let host = Self.value(graylogHosts, channel),
-            let port = Self.value(graylogPorts, channel).flatMap({ Int($0) })
+        guard graylog.isOn(channel), let host = graylogHosts[channel],
+            let port = graylogPorts[channel].flatMap({ Int($0) })
         else { return nil }
         return Graylog.Server(host: host, port: port)
     }
 
     func path(_ channel: String) -> String? {
-        Self.value(paths, channel).flatMap { $0.isEmpty ? nil : $0 }
-    }
-
-    private static func value(_ values: [String: String], _ channel: String) -> String? {
-        values[channel] ?? values["default"]
-    }
-
-    /// Parses `default=false cluster=true`, or a single value for all channels.
-    private static func values(_ text: String) -> [String: String] {
-        var values: [String: String] = [:]
-        for part in text.split(whereSeparator: { " ,;\t".contains($0) }) {
-            let pair = part.split(separator: "=", maxSplits: 1).map(String.init)
-            if pair.count == 2 { values[pair[0]] = pair[1] } else { values["default"] = String(part) }
-        }
-        return values
+        (paths[channel] ?? paths["default"]).flatMap { $0.isEmpty ? nil : $0 }
     }
 
     /// Parses log paths by channel, or a single path for all, and expands `$channel` for the well-known
     /// channels.
     static func channels(_ text: String) -> [String: String] {
-        var paths = values(text)
+        let values = ChannelValues(text)
+        var paths = values.all
         for channel in [LogChannel.cluster, LogChannel.audit, "cephadm"] {
-            if let path = value(paths, channel) { paths[channel] = path.replacing("$channel", with: channel) }
+            if let path = values[channel] { paths[channel] = path.replacing("$channel", with: channel) }
         }
         return paths
     }

@@ -19,7 +19,7 @@ struct CrashReports {
         facts =
             [
                 ("process_name", "swift-ceph-mon"), ("entity_name", "mon.\(configuration.id)"),
-                ("ceph_version", MonitorVersion.short),
+                ("ceph_version", configuration.version.short),
             ] + HostMetadata.crashFacts
     }
 

@@ -8,6 +8,8 @@ public protocol DaemonLog: Sendable {
     func isWanted(_ level: Int, _ subsystem: LogSubsystem) -> Bool
     func write(_ level: Int, _ subsystem: LogSubsystem, _ line: String, at time: UTime)
     func writeCluster(_ entries: [LogEntry])
+    /// Handles an entry of the cluster log that this monitor has created, before it is committed.
+    func writeOwn(_ entry: LogEntry)
 }
 
 /// Writes errors to standard error and drops everything else. Used by benchmarks and offline queries.
@@ -18,4 +20,5 @@ public struct QuietLog: DaemonLog {
         StandardError.write("\(line)\n")
     }
     public func writeCluster(_ entries: [LogEntry]) {}
+    public func writeOwn(_ entry: LogEntry) {}
 }

@@ -31,6 +31,9 @@ extension FileLog.Settings {
         graylog = Graylog.Server(
             host: options.string("log_graylog_host"), port: options.int("log_graylog_port"))
         cluster = ClusterLogSettings(options)
+        let own = ClusterLogSettings(ownEntries: options)
+        ownEntries = own.hasRemoteDestination ? own : nil
+        hasCoarseTimes = options.bool("log_coarse_timestamps")
         if toStandardError { (cluster.paths, cluster.toStandardError) = ([:], true) }
     }
 }

@@ -31,6 +31,10 @@ final class FileLog: DaemonLog {
         var errorsToGraylog: Bool
         var graylog: Graylog.Server
         var cluster: ClusterLogSettings
+        /// The direct destinations of this monitor's own cluster log entries; nil if there are none.
+        var ownEntries: ClusterLogSettings?
+        /// `log_coarse_timestamps`: whether times have milliseconds instead of microseconds.
+        var hasCoarseTimes: Bool
         /// Whether the process was started with `-d`. No option can change this.
         let isOnStandardErrorAlone: Bool
         let isTerminal: Bool
@@ -121,14 +125,16 @@ final class FileLog: DaemonLog {
             take(\.errorsToGraylog)
             take(\.graylog)
             take(\.cluster)
+            take(\.ownEntries)
+            take(\.hasCoarseTimes)
         }
         recent.withLockedValue { $0.limit = max(1, new.recentLimit) }
         if new.path != old.path || new.cluster != old.cluster { reopen() }
     }
 
-    fileprivate static func open(_ path: String, isSilent: Bool = false) -> LogFile? {
+    fileprivate static func open(_ path: String, mode: mode_t = 0o644, isSilent: Bool = false) -> LogFile? {
         do {
-            return try LogFile(path)
+            return try LogFile(path, mode: mode)
         } catch {
             if !isSilent { StandardError.write("cannot open log file \(path): \(error)\n") }
             return nil
@@ -147,7 +153,7 @@ final class FileLog: DaemonLog {
             text: LogText.line(line))
         recent.withLockedValue { $0.append(line) }
         guard level <= settings.levels[subsystem]?.written ?? 0 else { return }
-        let text = settings.asJSON ? json(line) : Self.text(line)
+        let text = formatted(line, settings)
         let isError = level < 0
         var goesToStandardError = settings.toStandardError || (isError && settings.errorsToStandardError)
         if settings.toJournal || (isError && settings.errorsToJournal), !journal.write(line) {
@@ -175,8 +181,8 @@ final class FileLog: DaemonLog {
         let line = RecentLines.Line(
             time: SystemTime.now, thread: UInt64(pthread_self()), level: -1, subsystem: .none,
             text: LogText.line(text))
-        let asJSON = settings.withLockedValue { $0.asJSON }
-        files.withLockedValue { $0.own?.write((asJSON ? json(line) : Self.text(line)).utf8) }
+        let text = formatted(line, settings.withLockedValue { $0 })
+        files.withLockedValue { $0.own?.write(text.utf8) }
     }
 
     /// Writes the recent lines, the oldest first, and the levels of the subsystems (`dump_recent`).
@@ -186,7 +192,7 @@ final class FileLog: DaemonLog {
         var text = "--- begin dump of recent events ---\n"
         for (index, line) in lines.enumerated() {
             text += Self.padded(index + 1 - lines.count, 6) + "> "
-            text += settings.asJSON ? json(line) : Self.text(line)
+            text += formatted(line, settings)
         }
         text += "--- logging levels ---\n"
         for (subsystem, levels) in settings.levels.sorted(by: { $0.key.rawValue < $1.key.rawValue }) {
@@ -200,8 +206,13 @@ final class FileLog: DaemonLog {
         files.withLockedValue { $0.own?.write(text.utf8) }
     }
 
-    private static func text(_ line: RecentLines.Line) -> String {
-        "\(line.time) \(String(line.thread, radix: 16)) \(padded(line.level, 2)) \(line.text)\n"
+    private func formatted(_ line: RecentLines.Line, _ settings: Settings) -> String {
+        if settings.asJSON { return json(line) }
+        var time = "\(line.time)"
+        if settings.hasCoarseTimes, let point = time.firstIndex(of: ".") {
+            time = String(time[..<point] + time[point...].prefix(4) + time[point...].dropFirst(7))
+        }
+        return "\(time) \(String(line.thread, radix: 16)) \(Self.padded(line.level, 2)) \(line.text)\n"
     }
 
     private static func padded(_ number: Int, _ width: Int) -> String {
@@ -220,6 +231,12 @@ final class FileLog: DaemonLog {
         return formatter.text + "\n"
     }
 
+    func writeOwn(_ entry: LogEntry) {
+        guard let route = settings.withLockedValue({ $0.ownEntries })?.route(entry.channel) else { return }
+        if let facility = route.facility(for: entry) { _ = syslog.write(entry, facility: facility) }
+        if let server = route.graylog { graylog.write(entry, channel: entry.channel, to: server) }
+    }
+
     func writeCluster(_ entries: [LogEntry]) {
         let settings = settings.withLockedValue { $0 }
         // A commit in a busy cluster has hundreds of lines, so collect them into one write per file.
@@ -233,7 +250,9 @@ final class FileLog: DaemonLog {
             LogText.write(entry, over: &text)
             // An entry that the journal or syslog rejects goes to standard error instead.
             var isLost = route.toJournal && !journal.write(entry, channel: channel)
-            if let facility = route.syslogFacility, !syslog.write(entry, facility: facility) { isLost = true }
+            if let facility = route.facility(for: entry), !syslog.write(entry, facility: facility) {
+                isLost = true
+            }
             if let server = route.graylog { graylog.write(entry, channel: channel, to: server) }
             if settings.cluster.toStandardError || isLost {
                 StandardError.write("\(channel) \(String(cephBytes: text))")
@@ -245,7 +264,9 @@ final class FileLog: DaemonLog {
             files.followRotation()
             for (path, text) in texts {
                 if files.cluster[path] == nil {
-                    files.cluster[path] = Self.open(path, isSilent: !files.missing.insert(path).inserted)
+                    // The audit channel has the arguments of commands, so these files are private, as in Ceph.
+                    files.cluster[path] = Self.open(
+                        path, mode: 0o600, isSilent: !files.missing.insert(path).inserted)
                 }
                 files.cluster[path]?.write(text)
             }

@@ -7,8 +7,9 @@ final class LogFile: Sendable {
     let path: String
     private let descriptor: FileDescriptor
 
+    /// - Parameter mode: the permissions of a new file.
     /// - Throws: `Errno`
-    init(_ path: String) throws {
+    init(_ path: String, mode: mode_t = 0o644) throws {
         self.path = path
         do {
             descriptor = try FileDescriptor.open(
@@ -16,7 +17,7 @@ final class LogFile: Sendable {
                 permissions: .ownerReadWrite)
             // Log collectors must be able to read the file, although this process creates its other files as
             // private.
-            _ = fchmod(descriptor.rawValue, 0o644)
+            _ = fchmod(descriptor.rawValue, mode)
         } catch Errno.fileExists {
             descriptor = try FileDescriptor.open(
                 FilePath(path), .writeOnly, options: [.append, .create, .closeOnExec],

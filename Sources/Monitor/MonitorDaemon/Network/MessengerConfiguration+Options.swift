@@ -21,5 +21,7 @@ extension MessengerConfiguration {
         socketOptions = SocketOptions(
             noDelay: options.bool("ms_tcp_nodelay"), receiveBuffer: options.int("ms_tcp_rcvbuf"),
             backlog: options.int("ms_tcp_listen_backlog"))
+        socketOptions.bindsBeforeConnect = options.bool("ms_bind_before_connect")
+        socketOptions.prioritizesMonitors = options.bool("mon_use_min_delay_socket")
     }
 }

@@ -10,13 +10,29 @@ extension DaemonConfiguration {
     /// administrator's file for every program. The other files are used only if the data directory has no
     /// key.
     var monitorKeyring: KeyRing {
-        let paths = ["\(dataDirectory)/keyring", commandLine.keyring, path("keyring")].compactMap(\.self)
-        for path in paths {
+        let candidates =
+            ["\(dataDirectory)/keyring", commandLine.keyring].compactMap(\.self).flatMap(paths(in:))
+            + paths(in: path("keyring"))
+        for path in candidates {
             guard let data = FileSystem.contents(ofRegularFile: path),
                 let keyring = try? KeyRing(bytes: ByteBuffer(bytes: data)).monitors, !keyring.keys.isEmpty
             else { continue }
             return keyring
         }
         return KeyRing()
+    }
+
+    /// The paths in a list such as the `keyring` option.
+    func paths(in list: String) -> [String] {
+        FileSystem.exists(list)
+            ? [list] : options.expand(list).split { ",; \t".contains($0) }.map(String.init)
+    }
+
+    /// The secret in `key`, or in the file that `keyfile` names; empty if neither is set.
+    func givenKey() throws -> String {
+        let (key, file) = (options.string("key"), path("keyfile"))
+        guard key.isEmpty, !file.isEmpty else { return key }
+        let data = try Files.contents(of: file == "-" ? "/dev/stdin" : file, for: "the mon. key")
+        return String(decoding: data, as: UTF8.self).filter { !$0.isWhitespace }
     }
 }

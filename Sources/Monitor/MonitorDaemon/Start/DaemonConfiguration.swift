@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import FoundationEssentials
+import Monitor
 import SystemSupport
 
 /// The configuration of the daemon, from command line, environment and configuration file.
@@ -13,7 +14,10 @@ struct DaemonConfiguration {
     let file: ConfigFile
     /// Warnings about the configuration, one line each.
     let warnings: [String]
-    /// The release of the `ceph-mon` that this program replaces; nil if it runs under its own name.
+    /// The Ceph programs on this host; nil if there are none.
+    let installed: InstalledCeph?
+    /// The release of the `ceph-mon` that must be able to take a new store over; nil if there is none. Ceph 16 opens
+    /// the default store anyway, so it counts only if this program is installed in its place.
     let replacedRelease: CephRelease?
 
     /// - Parameter program: the name under which this process was started.
@@ -22,8 +26,9 @@ struct DaemonConfiguration {
         program: String = CommandLine.arguments.first ?? ""
     ) throws {
         self.commandLine = commandLine
-        replacedRelease = InstalledCeph.release(
-            replacedBy: program, searchPath: environment["PATH"] ?? "/usr/bin")
+        installed = InstalledCeph(program: program, environment: environment)
+        let isCephMon = program.split(separator: "/").last == "ceph-mon"
+        replacedRelease = installed.flatMap { isCephMon || $0.release >= .quincy ? $0.release : nil }
         guard let id = commandLine.id, !id.isEmpty else {
             throw UsageError("no monitor id given: pass -i ID (see swift-ceph-mon --help)")
         }
@@ -32,17 +37,21 @@ struct DaemonConfiguration {
         if let point = host.firstIndex(of: ".") { host = String(host[..<point]) }
         var options = MonitorOptions(
             monitor: MonitorOptions.Identity(
-                name: AuthEntityName(.mon, id), cluster: commandLine.cluster, host: host,
+                name: AuthEntityName(.mon, id), cluster: commandLine.cluster ?? "ceph", host: host,
                 processID: ProcessInfo.processInfo.processIdentifier, home: environment["HOME"] ?? ""))
         var warnings = commandLine.notes
         warnings += try Self.set(commandLine.defaults, .default, in: &options)
-        file = try Self.readFile(commandLine, environment, home: options.identity.home)
+        let search = try ConfigFileSearch(commandLine, environment: environment, options: options)
+        file = search.file
         warnings += options.read(file)
         if let path = environment["CEPH_KEYRING"], !path.isEmpty {
             warnings += try Self.set([("keyring", path)], .env, in: &options)
         }
         warnings += try Self.set(commandLine.environmentOptions, .env, in: &options)
         warnings += try Self.set(commandLine.options, .cmdline, in: &options)
+        if commandLine.cluster == nil, let name = search.impliedCluster {
+            Self.adopt(cluster: name, in: &options)
+        }
         self.options = options
         self.warnings = warnings
     }
@@ -52,23 +61,14 @@ struct DaemonConfiguration {
         (environment["CEPH_ARGS"] ?? "").split(separator: " ").map(String.init)
     }
 
-    private static func readFile(
-        _ commandLine: MonitorCommandLine, _ environment: [String: String], home: String
-    ) throws -> ConfigFile {
-        if let wanted = commandLine.configurationFile ?? environment["CEPH_CONF"], !wanted.isEmpty {
-            return try read(wanted)
+    /// Names the cluster after its configuration file, unless this monitor's store exists only under the default name.
+    private static func adopt(cluster name: String, in options: inout MonitorOptions) {
+        func hasStore(_ options: MonitorOptions) -> Bool {
+            FileSystem.exists("\(options.string("mon_data"))/store.db")
         }
-        let name = "\(commandLine.cluster).conf"
-        for path in ["/etc/ceph/\(name)", "\(home)/.ceph/\(name)", name]
-        where FileSystem.exists(path) {
-            return try read(path)
-        }
-        return ConfigFile()
-    }
-
-    private static func read(_ path: String) throws -> ConfigFile {
-        let data = try Files.contents(of: path, for: "the configuration")
-        do { return try ConfigFile(saved: data) } catch { throw UsageError("\(path): \(error)") }
+        var named = options
+        named.identity.cluster = name
+        if hasStore(named) || !hasStore(options) { options = named }
     }
 
     /// Sets the given options at one level.
@@ -114,6 +114,10 @@ struct DaemonConfiguration {
                 let values = try values
                 let names = ["name", "cluster"] + options.table.sorted.map(\.name)
                 return names.map { "\($0) = \(values[$0] ?? "")" }.joined(separator: "\n")
+            case .showFile:
+                return file.sections.map { name, values in
+                    (["[\(name)]"] + values.map { "\t\($0.key) = \($0.value)" }).joined(separator: "\n")
+                }.joined(separator: "\n")
             case .showOption(let name):
                 guard let value = try values[MonitorOptions.normalized(name)] else {
                     throw UsageError("failed to get config option '\(name)': option not found")
@@ -131,6 +135,9 @@ struct DaemonConfiguration {
             return try JSONDecoder().decode([String: String].self, from: Data(formatter.text.utf8))
         }
     }
+
+    /// The Ceph version of this process before it has read a store.
+    var version: ProgramVersion { InstalledCeph.shownVersion(with: installed) }
 
     func path(_ option: String) -> String { options.expand(options.string(option)) }
     var dataDirectory: String { path("mon_data") }

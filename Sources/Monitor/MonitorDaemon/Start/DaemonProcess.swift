@@ -26,10 +26,14 @@ final class DaemonProcess: Sendable {
         log = FileLog(configuration)
         for note in job.notes { log.note(note) }
         log.note(
-            "\(MonitorVersion.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
+            "\(configuration.version.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
         )
         crashes = CrashReports(configuration)
-        crashes?.watch(log: log.path)
+        if configuration.options.bool("fatal_signal_handlers") { crashes?.watch(log: log.path) }
+        let directory = configuration.path("chdir")
+        if !directory.isEmpty, !FileManager.default.changeCurrentDirectoryPath(directory) {
+            log.note("chdir: cannot enter \(directory); keeping the current directory", level: -1)
+        }
     }
 
     /// - Returns: the process's exit status.
@@ -37,6 +41,8 @@ final class DaemonProcess: Sendable {
         var signals: Signals?
         defer {
             signals?.stop()
+            // A monitor that root has started by hand must not lock the directory's owner out.
+            Files.giveToOwner(ofDirectory: configuration.dataDirectory)
             if state.withLockedValue({ $0.isAnnounced }), !pidFile.isEmpty { try? FileSystem.remove(pidFile) }
         }
         var handover = DaemonStore.Handover.none

@@ -14,11 +14,13 @@ enum Files {
         }
     }
 
-    /// Atomically writes a world-readable file, regardless of this process's `umask`.
+    /// Overwrites a file, or atomically creates a world-readable one, regardless of this process's `umask`.
     /// - Throws: ``UsageError``
     static func write(_ bytes: some Sequence<UInt8>, toPublic path: String) throws {
         let new = "\(path).new"
         do {
+            // A rename would replace a device or a symlink, and needs write access to the directory.
+            if FileSystem.exists(path) { return try OpenFile(overwriting: path, mode: 0o644).write(bytes) }
             let file = try OpenFile(overwriting: new, mode: 0o600)
             try file.write(bytes)
             try? file.setMode(0o644)

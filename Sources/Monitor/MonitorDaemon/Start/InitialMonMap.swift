@@ -32,14 +32,24 @@ enum InitialMonMap {
             }
             map.minMonRelease = release
         } else if engine == .rocksdb, isNew {
-            map.minMonRelease = min(configuration.replacedRelease ?? .newest, .newest)
+            // If the monmap's release has selected the engine, the cluster keeps that release.
+            let isImplied = !configuration.options.isSet("mon_keyvaluedb") && map.minMonRelease >= .quincy
+            map.minMonRelease = min(
+                configuration.replacedRelease ?? (isImplied ? map.minMonRelease : .newest), .newest)
         }
         return map
     }
 
-    /// The map of `--monmap FILE`; nil without that argument.
+    /// The release that the cluster gets from a given monmap; nil if there is none, or `--release` overrides it.
+    static func releaseOfGivenMap(_ configuration: DaemonConfiguration) throws -> CephRelease? {
+        guard let map = try given(configuration) else { return nil }
+        return map.isOfNewCluster && configuration.commandLine.release != nil ? nil : map.minMonRelease
+    }
+
+    /// The map of `--monmap FILE` or of the option `monmap`; nil without either.
     static func given(_ configuration: DaemonConfiguration) throws -> MonMap? {
-        guard let path = configuration.commandLine.monMap else { return nil }
+        let path = configuration.commandLine.monMap ?? configuration.path("monmap")
+        guard !path.isEmpty else { return nil }
         let data = try Files.contents(of: path, for: "the monmap")
         do {
             return try CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: data), named: path)
@@ -104,7 +114,7 @@ enum InitialMonMap {
         guard !map.contains(configuration.id) else { return }
         let given =
             try configuration.addresses("public_addrv")
-            ?? configuration.address("public_addr").map(\.asMonitors)
+            ?? configuration.publicAddress?.asMonitors
         let here = members(of: map, at: given)
         let namesake = namesake(of: configuration.id, in: map, configuration.options)
         // Several monitors may share a host. `mon_initial_members` then identifies this one.

@@ -23,12 +23,14 @@ public enum Launcher {
         do {
             let commandLine = try MonitorCommandLine(
                 arguments, after: DaemonConfiguration.arguments(in: environment))
+            if commandLine.showsArguments { print("args: \(arguments.joined(separator: " "))") }
             switch commandLine.task {
             case .help:
                 print(MonitorCommandLine.usage, terminator: "")
                 return .ended(0)
             case .version:
-                print("\(MonitorVersion.pretty), swift-ceph-mon \(MonitorVersion.own)")
+                let version = InstalledCeph.shownVersion(with: InstalledCeph(environment: environment))
+                print("\(version.pretty), swift-ceph-mon \(MonitorVersion.own)")
                 return .ended(0)
             case .generateKeyring(let path):
                 // With an aes key in its first keyring, a cluster of 20.2 would have to allow that weak type.
@@ -82,6 +84,10 @@ public enum Launcher {
             let log = FileLog(configuration)
             for note in job.notes { log.note(note) }
             try StoreTasks.makeStore(configuration, log)
+        case .check:
+            let check = ReplacementCheck(configuration)
+            print(check.report)
+            return check.hasPassed ? 0 : 1
         case .extractMonMap(let path): try StoreTasks.extractMonMap(path, configuration)
         case .injectMonMap(let path): try StoreTasks.injectMonMap(path, configuration)
         case .run:
@@ -89,7 +95,7 @@ public enum Launcher {
                 return try Background.start(job.arguments)
             }
             return try await DaemonProcess(job).serve()
-        case .help, .version, .generateKeyring, .showConfiguration, .showOption: break
+        case .help, .version, .generateKeyring, .showConfiguration, .showFile, .showOption: break
         }
         return 0
     }

@@ -6,11 +6,15 @@ extension MonitorCommandLine {
 
         Runs a Ceph monitor. Replaces ceph-mon and accepts its options.
 
+        before replacing a ceph-mon:
+          --check                  report whether this monitor could start, and whether ceph-mon could take
+                                   over again; changes nothing, and works while the monitor runs
+
         creating a monitor:
           --mkfs                   create the monitor's store and exit
           --fsid UUID              the cluster's fsid
-          --release NAME           the Ceph release that a new cluster starts at. Default: the newest release
-                                   whose ceph-mon can open the store: pacific for LevelDB (the default engine),
+          --release NAME           the Ceph release that a new cluster starts at. Default: that of the installed
+                                   Ceph 17 or later; otherwise pacific for LevelDB (the default engine), and
                                    \(CephRelease.newest) for RocksDB (--mon-keyvaluedb=rocksdb)
           --monmap FILE            the initial monmap (default: built from mon_host)
           --keyring FILE           keyring with the mon. key; with --mkfs, also the cluster's initial keys

@@ -7,19 +7,26 @@ public struct MonitorCommandLine: Sendable {
     public enum Task: Sendable {
         case run
         case makeStore
+        case check
         case help
         case version
         case extractMonMap(String)
         case injectMonMap(String)
         case generateKeyring(String)
         case showConfiguration
+        case showFile
         case showOption(String)
     }
 
     public var task = Task.run
     public var id: String?
-    public var cluster = "ceph"
+    public var cluster: String?
+    /// A list of paths, of which the first readable one is used.
     public var configurationFile: String?
+    /// `--no-config-file`: reads only a file that is named explicitly.
+    public var skipsDefaultFiles = false
+    /// `--show-args`: prints the arguments before the task begins.
+    public var showsArguments = false
     /// The input files for `--mkfs`.
     public var monMap: String?
     public var keyring: String?
@@ -49,6 +56,7 @@ public struct MonitorCommandLine: Sendable {
     public var defaults: [(name: String, value: String)] = []
     /// One warning for each ignored argument.
     public var notes: [String] = []
+    private var isCheck = false
 
     /// - Parameter environment: the arguments in `CEPH_ARGS`, which `arguments` override.
     /// - Throws: ``UsageError`` if an argument is unknown or malformed.
@@ -56,12 +64,20 @@ public struct MonitorCommandLine: Sendable {
         try takeAll(environment)
         (environmentOptions, options) = (options, [])
         try takeAll(arguments)
+        guard isCheck else { return }
+        switch task {
+        case .run: task = .check
+        case .help: break
+        default:
+            throw UsageError(
+                "--check changes nothing, so it cannot be combined with another task such as --mkfs")
+        }
     }
 
     private mutating func takeAll(_ arguments: [String]) throws {
         var rest = arguments[...]
         while let argument = rest.popFirst() {
-            try take(argument, &rest)
+            if argument != "--" { try take(argument, &rest) }
         }
     }
 
@@ -75,7 +91,7 @@ public struct MonitorCommandLine: Sendable {
         ).map(String.init)
         let isLong = argument.hasPrefix("--")
         let name = isLong ? String(pair[0].dropFirst(2).replacing("-", with: "_")) : pair[0]
-        let given = isLong && pair.count == 2 ? pair[1] : nil
+        let given = pair.count == 2 ? pair[1] : nil
         func value() throws -> String {
             if let given { return given }
             guard let next = rest.popFirst() else {
@@ -83,30 +99,24 @@ public struct MonitorCommandLine: Sendable {
             }
             return next
         }
-        if try takeTask(name, value) { return }
+        if try takeTask(name, value) || takeSwitch(name) { return }
         switch name {
-        case "-i", "id": id = try value()
+        case "-i", "id", "user": id = try value()
         case "-n", "name": id = try monitorID(try value())
         case "-c", "conf": configurationFile = try value()
         case "cluster": cluster = try value()
-        case "monmap": monMap = try value()
+        case "monmap", "-M": monMap = try value()
         case "keyring", "-k": keyring = try value()
         case "osdmap": osdMap = try value()
         case "release": release = try knownRelease(try value())
-        case "compact": compact = true
-        case "use_mon_keyring": prefersKeyring = true
-        case "force_sync": forceSync = true
-        case "yes_i_really_mean_it": reallyMeanIt = true
-        case "-f", "foreground": isForeground = true
-        case "-d": (isForeground, logsToStandardError) = (true, true)
         case "set_crush_location":
             let text = try value()
             crushLocation = text.isEmpty ? [] : try location(text)
         case "metrics_addr": metricsAddress = try value()
-        case "status_page": showsPage = true
-        case "log_json": logsJSON = true
         case "-m": options.append(("mon_host", try value()))
-        case "-D": options.append(("debug_ms", "1"))
+        case "-K": options.append(("keyfile", try value()))
+        case "-r": options.append(("client_mountpoint", try value()))
+        case "bind": options.append(("public_addr", try value()))
         default:
             guard isLong else {
                 throw UsageError("unknown option \(argument) (see swift-ceph-mon --help)")
@@ -117,6 +127,26 @@ public struct MonitorCommandLine: Sendable {
                 try takeOption(name, given, &rest)
             }
         }
+    }
+
+    private mutating func takeSwitch(_ name: String) -> Bool {
+        switch name {
+        case "compact": compact = true
+        case "use_mon_keyring": prefersKeyring = true
+        case "force_sync": forceSync = true
+        case "yes_i_really_mean_it": reallyMeanIt = true
+        case "-f", "foreground": isForeground = true
+        case "-d": (isForeground, logsToStandardError) = (true, true)
+        case "status_page": showsPage = true
+        case "log_json": logsJSON = true
+        case "-D": options.append(("debug_ms", "1"))
+        case "no_config_file": skipsDefaultFiles = true
+        case "show_args": showsArguments = true
+        // A monitor never fetches its configuration from the others: its own store has it.
+        case "no_mon_config", "mon_config": break
+        default: return false
+        }
+        return true
     }
 
     /// Records a default. An unknown option is ignored, because orchestrators pass defaults for the newest
@@ -132,6 +162,8 @@ public struct MonitorCommandLine: Sendable {
     private mutating func takeTask(_ name: String, _ value: () throws -> String) throws -> Bool {
         switch name {
         case "mkfs": task = .makeStore
+        case "check": isCheck = true
+        case "show_conf": task = .showFile
         case "-h", "help": task = .help
         case "-v", "version": task = .version
         // `--mkfs` takes precedence over these two, because a new store is created with its monmap.
@@ -158,7 +190,8 @@ public struct MonitorCommandLine: Sendable {
             if let given {
                 options.append((name, given))
             } else if option.type == .bool {
-                options.append((name, "true"))
+                let hasValue = ["true", "false", "1", "0"].contains(rest.first)
+                options.append((name, hasValue ? rest.removeFirst() : "true"))
             } else if let next = rest.popFirst() {
                 options.append((name, next))
             } else {
@@ -174,7 +207,7 @@ public struct MonitorCommandLine: Sendable {
     }
 
     private static let switches = [
-        "mkfs", "release", "monmap", "keyring", "osdmap", "compact", "force_sync", "use_mon_keyring",
+        "mkfs", "check", "release", "monmap", "keyring", "osdmap", "compact", "force_sync", "use_mon_keyring",
         "foreground",
         "metrics_addr",
         "log_json",

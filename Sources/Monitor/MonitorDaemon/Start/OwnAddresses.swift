@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Glibc
 import Messenger
+import Monitor
 
 /// The addresses at which this monitor listens, and those that it announces (src/ceph_mon.cc,
 /// src/common/pick_address.cc).
@@ -21,6 +22,16 @@ struct OwnAddresses: Equatable {
             announced = try Self.configured(configuration, monmap)
         }
         bound = try Self.bound(for: announced, configuration)
+    }
+
+    /// Finds the addresses of a loaded monitor, and sets them as its listening addresses.
+    /// - Throws: ``UsageError`` if it has none, or was removed from the monmap.
+    init(_ configuration: DaemonConfiguration, assigningTo monitor: Monitor) throws {
+        let resolved = Result { try OwnAddresses(configuration, monmap: monitor.monmap) }
+        monitor.listeningAddresses = (try? resolved.get().announced) ?? EntityAddressVector()
+        // Check for removal first: a removed monitor may have no address, and that error would hide the cause.
+        if let reason = monitor.removal { throw UsageError(reason) }
+        self = try resolved.get()
     }
 
     /// The addresses to bind for those that are announced.
@@ -48,7 +59,7 @@ struct OwnAddresses: Equatable {
         _ configuration: DaemonConfiguration, _ monmap: MonMap
     ) throws -> EntityAddressVector {
         if let all = try configuration.addresses("public_addrv") { return all }
-        if let one = try configuration.address("public_addr") { return one.asMonitors }
+        if let one = try configuration.publicAddress { return one.asMonitors }
         if let host = try PublicNetwork(configuration.options)?.pick(from: HostAddress.all()) {
             return EntityAddress(kind: .any, socket: host).asMonitors
         }
@@ -77,6 +88,11 @@ extension DaemonConfiguration {
         return set.isEmpty ? nil : EntityAddressVector(set)
     }
 
+    /// `public_addr`; nil if it is not set, or is the wildcard address, which no peer could reach.
+    var publicAddress: EntityAddress? {
+        get throws { try address("public_addr").flatMap { $0.socket.host.allSatisfy { $0 == 0 } ? nil : $0 } }
+    }
+
     func address(_ option: String) throws -> EntityAddress? {
         guard case .address(let address)? = options[option], address.socket.family != 0 else { return nil }
         return address
@@ -87,6 +103,12 @@ extension DaemonConfiguration {
 struct HostAddress: Equatable {
     let interface: String
     let address: SocketAddress
+    var isUp = true
+
+    var isLoopback: Bool {
+        address.family == SocketAddress.ipv4
+            ? address.host.first == 127 : address.host.drop { $0 == 0 } == [1]
+    }
 
     static func all() -> [HostAddress] {
         var first: UnsafeMutablePointer<ifaddrs>?
@@ -98,7 +120,9 @@ struct HostAddress: Equatable {
             // A link-local address is only valid with its interface, which a monmap cannot contain.
             guard !host.contains("%") else { return nil }
             return SocketAddress("\(host):0").map {
-                HostAddress(interface: String(cString: entry.pointee.ifa_name), address: $0)
+                HostAddress(
+                    interface: String(cString: entry.pointee.ifa_name), address: $0,
+                    isUp: entry.pointee.ifa_flags & UInt32(IFF_UP) != 0)
             }
         }
     }
@@ -140,19 +164,24 @@ struct PublicNetwork {
         return Network(bytes: socket.host, length: length, family: socket.family)
     }
 
-    /// The first of the host's addresses in one of the networks, in the order of the networks.
+    /// The best of the host's addresses in the networks. Among equal addresses, the first of the host counts.
     func pick(from addresses: [HostAddress]) throws -> SocketAddress {
-        for network in networks {
-            for candidate in addresses {
-                guard interfaces.isEmpty || interfaces.contains(candidate.interface) else { continue }
-                let isWanted = candidate.address.family == SocketAddress.ipv4 ? takesIPv4 : takesIPv6
-                if isWanted, contains(candidate.address, network) { return candidate.address }
-            }
+        let candidates = addresses.filter { candidate in
+            (interfaces.isEmpty || interfaces.contains(candidate.interface))
+                && networks.contains { contains(candidate.address, $0) }
         }
+        if let best = candidates.max(by: { grade($0) < grade($1) }) { return best.address }
         let family = takesIPv6 && !takesIPv4 ? "IPv6" : "IPv4"
         let restriction =
             interfaces.isEmpty ? "" : " interfaces '\(interfaces.sorted().joined(separator: ","))'"
         throw UsageError("unable to find any \(family) address in networks '\(text)'\(restriction)")
+    }
+
+    /// Prefers an interface that is up, then an address that other hosts can reach, then an enabled family. ceph-mon
+    /// accepts either family, whatever `ms_bind_ipv4` and `ms_bind_ipv6` say.
+    private func grade(_ candidate: HostAddress) -> Int {
+        let isEnabled = candidate.address.family == SocketAddress.ipv4 ? takesIPv4 : takesIPv6
+        return (candidate.isUp ? 4 : 0) + (candidate.isLoopback ? 0 : 2) + (isEnabled ? 1 : 0)
     }
 
     private func contains(_ address: SocketAddress, _ network: Network) -> Bool {

@@ -1,3 +1,4 @@
+import CCrashReport
 import CephTypes
 import Glibc
 import Monitor
@@ -77,6 +78,7 @@ struct Privileges: Equatable {
             guard isAlone, setgid(group) == 0 else { throw failure("--setgroup \(group)") }
         }
         if let user, setuid(user) != 0 { throw failure("--setuser \(user)") }
+        if user != nil || group != nil { crash_report_allow_core_dumps() }
     }
 
     /// Creates the admin socket's directory for the target user, while this process still has its privileges.

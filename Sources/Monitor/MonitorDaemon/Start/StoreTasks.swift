@@ -30,7 +30,10 @@ enum StoreTasks {
         }
         try MonitorDataDirectory.mkfs(
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
-        if map.level >= .reef { try writeOrigin(level: map.level, to: directory) }
+        if map.level >= .reef {
+            let isInstalled = configuration.version.release == map.level
+            try writeOrigin(isInstalled ? configuration.version : .typical(of: map.level), to: directory)
+        }
         log.note("created monfs at \(directory) for mon.\(configuration.id)")
     }
 
@@ -41,28 +44,26 @@ enum StoreTasks {
         // The option accepts only engine names, so the fallback is never used.
         let named = StoreEngine(rawValue: configuration.options.string(option)) ?? .leveldb
         guard !configuration.options.isSet(option) else { return named }
-        let joined = try InitialMonMap.given(configuration).flatMap {
-            $0.isOfNewCluster ? nil : $0.minMonRelease
-        }
-        let releases = [configuration.replacedRelease, joined].compactMap(\.self)
+        let releases = [configuration.replacedRelease, try InitialMonMap.releaseOfGivenMap(configuration)]
+            .compactMap(\.self)
         return releases.contains { $0 >= .quincy } ? .rocksdb : named
     }
 
     /// Records when and by which version the store was created, which `mon metadata` shows since Ceph 18.
-    private static func writeOrigin(level: CephRelease, to directory: String) throws {
+    private static func writeOrigin(_ version: ProgramVersion, to directory: String) throws {
         let now = "\(SystemTime.now)".replacing("+0000", with: "Z")
         try MonitorDataDirectory.write("\(now)\n", to: "\(directory)/created_at")
-        let version = ProgramVersion.typical(of: level).pretty
-        try MonitorDataDirectory.write("\(version)\n", to: "\(directory)/ceph_version_when_created")
+        try MonitorDataDirectory.write("\(version.pretty)\n", to: "\(directory)/ceph_version_when_created")
     }
 
     /// The initial keyring of the new store; nil if none is given and cephx is disabled.
     private static func firstKeys(_ configuration: DaemonConfiguration) throws -> ByteBuffer? {
-        let path = configuration.commandLine.keyring ?? configuration.path("keyring")
+        let list = configuration.commandLine.keyring ?? configuration.path("keyring")
+        let path = configuration.paths(in: list).first(where: FileSystem.exists) ?? list
         let policy = AuthPolicy(options: configuration.options)
         let areNeeded = (policy.clusterMethods + policy.serviceMethods).contains(.cephx)
         guard FileSystem.exists(path) else {
-            let key = configuration.options.string("key")
+            let key = try configuration.givenKey()
             if !key.isEmpty {
                 let text = "[mon.]\n\tkey = \(key)\n\tcaps mon = \"allow *\"\n"
                 guard (try? KeyRing(bytes: ByteBuffer(string: text))) != nil else {
@@ -89,6 +90,11 @@ enum StoreTasks {
         let directory = configuration.dataDirectory
         try requireStore(in: directory)
         let store = try MonitorDirectory(path: directory).open(options: StoreOptions(configuration.options))
+        try requireMagic(in: store, of: directory)
+        return store
+    }
+
+    static func requireMagic(in store: any KeyValueReader, of directory: String) throws {
         guard let magic = try store.value(of: StoreKey("monitor", "magic")) else {
             throw UsageError(
                 "\(directory) has a database, but not a monitor store (monitor/magic is missing): --mkfs was interrupted; "
@@ -98,7 +104,6 @@ enum StoreTasks {
             throw UsageError(
                 "\(directory) does not contain a monitor store: its magic is '\(String(buffer: magic))'")
         }
-        return store
     }
 
     static func requireConsentToSync(_ configuration: DaemonConfiguration) throws {
@@ -108,7 +113,7 @@ enum StoreTasks {
                 + "quorum; add --yes-i-really-mean-it to proceed")
     }
 
-    private static func requireStore(in directory: String) throws {
+    static func requireStore(in directory: String) throws {
         do {
             _ = try FileStatus(of: "\(directory)/store.db")
         } catch {
@@ -149,11 +154,7 @@ enum StoreTasks {
         let directory = configuration.dataDirectory
         let stats = DataStats(dataDirectory: directory, at: .zero)
         let least: Int = configuration.options.int("mon_data_avail_crit")
-        guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else {
-            // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
-            DiskReserve(directory: directory).release(ifLeft: 4 * DiskWatch.least)
-            return
-        }
+        guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else { return }
         throw UsageError(
             "the file system of \(directory) has only \(stats.availablePercent)% free "
                 + "(\(CephUnits.bytes(stats.bytesAvailable))), and a full disk would prevent repairs. Free some space: "

@@ -8,6 +8,7 @@
 #include <stdint.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -217,3 +218,5 @@ void crash_report_install(const char *folder, const char *facts, const char *log
     int numbers[] = {SIGSEGV, SIGABRT, SIGBUS, SIGILL, SIGTRAP, SIGFPE, SIGXCPU, SIGXFSZ, SIGSYS};
     for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++) sigaction(numbers[i], &action, NULL);
 }
+
+void crash_report_allow_core_dumps(void) { prctl(PR_SET_DUMPABLE, 1); }

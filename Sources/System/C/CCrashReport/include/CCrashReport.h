@@ -7,3 +7,6 @@
 ///
 /// Call this function once. The strings are not copied, and must remain valid.
 void crash_report_install(const char *folder, const char *facts, const char *log);
+
+/// Lets the process dump core again, which Linux forbids after a change of user or group.
+void crash_report_allow_core_dumps(void);

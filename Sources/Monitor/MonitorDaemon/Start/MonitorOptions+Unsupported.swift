@@ -1,0 +1,24 @@
+import CephAuth
+import CephTypes
+import MonitorStore
+
+extension MonitorOptions {
+    /// The options that are set in any source and change ceph-mon, but not swift-ceph-mon.
+    var withoutEffect: [String] {
+        var names = namesSet.filter {
+            isSet($0) && ConfigOptionTable.option(named: $0)?.isUnusedByMonitor == true
+        }
+        if StoreOptions(self).rocksdb.isOn("disableWAL") { names.append("mon_rocksdb_options (disableWAL)") }
+        return names.sorted() + unsupported
+    }
+
+    /// The settings with which some peers could not connect: transports other than TCP, and Kerberos.
+    var unsupported: [String] {
+        let transport = string("ms_public_type").isEmpty ? "ms_type" : "ms_public_type"
+        var names = ["rdma", "dpdk"].contains { string(transport).contains($0) } ? [transport] : []
+        names += ["auth_cluster_required", "auth_service_required"].filter {
+            AuthPolicy.methods(parsing: string($0)).unknown.contains("gss")
+        }
+        return names.map { "\($0) = \(string($0))" }
+    }
+}
