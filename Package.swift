@@ -1,4 +1,4 @@
-// swift-tools-version: 6.1
+// swift-tools-version: 6.2
 import PackageDescription
 
 let nio: Target.Dependency = .product(name: "NIOCore", package: "swift-nio")
@@ -118,9 +118,14 @@ let package = Package(
             name: "CephAuth", dependencies: ["COpenSSL", "CephEncoding", "CephTypes", nio],
             path: "Sources/Ceph/CephAuth"),
         .target(
+            name: "Consensus",
+            dependencies: ["CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio],
+            path: "Sources/Monitor/Consensus"),
+        .target(
             name: "Monitor",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio,
+                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "Consensus", "MonitorStore", deque,
+                nio,
             ], path: "Sources/Monitor/Monitor"),
         .target(
             name: "StatusPage", dependencies: ["CephEncoding", "CephTypes", "Monitor"],
@@ -187,8 +192,8 @@ let package = Package(
             name: "monbench",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Messenger", "Monitor",
-                "MonitorDaemon",
-                "MonitorHarness", "MonitorStore", argumentParser, histogram, nio, nioConcurrency, nioPosix,
+                "MonitorDaemon", "MonitorHarness", "MonitorStore", "SystemSupport",
+                argumentParser, histogram, nio, nioConcurrency, nioPosix,
             ],
             path: "tools/monbench"),
         .executableTarget(
@@ -305,9 +310,14 @@ let package = Package(
             dependencies: ["CephAuth", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
             path: "Tests/Unit/CephAuthTests"),
         .testTarget(
+            name: "ConsensusTests",
+            dependencies: ["CephEncoding", "CephMessages", "CephTypes", "Consensus", "MonitorStore", nio],
+            path: "Tests/Unit/ConsensusTests"),
+        .testTarget(
             name: "MonitorTests",
             dependencies: [
-                "Monitor", "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "MonitorHarness",
+                "Monitor", "Consensus", "CephAuth", "CephMessages", "CephTypes", "CephEncoding",
+                "MonitorHarness",
                 "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
@@ -351,6 +361,9 @@ let package = Package(
                 "CephEncoding", "CephTypes", "DatabaseReader", "LevelDBWriter", "MonitorStore",
                 "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Integration/DocumentationTests"),
+        .testTarget(
+            name: "ReplacementTests", dependencies: ["TestSupport"],
+            path: "Tests/Integration/ReplacementTests"),
         .testTarget(
             name: "InteropTests",
             dependencies: [
@@ -399,7 +412,7 @@ if !Context.packageDirectory.contains("/checkouts/") {
 
 // The bugs that `monsim --plant` injects are compiled only into debug builds, or on request. A released monitor has none.
 let wantsFaults = Context.environment["SWIFT_CEPH_MON_FAULTS"] == "1"
-for target in package.targets where ["Monitor", "MonitorSimulation"].contains(target.name) {
+for target in package.targets where ["Consensus", "MonitorSimulation"].contains(target.name) {
     let define = SwiftSetting.define("FAULT_INJECTION", wantsFaults ? nil : .when(configuration: .debug))
     target.swiftSettings = (target.swiftSettings ?? []) + [define]
 }

@@ -1,4 +1,3 @@
-import Foundation
 import Histogram
 
 /// The latencies of one run.
@@ -53,17 +52,17 @@ struct BenchReport {
                     + (hasFloor ? ["/ floor"] : [])))
         for result in results {
             let cells = [
-                result.name, "\(result.count)", String(format: "%.0f", result.perSecond),
+                result.name, "\(result.count)", result.perSecond.fixed(0),
                 ms(result.percentile(50)), ms(result.percentile(90)), ms(result.percentile(99)),
                 ms(result.percentile(99.9)), ms(result.maximum),
             ]
             lines.append(
-                row(cells + (hasFloor ? [String(format: "%.2f", result.percentile(50) / floor)] : [])))
+                row(cells + (hasFloor ? [(result.percentile(50) / floor).fixed(2)] : [])))
         }
         let runs = results.filter { $0.name != "fsync floor" }
         if let one = runs.first(where: { $0.proposers == 1 }), one.perSecond > 0 {
             for many in runs where many.proposers > 1 {
-                let ratio = String(format: "%.1f", many.perSecond / one.perSecond)
+                let ratio = (many.perSecond / one.perSecond).fixed(1)
                 lines.append("\(many.proposers) clients: \(ratio) times the throughput of one")
             }
         }
@@ -73,13 +72,11 @@ struct BenchReport {
 
     private func row(_ cells: [String]) -> String {
         cells.enumerated().map { index, cell in
-            let width = index == 0 ? 14 : 10
-            let padding = String(repeating: " ", count: max(0, width - cell.count))
-            return index == 0 ? cell + padding : padding + cell
+            index == 0 ? cell.leftAligned(14) : cell.rightAligned(10)
         }.joined(separator: " ")
     }
 
-    private func ms(_ value: Double) -> String { String(format: "%.3f", value) }
+    private func ms(_ value: Double) -> String { value.fixed(3) }
 
     /// Draws a histogram of the latencies, with one bar per power of two.
     private func plot(_ result: BenchResult) -> [String] {
@@ -94,23 +91,33 @@ struct BenchReport {
         }
         return buckets.map { bucket in
             let bar = String(repeating: "█", count: Int((bucket.share / 2).rounded()))
-            return String(format: "  < %9.3f ms %6.2f%% ", bucket.top, bucket.share) + bar
+            return "  < \(bucket.top.fixed(3, width: 9)) ms \(bucket.share.fixed(2, width: 6))% \(bar)"
         }
     }
 
-    func json() throws -> String {
-        let rows = results.map { result in
-            [
-                "name": result.name, "proposers": result.proposers, "commits": result.count,
-                "per_second": result.perSecond, "mean_ms": result.mean, "p50_ms": result.percentile(50),
-                "p90_ms": result.percentile(90), "p99_ms": result.percentile(99),
-                "p999_ms": result.percentile(99.9), "max_ms": result.maximum,
-            ] as [String: Any]
+    /// The JSON output. Scripts depend on its keys.
+    struct Document: Encodable {
+        struct Run: Encodable {
+            let name: String
+            let proposers: Int
+            let commits: UInt64
+            let perSecond, meanMs, p50Ms, p90Ms, p99Ms, p999Ms, maxMs: Double
         }
-        let report =
-            ["value_size": valueSize, "synced": synced, "floor_ms": floor, "runs": rows] as [String: Any]
-        let data = try JSONSerialization.data(withJSONObject: report, options: [.prettyPrinted, .sortedKeys])
-        return String(decoding: data, as: UTF8.self)
+
+        let valueSize: Int
+        let synced: Bool
+        let floorMs: Double
+        let runs: [Run]
+    }
+
+    var document: Document {
+        let runs = results.map {
+            Document.Run(
+                name: $0.name, proposers: $0.proposers, commits: $0.count, perSecond: $0.perSecond,
+                meanMs: $0.mean, p50Ms: $0.percentile(50), p90Ms: $0.percentile(90),
+                p99Ms: $0.percentile(99), p999Ms: $0.percentile(99.9), maxMs: $0.maximum)
+        }
+        return Document(valueSize: valueSize, synced: synced, floorMs: floor, runs: runs)
     }
 }
 

@@ -1,8 +1,9 @@
 import ArgumentParser
-import Foundation
+import Glibc
 import Messenger
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// The common options of the commands that load a cluster.
 struct ClusterOptions: ParsableArguments {
@@ -99,12 +100,10 @@ struct ClusterOptions: ParsableArguments {
         let reply = try await client.command(#"{"prefix":"quorum_status","format":"json"}"#)
         let monitors = client.monMap?.monitors
         await client.shutdown()
-        let status = try? JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
-        guard let name = (status as? [String: Any])?["quorum_leader_name"] as? String,
-            let leader = monitors?[name]
-        else {
-            throw BenchError(
-                "cannot find the leader in the reply to quorum_status: \(reply.status) (\(reply.code))")
+        struct Status: Decodable { let quorumLeaderName: String }
+        let name = try reply.decoded(as: Status.self, command: "quorum_status").quorumLeaderName
+        guard let leader = monitors?[name] else {
+            throw BenchError("the leader mon.\(name) is not in the monmap")
         }
         var leaderOnly = cluster
         leaderOnly.monitors = [leader.publicAddresses]
@@ -125,9 +124,9 @@ enum KeyCleanup {
     static func run(_ target: MonClientConfiguration, _ group: any EventLoopGroup) async throws {
         let client = try await MonClient.connected(target, group)
         let listed = try await client.command(#"{"prefix":"config-key ls","format":"json"}"#)
-        let keys = try JSONSerialization.jsonObject(with: Data(listed.output.readableBytesView)) as? [String]
+        let keys = try listed.decoded(as: [String].self, command: "config-key ls")
         try await withThrowingTaskGroup(of: Void.self) { removals in
-            for key in keys ?? [] where key.hasPrefix("monbench/") {
+            for key in keys where key.hasPrefix("monbench/") {
                 removals.addTask {
                     _ = try await client.command(#"{"prefix":"config-key rm","key":"\#(key)"}"#)
                 }
@@ -182,15 +181,15 @@ struct ClusterBench: AsyncParsableCommand {
             let subscribed = try await MapSubscribers(subscribers, of: target, from: 0, group)
             defer { withExtendedLifetime(subscribed) {} }
             let seconds = try await Failover.measure(target, pidFile: failover, group)
-            let template =
+            print(
                 options.format == .json
-                ? #"{"no_write_seconds": %.4f}"# : "writes succeeded again after %.2f s"
-            print(String(format: template, seconds))
+                    ? #"{"no_write_seconds": \#(seconds.fixed(4))}"#
+                    : "writes succeeded again after \(seconds.fixed(2)) s")
             return
         }
         let results = try await options.measure(conf, group)
         let report = BenchReport(results: results, valueSize: options.valueSize, synced: true)
-        print(options.format == .json ? try report.json() : report.text)
+        print(options.format == .json ? try jsonText(report.document) : report.text)
     }
 
     /// Warns about options that have no effect. They are not errors, because released versions accept them.
@@ -201,7 +200,7 @@ struct ClusterBench: AsyncParsableCommand {
             : options.changedLoadOptions.map {
                 "\($0) has no effect with --failover, which times one write"
             }
-        for line in lines { FileHandle.standardError.write(Data("monbench: \(line)\n".utf8)) }
+        for line in lines { try? OpenFile(.error).write("monbench: \(line)\n".utf8) }
     }
 }
 
@@ -223,16 +222,22 @@ struct CompareBench: AsyncParsableCommand {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let firstResults = try await options.measure(first, group)
         let secondResults = try await options.measure(second, group)
+        if options.format == .json {
+            let documents = ["first": firstResults, "second": secondResults].mapValues {
+                BenchReport(results: $0, valueSize: options.valueSize, synced: true).document
+            }
+            return print(try jsonText(documents))
+        }
         print("                   median (ms)     commits per second       first / second")
         print("                  first   second     first   second     median   per second")
         for (one, other) in zip(firstResults, secondResults) {
             let medians = (one.percentile(50), other.percentile(50))
+            let latencyRatio = medians.1 > 0 ? medians.0 / medians.1 : 0
+            let rateRatio = other.perSecond > 0 ? one.perSecond / other.perSecond : 0
             print(
-                one.name.padding(toLength: 13, withPad: " ", startingAt: 0)
-                    + String(
-                        format: "   %7.3f  %7.3f   %7.0f  %7.0f   %8.2f   %10.1f", medians.0,
-                        medians.1, one.perSecond, other.perSecond, medians.1 > 0 ? medians.0 / medians.1 : 0,
-                        other.perSecond > 0 ? one.perSecond / other.perSecond : 0))
+                one.name.leftAligned(13), medians.0.fixed(3, width: 9), medians.1.fixed(3, width: 8),
+                one.perSecond.fixed(0, width: 9), other.perSecond.fixed(0, width: 8),
+                latencyRatio.fixed(2, width: 10), rateRatio.fixed(1, width: 12))
         }
     }
 }

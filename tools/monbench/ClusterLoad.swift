@@ -1,4 +1,3 @@
-import Foundation
 import Messenger
 import NIOConcurrencyHelpers
 import NIOCore

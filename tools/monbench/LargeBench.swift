@@ -1,5 +1,4 @@
 import ArgumentParser
-import Foundation
 import Messenger
 import NIOPosix
 
@@ -61,7 +60,7 @@ struct LargeBench: AsyncParsableCommand {
         let waiting = try await MapSubscribers(subscribers, of: target, from: run.epoch() + 1, group)
         try await run.timePublishing(to: waiting)
         run.recordPeakMemory()
-        print(format == .json ? try run.json() : run.text)
+        print(format == .json ? try jsonText(run.measurements) : run.text)
         // Exiting closes the remaining connections.
     }
 }

@@ -1,12 +1,12 @@
 import CephTypes
-import Foundation
+import FoundationEssentials
 import Messenger
 import MonitorHarness
 import NIOCore
 
 /// The steps of `monbench large`, and their results.
 struct LargeRun {
-    struct Measurement {
+    struct Measurement: Encodable {
         /// The identifier in JSON output, which scripts depend on.
         let name: String
         let title: String
@@ -36,17 +36,18 @@ struct LargeRun {
         return reply
     }
 
-    private func statistics() async throws -> [String: Any] {
-        let reply = try await Self.send(client, #"{"prefix":"osd stat","format":"json"}"#)
-        let object = try JSONSerialization.jsonObject(with: Data(reply.output.readableBytesView))
-        guard let fields = object as? [String: Any] else {
-            throw BenchError("the reply to osd stat is not a JSON object")
-        }
-        return fields
+    private struct Statistics: Decodable {
+        let numOsds: Int
+        let epoch: UInt32
     }
 
-    func osdCount() async throws -> Int { try await statistics()["num_osds"] as? Int ?? 0 }
-    func epoch() async throws -> UInt32 { try await statistics()["epoch"] as? UInt32 ?? 0 }
+    private func statistics() async throws -> Statistics {
+        try await Self.send(client, #"{"prefix":"osd stat","format":"json"}"#)
+            .decoded(as: Statistics.self, command: "osd stat")
+    }
+
+    func osdCount() async throws -> Int { try await statistics().numOsds }
+    func epoch() async throws -> UInt32 { try await statistics().epoch }
 
     /// Creates OSDs as `ceph-volume` does, then installs a CRUSH map that contains them.
     mutating func createOSDs(_ count: Int32, by clients: [MonClient]) async throws {
@@ -141,18 +142,10 @@ struct LargeRun {
 
     var text: String {
         let width = measurements.map(\.title.count).max() ?? 0
-        return measurements.map { measurement in
-            let title = measurement.title.padding(toLength: width + 2, withPad: " ", startingAt: 0)
-            return title + String(format: "%10.2f ", measurement.value) + measurement.unit
-        }.joined(separator: "\n")
-    }
-
-    func json() throws -> String {
-        let rows = measurements.map {
-            ["name": $0.name, "title": $0.title, "value": $0.value, "unit": $0.unit] as [String: Any]
+        return measurements.map {
+            "\($0.title.leftAligned(width + 2))\($0.value.fixed(2, width: 10)) \($0.unit)"
         }
-        let data = try JSONSerialization.data(withJSONObject: rows, options: [.prettyPrinted, .sortedKeys])
-        return String(decoding: data, as: UTF8.self)
+        .joined(separator: "\n")
     }
 }
 

@@ -1,6 +1,5 @@
 import ArgumentParser
 import DatabaseReader
-import Foundation
 import Messenger
 import NIOPosix
 
@@ -93,31 +92,36 @@ private struct LoginRun {
     static func table(_ runs: [LoginRun]) -> String {
         let rows = runs.map { run in
             let latencies = run.latencies
-            return latencies.name
-                + String(
-                    format: " %8d %11.0f %9.2f %9.2f %9.2f", Int(latencies.count), latencies.perSecond,
-                    latencies.percentile(50),
-                    latencies.percentile(99), latencies.maximum)
-                + (run.cpuMilliseconds.map { String(format: " %15.3f", $0) } ?? "")
+            var cells = [
+                latencies.name, "\(latencies.count)".rightAligned(8), latencies.perSecond.fixed(0, width: 11),
+            ]
+            for time in [latencies.percentile(50), latencies.percentile(99), latencies.maximum] {
+                cells.append(time.fixed(2, width: 9))
+            }
+            if let time = run.cpuMilliseconds { cells.append(time.fixed(3, width: 15)) }
+            return cells.joined(separator: " ")
         }
         let last = runs.contains { $0.cpuMilliseconds != nil } ? "        CPU time" : ""
         let head = ["times in ms", "", "         clients  per second    median       p99       max" + last]
         return (head + rows).joined(separator: "\n")
     }
 
+    /// One run in the JSON output. Scripts depend on its keys.
+    private struct Row: Encodable {
+        let name: String
+        let logins: UInt64
+        let perSecond, p50Ms, p99Ms, maxMs: Double
+        let processorMs: Double?
+    }
+
     static func json(_ runs: [LoginRun]) throws -> String {
         let rows = runs.map { run in
-            var row: [String: Any] = [
-                "name": run.latencies.name, "logins": run.latencies.count,
-                "per_second": run.latencies.perSecond,
-                "p50_ms": run.latencies.percentile(50), "p99_ms": run.latencies.percentile(99),
-                "max_ms": run.latencies.maximum,
-            ]
-            row["processor_ms"] = run.cpuMilliseconds
-            return row
+            let latencies = run.latencies
+            return Row(
+                name: latencies.name, logins: latencies.count, perSecond: latencies.perSecond,
+                p50Ms: latencies.percentile(50), p99Ms: latencies.percentile(99), maxMs: latencies.maximum,
+                processorMs: run.cpuMilliseconds)
         }
-        let data = try JSONSerialization.data(
-            withJSONObject: ["runs": rows], options: [.prettyPrinted, .sortedKeys])
-        return String(decoding: data, as: UTF8.self)
+        return try jsonText(["runs": rows])
     }
 }

@@ -1,10 +1,12 @@
 import ArgumentParser
+import Monitor
 
 @main
 struct Monbench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monbench",
         abstract: "Benchmarks Ceph monitors: commits, failover, authentication and large osdmaps.",
+        version: "monbench \(MonitorVersion.own)",
         subcommands: [
             StoreBench.self, ClusterBench.self, CompareBench.self, LargeBench.self, TraceBench.self,
             ScanBench.self, LoginBench.self,

@@ -1,19 +1,20 @@
-import Foundation
+import Glibc
+import SystemSupport
 
 /// A monitor's process on this host.
 struct MonitorProcess {
     let pid: pid_t
 
     init(pidFile: String) throws {
-        guard let text = try? String(contentsOfFile: pidFile, encoding: .utf8),
-            let pid = pid_t(text.trimmingCharacters(in: .whitespacesAndNewlines)), pid > 1
+        guard let text = FileSystem.text(of: pidFile),
+            let pid = pid_t(text.split(whereSeparator: \.isWhitespace).joined(separator: " ")), pid > 1
         else { throw BenchError("cannot read a pid from \(pidFile)") }
         self.pid = pid
     }
 
     /// The user and system time of all threads.
     var cpuMilliseconds: Double? {
-        guard let stat = try? String(contentsOfFile: "/proc/\(pid)/stat", encoding: .utf8) else { return nil }
+        guard let stat = FileSystem.text(of: "/proc/\(pid)/stat") else { return nil }
         // Skip the command name, which is in parentheses and can contain spaces.
         let fields = stat.split(separator: ")").last?.split(separator: " ") ?? []
         guard fields.count > 12, let user = Double(fields[11]), let system = Double(fields[12]) else {
@@ -24,7 +25,7 @@ struct MonitorProcess {
 
     /// The peak resident memory.
     var peakMegabytes: Double? {
-        guard let status = try? String(contentsOfFile: "/proc/\(pid)/status", encoding: .utf8),
+        guard let status = FileSystem.text(of: "/proc/\(pid)/status"),
             let line = status.split(separator: "\n").first(where: { $0.hasPrefix("VmHWM") }),
             let kilobytes = line.split(whereSeparator: \.isWhitespace).dropFirst().first.flatMap({
                 Double($0)

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import Foundation
 import Monitor
 import MonitorDaemon
 import MonitorStore

@@ -1,12 +1,13 @@
 import ArgumentParser
 import CephEncoding
 import CephTypes
-import Foundation
+import FoundationEssentials
 import Monitor
 import MonitorDaemon
 import MonitorStore
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// `monbench store`: measures commit latency, from proposal to reply, without a network.
 struct StoreBench: ParsableCommand {
@@ -96,7 +97,7 @@ struct StoreBench: ParsableCommand {
         // Measure the floor again, because the disk's speed may have changed during the runs.
         results.append(try SyncFloor.measure(in: scratch, size: valueSize + 600, count: commits / 2))
         let report = BenchReport(results: results, valueSize: valueSize, synced: sync)
-        print(format == .json ? try report.json() : report.text)
+        print(format == .json ? try jsonText(report.document) : report.text)
     }
 }
 
@@ -104,22 +105,15 @@ struct StoreBench: ParsableCommand {
 enum SyncFloor {
     static func measure(in directory: String, size: Int, count: Int) throws -> BenchResult {
         let path = "\(directory)/floor"
-        let descriptor = open(path, O_CREAT | O_WRONLY | O_APPEND | O_TRUNC, 0o600)
-        guard descriptor >= 0 else {
-            throw BenchError("cannot write \(path): \(String(cString: strerror(errno)))")
-        }
-        defer {
-            close(descriptor)
-            unlink(path)
-        }
+        let file = try OpenFile(overwriting: path, mode: 0o600)
+        defer { try? FileSystem.remove(path) }
         let bytes = [UInt8](repeating: 0x5a, count: size)
         var result = BenchResult(name: "fsync floor", proposers: 1)
         let began = ContinuousClock.now
         for _ in 0..<max(count, 50) {
             let start = ContinuousClock.now
-            guard write(descriptor, bytes, size) == size, fdatasync(descriptor) == 0 else {
-                throw BenchError("cannot write \(path): \(String(cString: strerror(errno)))")
-            }
+            try file.write(bytes)
+            try file.syncData()
             result.record(ContinuousClock.now - start)
         }
         result.elapsed = ContinuousClock.now - began

@@ -1,8 +1,9 @@
 import ArgumentParser
-import Foundation
+import FoundationEssentials
 import Messenger
 import NIOCore
 import NIOPosix
+import SystemSupport
 
 /// `monbench trace`: reports every write of one client, to show the effect of a fault.
 struct TraceBench: AsyncParsableCommand {
@@ -43,7 +44,7 @@ struct TraceBench: AsyncParsableCommand {
         while ContinuousClock.now < end {
             let began = Date().timeIntervalSince1970
             try await client.require(#"{"prefix":"config-key set",\#(key),"val":"\#(began)"}"#)
-            FileHandle.standardOutput.write(Data("\(began) \(Date().timeIntervalSince1970)\n".utf8))
+            try OpenFile(.output).write("\(began) \(Date().timeIntervalSince1970)\n".utf8)
             try await Task.sleep(for: .milliseconds(20))
         }
         try await client.require(#"{"prefix":"config-key rm",\#(key)}"#)

@@ -27,6 +27,25 @@ struct MonbenchTests {
         }
     }
 
+    @Test func `the JSON of a run has the keys that scripts read`() throws {
+        let run = try #require(runs(["store", "--commits", "10", "--proposers", "1"]).first)
+        let keys = "commits max_ms mean_ms name p50_ms p90_ms p999_ms p99_ms per_second proposers"
+        #expect(run.keys.sorted().joined(separator: " ") == keys)
+    }
+
+    @Test func `compare prints the results of both clusters as JSON`() throws {
+        let cluster = try OwnCluster()
+        defer { cluster.stop() }
+        let result = try Program.run(
+            Program.built("monbench"),
+            [
+                "compare", cluster.configuration, cluster.configuration, "--clients=1", "--commands=5", "-f",
+                "json",
+            ])
+        let report = try JSONSerialization.jsonObject(with: result.output) as? [String: Any]
+        #expect(report?.keys.sorted() == ["first", "second"])
+    }
+
     @Test func `clients of the leader complete all their commands`() throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         try cluster.waitForQuorum()

@@ -74,6 +74,13 @@ enum Rules {
         }
     }
 
+    /// Imports of Foundation in the released programs. Its ICU data doubles the size of a static program.
+    static func foundationImports(_ tree: SourceTree) -> [Untidy] {
+        places(tree.without("Tests/").without("tools/dev/").without("tools/bench/")) { lines, index in
+            lines[index].code.hasSuffix("import Foundation") ? "links ICU: import FoundationEssentials" : nil
+        }
+    }
+
     private static func isDocComment(_ line: SourceFile.Line) -> Bool {
         line.text.drop { $0 == " " }.hasPrefix("///")
     }

@@ -4,6 +4,7 @@ import Testing
     static let rules: [@Sendable (SourceTree) -> [Untidy]] = [
         Rules.longFiles, Rules.docCommentsOnNothing, Rules.unexplainedTodos, Rules.misleadingMessages,
         Rules.unusedNames, Rules.undeclaredImports, Rules.largeClasses, Rules.directFileCalls,
+        Rules.foundationImports,
     ]
 
     @Test("The package keeps its own rules") func package() throws {
@@ -49,6 +50,13 @@ import Testing
     @Test("A file operation that bypasses SystemSupport is found") func directCall() {
         #expect(Rules.directFileCalls(tree("import Glibc\nbucket.unlink(item)\n")).isEmpty)
         #expect(Rules.directFileCalls(tree("import Glibc\nif unlink(path) != 0 {}\n")).map(\.line) == [2])
+    }
+
+    @Test("An import of all of Foundation is found") func foundation() {
+        #expect(
+            Rules.foundationImports(tree("import FoundationEssentials\nimport Foundation\n")).map(\.line) == [
+                2
+            ])
     }
 
     @Test("A name that is declared and never used is found") func unused() {
