@@ -1,4 +1,4 @@
-# An image with swift-ceph-mon, monstore-tool and monctl:
+# An image with swift-ceph-mon, monstore-tool, monctl and monbench:
 #   docker build --tag swift-ceph-mon .
 #   docker run --detach --name mon --volume mon:/var/lib/ceph swift-ceph-mon
 #   docker exec mon monctl -c /var/lib/ceph/ceph.conf status
