@@ -13,6 +13,7 @@ import MonitorStore
 struct CephArguments {
     private(set) var normalized: [String] = []
     private(set) var store = StoreSettings()
+    private(set) var output: OutputOption?
 
     /// ceph-monstore-tool's names for commands that ceph-kvstore-tool also has.
     private static let otherNames = ["get-key": "get", "remove-key": "rm"]
@@ -54,6 +55,7 @@ struct CephArguments {
                         + (MonstoreTool.commandNames.nearest(to: words[1]).map { "; did you mean '\($0)'?" }
                             ?? ""))
         }
+        output = try OutputOption(takingFrom: &words)
         normalized = words
         store.path = words.count > 1 ? words[1] : nil
     }

@@ -25,6 +25,7 @@ struct MonstoreTool: ParsableCommand {
             progress and hints.
 
             Read-only commands change nothing in the directory, and work while the monitor is running. \
+            With -o FILE, they write their output to FILE. \
             Commands that write refuse a store that is in use, and print how to undo the change.
 
             Exit status: 0 success, 1 not found, 64 usage error, 65 corrupt store, 66 not a store, 69 \
@@ -32,15 +33,7 @@ struct MonstoreTool: ParsableCommand {
             """,
         version: "monstore-tool \(MonitorVersion.own), for stores of Ceph 10.2 to 20.2",
         groupedSubcommands: [
-            CommandGroup(
-                name: "Inspection",
-                subcommands: [
-                    Summary.self, DumpKeys.self, DumpPaxos.self, DumpTrace.self, ShowVersions.self, Get.self,
-                    Decode.self,
-                    List.self, ListCRC.self, Dump.self, Exists.self, CRC.self, GetSize.self, StoreCRC.self,
-                    Stats.self, History.self, Diff.self, BlameCommand.self, Undelete.self, Check.self,
-                    Ask.self, Plan.self, Report.self,
-                ]),
+            CommandGroup(name: "Inspection", subcommands: inspection),
             CommandGroup(
                 name: "Editing",
                 subcommands: [
@@ -58,6 +51,15 @@ struct MonstoreTool: ParsableCommand {
             CommandGroup(name: "Shell", subcommands: [Completion.self, Complete.self]),
         ])
 
+    static var inspection: [any ParsableCommand.Type] {
+        [
+            Check.self, Summary.self, Ask.self, History.self, Get.self, DumpKeys.self, DumpPaxos.self,
+            Dump.self, Diff.self, BlameCommand.self, Undelete.self, Plan.self, Report.self, DumpTrace.self,
+            ShowVersions.self, Decode.self, List.self, ListCRC.self, Exists.self, CRC.self, GetSize.self,
+            StoreCRC.self, Stats.self,
+        ]
+    }
+
     static func main() {
         // Store copies, backups and undo traces contain the cluster's keys.
         umask(0o077)
@@ -65,7 +67,9 @@ struct MonstoreTool: ParsableCommand {
             let arguments = try CephArguments(Array(CommandLine.arguments.dropFirst()))
             StoreSettings.shared = arguments.store
             try ArchiveOptions.validate()
+            if let help = Overview.text(for: arguments.normalized) { return print(help) }
             var command = try parseAsRoot(arguments.normalized)
+            try arguments.output?.redirect(sparing: arguments.store.path)
             try command.run()
         } catch {
             ToolExit.terminate(with: error)

@@ -96,7 +96,7 @@ import Testing
     }
 
     @Test func `The tool and each command have help`() throws {
-        let all = try Tool.run("--help")
+        let all = try Tool.run("help", "--all")
         #expect(all.status == 0 && all.text.contains("COPY AND REPAIR"))
         let one = try Tool.run("help", "repair")
         #expect(one.status == 0 && one.text.contains("--into"))

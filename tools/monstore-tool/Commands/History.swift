@@ -26,7 +26,8 @@ struct History: ParsableCommand {
             valueName: "time")
     )
     var since: String?
-    @Option(help: ArgumentHelp("stop at this time", valueName: "time")) var until: String?
+    @Option(name: [.long, .customLong("to")], help: ArgumentHelp("stop at this time", valueName: "time"))
+    var until: String?
     @Option(help: "only cluster log lines of at least this level: debug, info, sec, warn, error")
     var level = "debug"
     @Flag(help: "include commands from the audit log") var audit = false
@@ -36,8 +37,15 @@ struct History: ParsableCommand {
             "only commands from this entity, such as client.nova, and changes to its key", valueName: "entity"
         )) var who: String?
     @Option(help: ArgumentHelp("start at this version of the selected service", valueName: "version"))
-    var from: UInt64?
+    var fromVersion: UInt64?
+    @Option(
+        help: ArgumentHelp(
+            "the same as --since; a plain number is the same as --from-version", valueName: "time"))
+    var from: String?
     @OptionGroup var format: FormatOption
+
+    private var firstVersion: UInt64? { fromVersion ?? from.flatMap { UInt64($0) } }
+    private var firstTime: String? { firstVersion == nil ? since ?? from : nil }
 
     func validate() throws {
         for name in service where !StoreHistory.services.contains(name) {
@@ -45,12 +53,14 @@ struct History: ParsableCommand {
                 "invalid --service '\(name)': expected one of \(StoreHistory.services.joined(separator: ", "))"
             )
         }
-        if from != nil && Set(service).count != 1 {
+        if firstVersion != nil && Set(service).count != 1 {
             throw ValidationError(
-                "--from requires exactly one --service, because each service has its own versions")
+                "a start version requires exactly one --service, because each service has its own versions")
         }
-        if since != nil && from != nil { throw ValidationError("--since cannot be combined with --from") }
-        for time in [since, until].compactMap(\.self) where HistoryTime(time) == nil {
+        if [from != nil, since != nil, fromVersion != nil].count(where: \.self) > 1 {
+            throw ValidationError("--from, --since and --from-version cannot be combined")
+        }
+        for time in [firstTime, until].compactMap(\.self) where HistoryTime(time) == nil {
             throw ValidationError(
                 "invalid time '\(time)': expected one such as 2026-11-21, 2026-11-21T08:50:03+0100 or 1h30m")
         }
@@ -84,7 +94,7 @@ struct History: ParsableCommand {
         }
         let services = service.isEmpty ? StoreHistory.usualServices : service
         let log = LogChoice(hasAudit: audit || who != nil, level: ClogType(level: level) ?? .debug)
-        let (since, until) = (since.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
+        let (since, until) = (firstTime.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
         if store.isArchive {
             let archive = try ArchiveOptions.archive(store.path)
             let atTime = try ArchiveOptions.time(in: store.path)
@@ -104,7 +114,7 @@ struct History: ParsableCommand {
     }
 
     private func isWanted(_ event: HistoryEvent, _ range: HistoryRange) -> Bool {
-        if let from, event.version < from { return false }
+        if let firstVersion, event.version < firstVersion { return false }
         return range.includes(event)
     }
 }

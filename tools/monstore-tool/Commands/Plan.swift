@@ -6,7 +6,7 @@ struct Plan: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
         abstract: "Shows what 'ceph' commands would do to the cluster, without running them.",
-        usage: "monstore-tool PATH plan [COMMAND … | --file FILE] [--fail TYPE NAME] [--html]",
+        usage: "monstore-tool PATH plan [COMMAND … | --file FILE] [--fail TYPE NAME] [--html] [-o FILE]",
         discussion: """
             Runs the commands on a copy of the state in memory, and reports the monitor's reply, the risks, the data \
             movement and the changes to the maps. Sizes are estimates; 'monctl plan' has the size of each PG. Pass \

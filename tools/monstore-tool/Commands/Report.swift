@@ -15,6 +15,7 @@ struct Report: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
         abstract: "Writes an HTML page about the cluster: monitors, elections, OSDs and corruption.",
+        usage: "monstore-tool PATH report --html [-o FILE]\nmonstore-tool ARCHIVE report --listen HOST:PORT",
         discussion: """
             The page needs no network or server, and contains no keys or configuration. For Ceph's JSON report, use \
             'ask report'.
@@ -23,7 +24,9 @@ struct Report: ParsableCommand {
             """)
 
     @OptionGroup var store: StoreArgument
-    @Option(help: ArgumentHelp("the output file; - for standard output", valueName: "file"))
+    @Option(
+        help: ArgumentHelp("print the page; the file is optional, and the same as -o FILE", valueName: "file")
+    )
     var html: String?
     @Option(
         help: ArgumentHelp(
@@ -34,7 +37,7 @@ struct Report: ParsableCommand {
 
     func validate() throws {
         guard (html == nil) != (listen == nil) else {
-            throw ValidationError("expected either --html FILE or, for an archive, --listen HOST:PORT")
+            throw ValidationError("expected either --html or, for an archive, --listen HOST:PORT")
         }
     }
 
@@ -76,7 +79,7 @@ struct Report: ParsableCommand {
         }
         guard store.isArchive else {
             throw ValidationError(
-                "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html FILE"
+                "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html"
             )
         }
         let site = try ArchiveSite(ArchiveOptions.location(store.path), log: Terminal.note)
