@@ -29,3 +29,26 @@ jobs:
           path: |
             .build-release/files
             .build-release/packages
+
+  # Only this job may write to the repository, and it runs none of the repository's code.
+  publish:
+    needs: build
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          name: ${{ github.ref_name }}
+      - name: Attach the programs, packages and checksums to the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          (cd packages && sha256sum -- *.deb) >> files/SHA256SUMS
+          if gh release view "$GITHUB_REF_NAME" > /dev/null 2>&1; then
+            gh release upload "$GITHUB_REF_NAME" --clobber files/* packages/*
+          else
+            gh release create "$GITHUB_REF_NAME" --verify-tag --generate-notes files/* packages/*
+          fi
