@@ -6,10 +6,19 @@ package struct WebRequest: Sendable {
     private let query: [String: String]
     /// The request's Host header, which the client controls.
     private let host: String?
+    /// Whether both ends of the connection have loopback addresses. Port forwarders and sidecar proxies connect for
+    /// other hosts from a local address, so the client's address alone is not enough.
+    fileprivate let isOverLoopback: Bool
     private let isOpen: @Sendable () -> Bool
 
-    /// - Parameter isOpen: returns whether the client is still waiting for the response.
-    package init(_ uri: String, host: String?, isOpen: @escaping @Sendable () -> Bool = { true }) {
+    /// - Parameters:
+    ///   - client: the remote address of the connection.
+    ///   - server: the local address of the connection.
+    ///   - isOpen: returns whether the client is still waiting for the response.
+    package init(
+        _ uri: String, host: String?, from client: SocketAddress? = nil, to server: SocketAddress? = nil,
+        isOpen: @escaping @Sendable () -> Bool = { true }
+    ) {
         let parts = uri.split(separator: "?", maxSplits: 1, omittingEmptySubsequences: false)
         path = parts.first.map(String.init) ?? ""
         let pairs = parts.dropFirst().first?.split(separator: "&") ?? []
@@ -20,6 +29,7 @@ package struct WebRequest: Sendable {
             }, uniquingKeysWith: { $1 })
         self.host = host
         self.isOpen = isOpen
+        isOverLoopback = [client, server].allSatisfy { $0?.ipAddress.map(WebAddress.isLoopback) ?? false }
     }
 
     /// Whether the client is still waiting for the response.
@@ -56,8 +66,14 @@ package struct WebAddress: Sendable {
         self.port = Int(port)
     }
 
-    /// Whether this is a loopback address, to which only this host can connect.
-    package var isPrivate: Bool { host == "localhost" || host == "::1" || host.hasPrefix("127.") }
+    /// Whether a server on this address accepts connections to a loopback address.
+    fileprivate var includesLoopback: Bool {
+        ["localhost", "0.0.0.0", "::"].contains(host) || Self.isLoopback(host)
+    }
+
+    fileprivate static func isLoopback(_ ip: String) -> Bool {
+        ip == "::1" || ip.hasPrefix("127.") || ip.hasPrefix("::ffff:127.")
+    }
 
     fileprivate static func withoutBrackets(_ host: Substring) -> String {
         String(host.drop { $0 == "[" }.prefix { $0 != "]" })
@@ -67,19 +83,19 @@ package struct WebAddress: Sendable {
 /// The clients that may see a page with detailed information about the cluster.
 package enum WebAudience: Sendable {
     case everybody
-    /// Only clients on this host.
+    /// Only clients on this host that connect to a loopback address.
     case thisHost
     case nobody
 
     /// - Parameter isPublic: whether the operator has opened the page to other hosts.
     package init(at address: WebAddress, isPublic: Bool) {
-        self = isPublic ? .everybody : address.isPrivate ? .thisHost : .nobody
+        self = isPublic ? .everybody : address.includesLoopback ? .thisHost : .nobody
     }
 
     package func includes(_ request: WebRequest) -> Bool {
         switch self {
         case .everybody: true
-        case .thisHost: request.hasTrustedHostHeader
+        case .thisHost: request.isOverLoopback && request.hasTrustedHostHeader
         case .nobody: false
         }
     }

@@ -13,7 +13,7 @@ package struct WebResponse: Sendable {
     package var body: ByteBuffer
 
     package static let localHostOnly = WebResponse(
-        "this page is served to the local host only; pass --status-page to serve it to other hosts\n",
+        "this page is served to the local host only, at a loopback address; pass --status-page to serve it to other hosts\n",
         status: .notFound)
 
     package init(_ text: String, status: HTTPResponseStatus = .ok) {

@@ -61,7 +61,10 @@ package final class WebServer: Sendable {
             hasRequest = true
             let channel = context.channel
             _ = channel.setOption(.autoRead, value: false)
-            let request = WebRequest(head.uri, host: head.headers.first(name: "host")) { channel.isActive }
+            let request = WebRequest(
+                head.uri, host: head.headers.first(name: "host"), from: channel.remoteAddress,
+                to: channel.localAddress
+            ) { channel.isActive }
             respond(request).whenComplete { result in
                 let response =
                     (try? result.get())

@@ -6,13 +6,13 @@ import Testing
 @Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct StatusPageTests {
     /// Sends an HTTP GET request, and returns the response.
-    private func get(_ path: String, _ port: UInt16) throws -> String {
+    private func get(_ path: String, _ port: UInt16, host: String = "localhost") throws -> String {
         // Bash's /dev/tcp avoids a dependency on an HTTP client.
         let script =
-            "exec 3<> /dev/tcp/127.0.0.1/$1 && printf 'GET %s HTTP/1.1\\r\\n\\r\\n' \"$2\" >&3 && cat <&3"
+            "exec 3<> /dev/tcp/127.0.0.1/$1 && printf 'GET %s HTTP/1.1\\r\\nHost: %s\\r\\n\\r\\n' \"$2\" \"$3\" >&3 && cat <&3"
         let deadline = Date().addingTimeInterval(30)
         while true {
-            let text = try Program.run("bash", ["-c", script, "bash", "\(port)", path], limit: 30).text
+            let text = try Program.run("bash", ["-c", script, "bash", "\(port)", path, host], limit: 30).text
             // The port opens a moment after the admin socket.
             if !text.isEmpty || Date() > deadline { return text }
             usleep(50_000)
@@ -76,17 +76,20 @@ struct StatusPageTests {
         return page.text
     }
 
-    @Test func `the page is served on a public address only with --status-page`() throws {
+    @Test func `a monitor on all addresses serves its page only as localhost, unless it has --status-page`()
+        throws
+    {
         let cluster = try OwnCluster()
         let port = try CephMonitor.freePort()
         cluster.stop()
         try cluster.start("a", "--metrics-addr", "0.0.0.0:\(port)")
         try cluster.waitForQuorum()
-        #expect(try get("/", port).hasPrefix("HTTP/1.1 404"))
-        #expect(try get("/page.json", port).hasPrefix("HTTP/1.1 404"))
+        #expect(try get("/", port).contains("<!DOCTYPE html>"))
+        #expect(try get("/", port, host: "mon.example").hasPrefix("HTTP/1.1 404"))
+        #expect(try get("/page.json", port, host: "mon.example").hasPrefix("HTTP/1.1 404"))
         cluster.stop()
         try cluster.start("a", "--metrics-addr", "0.0.0.0:\(port)", "--status-page")
         try cluster.waitForQuorum()
-        #expect(try get("/", port).contains("<!DOCTYPE html>"))
+        #expect(try get("/", port, host: "mon.example").contains("<!DOCTYPE html>"))
     }
 }

@@ -27,10 +27,7 @@ final class WebEndpoints {
                 ? WebResponse("ok\n") : WebResponse("not in a quorum\n", status: .serviceUnavailable)
         case ("/", let page?): WebResponse(html: StatusPage.html(showing: page.data))
         case ("/page.json", let page?): WebResponse(json: page.data)
-        case ("/", nil):
-            WebResponse(
-                "the status page is served only to this host; start the monitor with --status-page\n",
-                status: .notFound)
+        case ("/", nil): .localHostOnly
         default: WebResponse("not found; try /, /metrics, /healthz or /readyz\n", status: .notFound)
         }
     }
