@@ -9,7 +9,7 @@ struct Backup: AsyncParsableCommand {
         discussion: """
             Requires the mon. key (--keyring /var/lib/ceph/mon/ceph-NAME/keyring). The file contains every key of the \
             cluster, so keep it safe. 'monstore-tool FILE' reads it (summary, ask, history), and 'monstore-tool recover \
-            FILE' restores it.
+            FILE' restores it together with the OSDs' newer maps. Never start a monitor from a backup alone.
 
             If FILE is already a backup, the new commits are appended. If that is not possible, or the file has grown \
             large, a full copy replaces it and the old file becomes FILE.previous.

@@ -25,7 +25,7 @@ struct Monctl: AsyncParsableCommand {
               monctl help osd pool
               monctl tell osd.0 config show
               monctl daemon mon.a mon_status
-              monctl backup --to FILE      (restore: monstore-tool NEW rescue --old FILE)
+              monctl backup --to FILE      (restore: monstore-tool recover FILE)
 
             CEPH_CONF and CEPH_KEYRING are the defaults for --conf and --keyring, and CEPH_ARGS supplies further \
             options. Any ceph.conf option is accepted too, such as --ms-client-mode=secure.

@@ -51,13 +51,18 @@ import Testing
 
     @Test func `All programs print the same version`() throws {
         var versions: Set<String> = []
-        for program in ["swift-ceph-mon", "monstore-tool", "monctl"] {
+        for program in ["swift-ceph-mon", "monstore-tool", "monctl", "monbench"] {
             let text = try Program.run(Program.built(program), ["--version"]).text
             let own = try #require(
                 text.firstMatch(of: Regex("\(program) ([0-9]+\\.[0-9]+\\.[0-9]+)\\b")), "\(text)")
             versions.insert(String(text[try #require(own.output[1].range)]))
         }
         #expect(versions.count == 1)
+    }
+
+    @Test func `monctl recommends the restore that also reads the OSDs`() throws {
+        let help = try Program.run(Program.built("monctl"), ["--help"]).text
+        #expect(help.contains("monstore-tool recover") && !help.contains("rescue"))
     }
 
     private static func collect(_ command: Command, _ path: String, into lines: inout Set<String>) {
