@@ -1,3 +1,4 @@
+import CephTypes
 import Foundation
 import TestSupport
 import Testing
@@ -99,6 +100,8 @@ import Testing
                 let options = words.filter { $0.hasPrefix("--") && $0 != "--" }
                     .map { String($0.prefix { $0 != "=" }) }
                 for option in options where !text.contains(option) {
+                    let isSetting = ConfigOptionTable.option(named: String(option.dropFirst(2))) != nil
+                    if program == "swift-ceph-mon", isSetting { continue }
                     Issue.record("\(example.page): \(program) has no \(option): \(example.text)")
                 }
                 checked += 1
