@@ -1,5 +1,5 @@
 /// A scenario as text. Each block has commands, a line `----`, and their expected output. See
-/// `CONTRIBUTING.md`.
+/// `docs/testing.md`.
 public struct ScenarioScript {
     /// One block of commands with its output. Lines that begin with `#` are comments.
     public struct Block: Equatable {
