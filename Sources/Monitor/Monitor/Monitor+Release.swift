@@ -35,7 +35,7 @@ extension Monitor {
     /// daemons.
     var versionOfCephDaemons: ProgramVersion? {
         let managers = (try? DaemonInventory(monitor: self).managers())?.daemons.compactMap(\.metadata) ?? []
-        return newest(in: reportedMonitorMetadata.filter { $0[Self.programKey] == nil } + managers)
+        return newest(in: reportedMonitorMetadata.filter { $0[MonitorProgram.metadataKey] == nil } + managers)
     }
 
     private var reportedMonitorMetadata: [DaemonMetadata] {

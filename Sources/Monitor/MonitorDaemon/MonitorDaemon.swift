@@ -125,7 +125,9 @@ public final class MonitorDaemon: @unchecked Sendable {
     private func watchForStalls(_ messenger: Messenger) {
         guard let environment, let clock = environment.writeClock else { return }
         let watchdog = StallWatchdog(clock: clock, messenger: messenger)
-        let isDispensable: @Sendable () -> Bool = { [weak self] in self?.monitor?.isDispensable ?? false }
+        let isDispensable: @Sendable () -> Bool = { [weak self] in
+            self?.monitor?.member.isDispensable ?? false
+        }
         watchdog.watch(loop, from: unauthenticatedGroup.next(), isDispensable: isDispensable)
         environment.beforeBlockingWrite = { [weak watchdog] in
             watchdog?.noteWrite(isDispensable: isDispensable())

@@ -161,7 +161,7 @@ extension SteppedEnvironment {
         let monitor = Monitor(
             name: "a", monmap: try MonMap.stored(in: environment.store), environment: environment,
             options: options)
-        monitor.program = program
+        monitor.member.program = program
         try monitor.load()
         monitor.start()
         try environment.completeWrites()

@@ -288,7 +288,7 @@ final class ScenarioRunner {
     private func state() throws -> [String] {
         try cluster().hosts.map { host in
             guard let monitor = host.process?.monitor else { return "\(host.name) down" }
-            if monitor.isAwayForSlowDisk { return "\(host.name) away" }
+            if monitor.member.isAwayForSlowDisk { return "\(host.name) away" }
             guard monitor.isInQuorum else {
                 return "\(host.name) \(monitor.state.rawValue)\(host.isRebuilding ? ", store corrupt" : "")"
             }

@@ -44,11 +44,11 @@ final class SimulatedProcess: Environment {
         monitor = Monitor(
             name: host.name, monmap: try MonMap.stored(in: host.disk), environment: self,
             moreServices: { [RegisterService(monitor: $0, name: RegisterService.prefix)] })
-        monitor.program = host.program
+        monitor.member.program = host.program
         monitor.tunables = simulation.plan.tunables
         monitor.listeningAddresses = host.addresses
         #if FAULT_INJECTION
-            monitor.faults = simulation.plan.faults
+            monitor.member.faults = simulation.plan.faults
         #endif
         if host.isRebuilding { monitor.rebuildStore(advice: "repair a store") }
         try monitor.load()

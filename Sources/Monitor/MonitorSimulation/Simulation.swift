@@ -137,7 +137,7 @@ public final class Simulation {
             run(seconds: 1) { self.hasFullQuorum }
         }
         // A monitor whose disk has failed repeatedly stays away for up to ten minutes.
-        if hosts.contains(where: { $0.process?.monitor.isAwayForSlowDisk == true }) {
+        if hosts.contains(where: { $0.process?.monitor.member.isAwayForSlowDisk == true }) {
             run(seconds: 660) { self.hasFullQuorum }
         }
         guard violation == nil else { return violation }

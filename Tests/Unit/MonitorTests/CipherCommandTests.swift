@@ -12,8 +12,8 @@ import Testing
     /// A cluster whose monitors all know AES-256 keys.
     private static func cluster(_ ciphers: CipherSettings) throws -> (Monitor, TestEnvironment) {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
-        monitor.monmap.persistentFeatures.insert(.cephxAES256K)
-        monitor.monmap.ciphers = ciphers
+        monitor.uncommittedMonMap.persistentFeatures.insert(.cephxAES256K)
+        monitor.uncommittedMonMap.ciphers = ciphers
         return (monitor, environment)
     }
 
@@ -39,7 +39,7 @@ import Testing
         #expect(unknown.code == -22 && unknown.status == "invalid key type: des")
         #expect(Self.kind(of: "client.z", monitor) == nil)
 
-        monitor.monmap.ciphers.allowed = [.aes, .aes256k]
+        monitor.uncommittedMonMap.ciphers.allowed = [.aes, .aes256k]
         #expect(
             try monitor.ask("auth add", ["entity": .string("client.z"), "key_type": .string("aes")]).code == 0
         )
@@ -66,14 +66,14 @@ import Testing
         #expect(checks["AUTH_INSECURE_KEYS_CREATABLE"] != nil)
         #expect(checks["AUTH_INSECURE_CLIENT_KEY_TYPE"]?.severity == .warning)
 
-        monitor.monmap.ciphers = .strict
+        monitor.uncommittedMonMap.ciphers = .strict
         let strict = service.weakCiphers(of: KeyServerData()).checks
         #expect(strict.isEmpty)
     }
 
     @Test func `a pending key replaces the old key once a client has used it`() throws {
         let (monitor, environment) = try Self.cluster(.strict)
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
         let name = AuthEntityName(.client, "x")
         let entity = ["entity": CommandValue.string("client.x")]
@@ -137,7 +137,7 @@ import Testing
 
     @Test func `wiping regenerates the service keys, and keeps the monitors' own`() throws {
         let (monitor, _) = try Self.cluster(.strict)
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
         let old = service.state.keys.rotatingSecrets
         #expect(try monitor.ask("auth wipe-rotating-service-keys").code == 0)
@@ -151,7 +151,7 @@ import Testing
 
     @Test func `the monitors' key is rotated although it is only in their keyring files`() throws {
         let (monitor, environment) = try Self.cluster(.strict)
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
         let name = AuthEntityName(.mon)
         let old = try #require(service.keyring.keys[name])

@@ -4,6 +4,7 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// The command table, compared with `get_command_descriptions` of Ceph 16.2.15, 18.2.7 and 20.2.4. The help texts are
@@ -76,7 +77,7 @@ import Testing
         #expect(monitor.commands["mds dump"]?.flags == .obsolete)
         var newer = monitor.monmap
         newer.minMonRelease = .tentacle
-        monitor.replaceMap(newer)
+        monitor.member.replaceMap(newer)
         #expect(monitor.commands["nvme-gw show"]?.signature.parameters.count == 2)
         #expect(monitor.commands["mds dump"] == nil)
     }

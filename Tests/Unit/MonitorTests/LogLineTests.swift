@@ -3,6 +3,7 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 @Suite struct LogLineTests {
@@ -12,10 +13,10 @@ import Testing
         for other in ["y", "z"] {
             let address =
                 EntityAddressVector("[v2:127.0.0.2:330\(other == "y" ? 1 : 2)/0]") ?? EntityAddressVector()
-            monitor.monmap.add(MonInfo(name: other, publicAddresses: address))
+            monitor.uncommittedMonMap.add(MonInfo(name: other, publicAddresses: address))
         }
         environment.lines = []
-        monitor.bootstrap()
+        monitor.member.bootstrap()
         try environment.advance(by: .seconds(70))
         let lines = environment.lines.filter { $0.contains("quorum") }
         #expect(lines.first == "looking for a quorum: probing mon.y, mon.z")
@@ -47,7 +48,7 @@ import Testing
         #expect(!environment.lines.contains { $0.contains("proposes") })
         environment.logLevel = 20
         _ = try monitor.ask("config-key set", ["key": "color", "val": "secret"])
-        monitor.bootstrap()
+        monitor.member.bootstrap()
         try environment.advance(by: .seconds(1))
         for part in ["config-key set", " proposes ", "begin for", "is committed"] {
             #expect(environment.lines.contains { $0.contains(part) }, "\(part)")

@@ -4,6 +4,7 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// A cluster of 20.2 with two gateways that send beacons every second.
@@ -129,7 +130,7 @@ import Testing
         a.beat(isLost: true)
         try pass(4, [a, b])
         #expect(gateways["a"]?.subsystems.map(\.name) == ["nqn", "second"])
-        monitor.turn { monitor.bootstrap() }
+        monitor.turn { monitor.member.bootstrap() }
         try pass(20, [a, b])
         #expect(gateways["a"]?.subsystems.map(\.name) == ["nqn", "second"])
         #expect(a.served == [0] && b.served == [1] && monitor.osdMap.blocklist.isEmpty)

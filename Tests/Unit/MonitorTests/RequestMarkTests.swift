@@ -94,7 +94,7 @@ import Testing
         let monitor = Monitor(name: "a", monmap: first.monmap, environment: environment) {
             [Idle(monitor: $0, name: "idle")]
         }
-        (monitor.state, monitor.paxos.state) = (.leader, .active)
+        monitor.member.leadOffline()
         let service = monitor.service(Idle.self)
         (service.lastCommitted, service.hasPending) = (1, true)
         service.marks = [RequestMark(monitor: "b", number: 1, answer: CommandReply(status: "done"))]

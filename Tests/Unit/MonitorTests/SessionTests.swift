@@ -6,6 +6,7 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Tests what a session may do and receive, and what happens to it when its key changes.
@@ -140,7 +141,7 @@ import Testing
             MessageEnvelope(MMonCommand(fsid: monitor.monmap.fsid, command: set), tid: 5),
             on: session.connection)
         session.revoke()
-        monitor.turn { monitor.startElection() }
+        monitor.turn { monitor.member.startElection() }
         try environment.advance(by: .milliseconds(500))
         #expect(monitor.isInQuorum && told(session).contains(.monCommandAck))
         #expect(try environment.store.value(of: StoreKey("mon_config_key", "late")) == nil)
@@ -216,7 +217,7 @@ import Testing
         let command = MMonCommand(fsid: monitor.monmap.fsid, command: [#"{"prefix":"health"}"#])
         monitor.receive(MessageEnvelope(command, tid: 5), on: session.connection)
         #expect(!told(session).contains(.monCommandAck))
-        monitor.turn { monitor.startElection() }
+        monitor.turn { monitor.member.startElection() }
         try environment.advance(by: .seconds(1))
         #expect(monitor.isInQuorum && told(session).contains(.monCommandAck))
     }
@@ -225,13 +226,12 @@ import Testing
         let client = try client("asks", caps: "allow *")
         for (name, port) in [("b", 3302), ("c", 3304)] {
             let addresses = try #require(EntityAddressVector("[v2:127.0.0.1:\(port)/0]"))
-            monitor.monmap.add(MonInfo(name: name, publicAddresses: addresses))
+            monitor.uncommittedMonMap.add(MonInfo(name: name, publicAddresses: addresses))
         }
         let request = Request(MessageEnvelope(MMonCommand(), tid: 5), session: client, received: .zero)
-        monitor.state = .peon
-        let outcome = ElectionOutcome(leader: 1, quorum: [0, 1, 2], terms: monitor.quorumState.terms)
-        monitor.quorumState.form(outcome, at: environment.monotonicTime, leaderSince: .zero)
-        monitor.elector.epoch = 6
+        let outcome = ElectionOutcome(leader: 1, quorum: [0, 1, 2], terms: monitor.member.quorumState.terms)
+        monitor.member.enter(outcome)
+        monitor.member.elector.epoch = 6
         monitor.forwarder.forward(request)
         let number = try #require(request.number)
         let ack = MMonCommandAck(resultString: "refused", command: [])
@@ -245,7 +245,7 @@ import Testing
             monitor.receive(MessageEnvelope(route), on: peer.connection)
         }
         answer(from: 2)
-        monitor.elector.epoch = 8
+        monitor.member.elector.epoch = 8
         answer(from: 1)
         #expect(!told(client).contains(.monCommandAck) && !request.isAnswered)
         monitor.forwarder.forward(request)

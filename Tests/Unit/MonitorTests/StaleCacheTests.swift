@@ -6,6 +6,7 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// A monitor's replies depend only on its store's contents, not on how it obtained them.
@@ -54,7 +55,7 @@ import Testing
     /// Does to a running monitor what a full sync does.
     private func sync(_ cluster: FileSystemCluster, from source: SteppedEnvironment) throws {
         var transaction = StoreTransaction()
-        for prefix in cluster.monitor.sync.targets {
+        for prefix in cluster.monitor.member.sync.targets {
             for key in try cluster.environment.store.keys(of: prefix) { transaction.erase(prefix, key) }
             for key in try source.store.keys(of: prefix) {
                 transaction.put(prefix, key, try #require(source.memory.value(of: StoreKey(prefix, key))))

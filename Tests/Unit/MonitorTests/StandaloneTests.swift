@@ -4,6 +4,7 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 @Suite struct StandaloneTests {
@@ -46,7 +47,7 @@ import Testing
         var value = StoreTransaction()
         value.put("kv-test", "key", version: 7)
         try environment.memory.apply(
-            Paxos(host: first).accepting(CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
+            first.paxos.accepting(CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
         let second = try TestEnvironment.start(environment)
         #expect(second.paxos.lastCommitted >= next)
         #expect(try environment.memory.version("kv-test", "key") == 7)
@@ -72,7 +73,7 @@ import Testing
         let (monitor, environment) = try TestEnvironment.newCluster()
         #expect(environment.compactions == 0)
         monitor.tunables.compactOnBootstrap = true
-        monitor.turn { monitor.bootstrap() }
+        monitor.turn { monitor.member.bootstrap() }
         try environment.completeWrites()
         #expect(environment.compactions == 1)
         #expect(monitor.isLeader)

@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 @Suite struct StretchSitesTests {
@@ -37,11 +38,11 @@ import Testing
 
     @Test func `neither the tiebreaker nor a site that was lost may lead`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
-        monitor.monmap = map
-        #expect(monitor.elector.disallowed == [4])
-        monitor.monmap.stretchMarkedDownMonitors = ["a", "b"]
-        #expect(monitor.elector.disallowed == [0, 1, 4])
-        monitor.monmap.stretchModeEnabled = false
-        #expect(monitor.elector.disallowed.isEmpty)
+        monitor.uncommittedMonMap = map
+        #expect(monitor.member.elector.disallowed == [4])
+        monitor.uncommittedMonMap.stretchMarkedDownMonitors = ["a", "b"]
+        #expect(monitor.member.elector.disallowed == [0, 1, 4])
+        monitor.uncommittedMonMap.stretchModeEnabled = false
+        #expect(monitor.member.elector.disallowed.isEmpty)
     }
 }

@@ -9,14 +9,15 @@ enum QuorumControlCommands {
         .monitor("mon scrub") {
             monitor, call in
             guard monitor.isLeader else { return .forward }
-            try monitor.scrub.start()
+            guard monitor.member.scrub.start() else { throw CommandError(.busy, "scrub in progress") }
             return .reply(CommandReply())
         },
         .monitor("connection scores dump") { monitor, call in
-            .reply(call.formatted(.jsonPretty) { $0.dump("connection scores", monitor.elector.tracker) })
+            .reply(
+                call.formatted(.jsonPretty) { $0.dump("connection scores", monitor.member.elector.tracker) })
         },
         .monitor("connection scores reset") { monitor, _ in
-            monitor.elector.tracker.reset()
+            monitor.member.elector.tracker.reset()
             return .reply(CommandReply())
         },
         .monitor("sync_force") { monitor, call in
@@ -42,7 +43,7 @@ enum QuorumControlCommands {
     private static func forceSync(of monitor: Monitor, _ call: CommandCall) -> RequestOutcome {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.sync, "force_sync", version: 1)
-        transaction.put(MonitorKeys.sync, "latest_monmap", monitor.encodedMonMap)
+        transaction.put(MonitorKeys.sync, "latest_monmap", monitor.member.encodedMonMap)
         monitor.environment.submit(transaction, sync: true) { error in
             monitor.turn {
                 if let error { monitor.fail("cannot write to the store: \(error)") }

@@ -144,10 +144,10 @@ struct StatusReport: MonitorComponent {
     /// The peers that this monitor probes while it has no quorum.
     private func dumpPeers(to formatter: inout CephFormatter) {
         formatter.array("outside_quorum") { list in
-            for name in monitor.prober.outsideQuorum.sorted() { list.string("mon", name) }
+            for name in monitor.member.prober.outsideQuorum.sorted() { list.string("mon", name) }
         }
         formatter.array("extra_probe_peers") { list in
-            for peer in monitor.prober.extraPeers.sorted(by: { "\($0)" < "\($1)" }) {
+            for peer in monitor.member.prober.extraPeers.sorted(by: { "\($0)" < "\($1)" }) {
                 list.dump("peer", peer)
             }
         }
@@ -156,9 +156,9 @@ struct StatusReport: MonitorComponent {
 
     /// The peons' clock skews as the leader measured them, within an open object.
     func dumpTimeSync(to formatter: inout CephFormatter) {
-        if !monitor.timeCheck.skews.isEmpty {
+        if !monitor.member.timeCheck.skews.isEmpty {
             formatter.object("time_skew_status") { list in
-                for (rank, skew) in monitor.timeCheck.skews {
+                for (rank, skew) in monitor.member.timeCheck.skews {
                     guard let name = monmap.name(ofRank: Int(rank)) else { continue }
                     list.object(name) { dumpSkew(skew, of: rank, to: &$0) }
                 }
@@ -166,15 +166,15 @@ struct StatusReport: MonitorComponent {
         }
         formatter.object("timechecks") { checks in
             checks.int("epoch", monitor.electionEpoch)
-            checks.int("round", monitor.timeCheck.round)
-            checks.string("round_status", monitor.timeCheck.round % 2 == 1 ? "on-going" : "finished")
+            checks.int("round", monitor.member.timeCheck.round)
+            checks.string("round_status", monitor.member.timeCheck.round % 2 == 1 ? "on-going" : "finished")
         }
     }
 
     private func dumpSkew(_ skew: Double, of rank: Int32, to formatter: inout CephFormatter) {
         formatter.float("skew", skew)
-        formatter.float("latency", monitor.timeCheck.latencies[rank] ?? 0)
-        guard let warning = monitor.timeCheck.warning(about: skew) else {
+        formatter.float("latency", monitor.member.timeCheck.latencies[rank] ?? 0)
+        guard let warning = monitor.member.timeCheck.warning(about: skew) else {
             return formatter.stream("health", HealthStatus.ok)
         }
         formatter.stream("health", HealthStatus.warning)

@@ -7,51 +7,17 @@ import NIOCore
 /// A monitor's access to the outside world. The daemon, the simulator and offline queries each have their own
 /// implementation. All calls and callbacks happen on the one thread (or in the one turn) that owns the
 /// monitor.
-public protocol Environment: AnyObject {
-    /// The wall clock: for times that are shown or stored, and for leases, never to measure how long
-    /// something took.
-    var now: UTime { get }
-    /// A monotonic clock. In the daemon, it starts with the process.
-    var monotonicTime: Duration { get }
+public protocol Environment: ConsensusEnvironment {
 
-    /// Calls `action` once, when `delay` has passed.
-    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID
-    /// Cancels a timer, if it has neither fired nor been cancelled.
-    func cancel(_ timer: TimerID)
-
-    /// Returns `count` unpredictable bytes. The simulator derives them from its seed.
-    func randomBytes(_ count: Int) -> [UInt8]
-
-    /// The store's contents: all transactions whose completion was called, and perhaps some that are still in
-    /// progress.
-    var store: any KeyValueReader { get }
-    /// Submits a transaction. They are applied in the order of these calls. `completion` gets the error if
-    /// one occurred; it is never called from within this call.
-    /// - Parameter sync: whether completion means durable. Otherwise it means visible: a power failure may
-    ///   still undo the transaction, but only together with all later ones. A sync covers all earlier transactions.
-    func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void)
-    /// Frees the space of overwritten and erased values, of some prefixes or of the whole store.
-    func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void)
-    /// The sizes of the store and of its disk.
-    func dataStatistics() -> DataStats
-    /// The timing of the store's recent writes.
-    var diskActivity: DiskActivity { get }
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
 
-    /// Sends a message to a monitor, and connects to it if necessary. An undeliverable message is lost.
-    func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
-    /// Sends a message on an existing connection.
-    func send(_ message: MessageEnvelope, on connection: ConnectionID)
     /// Closes a connection.
     func close(_ connection: ConnectionID)
     /// Reports that a connection's peer has authenticated through messages (msgr v1).
     func didAuthenticate(_ connection: ConnectionID)
     /// The time since the last keepalive from a connection's peer; nil if unknown.
     func silence(of connection: ConnectionID) -> Duration?
-    /// Makes a new attempt to connect to a monitor, even if a connection already exists. The attempt begins
-    /// no earlier than this call. `completion` is called once, never from within this call.
-    func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void)
 
     /// Connects to the active manager, for ``sendToManager(_:)`` from now on. Messages from there go to
     /// `Monitor.receiveFromManager`, and the connection's end is reported to
@@ -63,13 +29,6 @@ public protocol Environment: AnyObject {
     /// Closes the connection to the manager without reporting it as broken.
     func disconnectFromManager()
 
-    /// Runs `work` on any thread and passes its result to `completion`. Both may run within this call.
-    func compute<Result: Sendable>(
-        _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void)
-
-    /// Writes a line to the monitor's own log. `level` is one of Ceph's debug levels (0 always, 20
-    /// everything).
-    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String)
     /// Writes committed lines of the cluster log to its file and to syslog.
     func writeClusterLog(_ entries: [LogEntry])
     /// Sends an entry that this monitor has just created to the destinations of the `clog_to_…` options.
@@ -78,83 +37,28 @@ public protocol Environment: AnyObject {
     func writeFile(_ name: String, _ text: String)
     /// The metadata of this process and its host, for `ceph mon metadata`.
     func metadata() -> DaemonMetadata
-    /// Reports that the monitor's rank has changed (-1 if it is not in the monmap). Peers identify the
-    /// monitor by its rank, so every connection is reopened.
-    func rankChanged(to rank: Int)
-    /// Listens at the monitor's new addresses from the monmap, and reopens the connections to other monitors.
-    func move(to addresses: EntityAddressVector)
+
     /// Stops listening at the addresses that the monitor had before it moved (`Monitor.formerAddresses`).
     func leaveFormerAddresses()
     /// Stops reconnecting to unreachable monitors, except those at the `known` addresses.
     func giveUpMonitors(except known: Set<EntityAddressVector>)
-    /// Stops the monitor after a fatal error, such as a store failure. Nothing is called afterwards.
-    func shutDown(_ reason: String)
-    /// Whether to continue although an invariant is about to be violated (`ConsensusHost.require`). Only a
-    /// simulation that studies the consequences returns true.
-    func shouldContinue(afterViolating invariant: String) -> Bool
-    /// Stops the monitor because it was removed from the cluster. Nothing is called afterwards.
-    func shutDownAsRemoved(_ reason: String)
-    /// Restarts the monitor, which has shut down, on another store. Nothing is called afterwards.
-    func restart(for change: StoreChange)
+
 }
 
 extension Environment {
-    // For environments with one thread.
-    public func compute<Result: Sendable>(
-        _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
-    ) {
-        completion(work())
-    }
 
     // For environments without managers.
     public func connectToManager(_ addresses: EntityAddressVector) {}
     public func sendToManager(_ message: MessageEnvelope) {}
     public func disconnectFromManager() {}
 
-    public func rankChanged(to rank: Int) {}
-    public func move(to addresses: EntityAddressVector) {}
     public func leaveFormerAddresses() {}
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
     public func writeOwnLogEntry(_ entry: LogEntry) {}
     public func writeFile(_ name: String, _ text: String) {}
     public func didAuthenticate(_ connection: ConnectionID) {}
     public func silence(of connection: ConnectionID) -> Duration? { nil }
-    public func shouldContinue(afterViolating invariant: String) -> Bool { false }
-    public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
-    public var diskActivity: DiskActivity { DiskActivity() }
+
     public func corruptStores() -> [String] { [] }
-    public func restart(for change: StoreChange) {
-        shutDown("the store must be replaced (\(change)), which this environment does not support")
-    }
-}
 
-/// The result of an attempt to connect to a monitor.
-public enum PeerReachability: Sendable {
-    /// A process listens at one of the addresses or more.
-    case connected
-    /// The host answered that no process listens at any of the addresses. Only `ECONNREFUSED` may be reported
-    /// as this: elections rely on it.
-    case refused
-    /// The result is inconclusive: a timeout, no route, or any other error.
-    case unknown
-}
-
-/// Identifies a timer until it has fired.
-public struct TimerID: Hashable, Sendable {
-    public let rawValue: UInt64
-    public init(_ rawValue: UInt64) { self.rawValue = rawValue }
-}
-
-/// Identifies a connection. Numbers are never used again.
-public struct ConnectionID: Hashable, Sendable {
-    public let rawValue: UInt64
-    public init(_ rawValue: UInt64) { self.rawValue = rawValue }
-}
-
-/// The part of the monitor that a log line comes from (src/common/subsys.h).
-public enum LogSubsystem: String, Sendable {
-    case mon
-    case paxos
-    case auth
-    case none
 }

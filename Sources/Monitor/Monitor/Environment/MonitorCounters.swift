@@ -1,8 +1,5 @@
 /// Ceph's counters under `mon` in `perf dump`.
 public struct MonitorCounters: Sendable {
-    public var electionsCalled: UInt64 = 0
-    public var electionsWon: UInt64 = 0
-    public var electionsLost: UInt64 = 0
     public var sessionsAdded: UInt64 = 0
     public var sessionsRemoved: UInt64 = 0
     /// Sessions that were removed because they were silent for too long.

@@ -66,16 +66,17 @@ struct MonitorPerfCounters: MonitorComponent {
                 priority: 5),
             counter(
                 "num_elections", "Elections completed",
-                monitor.counters.electionsWon + monitor.counters.electionsLost,
+                monitor.member.elections.counts.won + monitor.member.elections.counts.lost,
                 "ecnt", priority: 5),
             counter(
-                "election_call", "Elections called by this monitor", monitor.counters.electionsCalled, "estt",
+                "election_call", "Elections called by this monitor", monitor.member.elections.counts.called,
+                "estt",
                 priority: 8),
             counter(
-                "election_win", "Elections that ended as leader", monitor.counters.electionsWon, "ewon",
+                "election_win", "Elections that ended as leader", monitor.member.elections.counts.won, "ewon",
                 priority: 8),
             counter(
-                "election_lose", "Elections that ended as peon", monitor.counters.electionsLost, "elst",
+                "election_lose", "Elections that ended as peon", monitor.member.elections.counts.lost, "elst",
                 priority: 8),
         ]
     }

@@ -6,19 +6,9 @@ import NIOCore
 extension Monitor {
     /// Acts as the leader without changing anything: reads are answered, changes are not possible.
     public func answerOffline() throws {
-        let epoch = try environment.store.version(MonitorKeys.prefix, "election_epoch") ?? 0
-        elector.epoch = UInt32(truncatingIfNeeded: epoch)
-        rank = monmap.rank(of: name) ?? 0
-        let terms = QuorumTerms(
-            features: .all(of: level), monFeatures: .supported(by: level).union(monmap.requiredFeatures),
-            release: level, reach: quorumReach)
-        quorumState.form(
-            ElectionOutcome(leader: rank, quorum: [rank], terms: terms), at: environment.monotonicTime,
-            leaderSince: environment.now)
+        member.leadOffline()
         let metadata = try storedMonitorMetadata().monitors[Int32(clamping: rank)]
         if let pretty = metadata?["ceph_version"] { version = ProgramVersion(pretty: pretty) }
-        state = .leader
-        paxos.state = .active
     }
 
     /// Creates a monitor that answers queries from a store.

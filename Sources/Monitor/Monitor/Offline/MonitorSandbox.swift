@@ -65,7 +65,7 @@ package final class MonitorSandbox {
             throw MonitorStartError(
                 "the store has no OSD map: its monitor was syncing, or has never joined a quorum")
         }
-        monitor.turn { monitor.bootstrap() }
+        monitor.turn { monitor.member.bootstrap() }
         try environment.run(for: settlingTime)
         if let failure = environment.failure { throw MonitorStartError(failure) }
         return monitor

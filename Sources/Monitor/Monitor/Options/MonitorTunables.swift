@@ -1,39 +1,7 @@
-import CephEncoding
 import CephTypes
 
-/// The options that the state machine reads often, in the types that it needs. Each is looked up when it is first
-/// read. A monitor replaces this object whenever its options change.
-public final class MonitorTunables {
-    private let options: MonitorOptions
-
-    public init(_ options: MonitorOptions = MonitorOptions()) { self.options = options }
-
-    /// Reads a timeout or interval and enforces a minimum. With a smaller value the quorum could commit
-    /// nothing, not even the change that reverts the option.
-    private func time(_ name: String, atLeast least: Duration = .milliseconds(100)) -> Duration {
-        max(options.duration(name), least)
-    }
-
-    /// `mon_lease`: how long peons may answer reads without hearing from the leader.
-    public lazy var lease = time("mon_lease")
-    /// `mon_short_lease` (not in Ceph); 0 turns short leases off.
-    public lazy var shortLease = max(options.duration("mon_short_lease"), .zero)
-    /// `mon_lease_renew_interval_factor`
-    public lazy var leaseRenewIntervalFactor = options.float("mon_lease_renew_interval_factor")
-    /// `mon_lease_ack_timeout_factor`
-    public lazy var leaseAckTimeoutFactor = options.float("mon_lease_ack_timeout_factor")
-    /// `mon_accept_timeout_factor`
-    public lazy var acceptTimeoutFactor = options.float("mon_accept_timeout_factor")
-    /// `mon_election_timeout`
-    public lazy var electionTimeout = time("mon_election_timeout")
-    /// `mon_probe_timeout`
-    public lazy var probeTimeout = time("mon_probe_timeout")
-    /// `mon_sync_timeout`
-    public lazy var syncTimeout = time("mon_sync_timeout")
-    /// `mon_sync_max_payload_size`
-    public lazy var syncMaxPayloadSize = max(options.int("mon_sync_max_payload_size"), 4096)
-    /// `mon_sync_max_payload_keys`
-    public lazy var syncMaxPayloadKeys = max(options.int("mon_sync_max_payload_keys"), 1)
+/// The cached options of consensus, and those that the rest of the monitor reads often.
+public final class MonitorTunables: ConsensusTunables {
     /// `mon_tick_interval`
     public lazy var tickInterval = time("mon_tick_interval")
     /// `mon_subscribe_interval`
@@ -45,12 +13,6 @@ public final class MonitorTunables {
     /// `paxos_min_wait`: how long changes are gathered after a period of inactivity.
     public lazy var minWait = options.duration("paxos_min_wait")
     lazy var minWaitIsSet = options.isSet("paxos_min_wait")
-    /// `paxos_min`: the number of versions that always stay in the log.
-    public lazy var paxosMin: UInt64 = options.int("paxos_min")
-    /// `paxos_trim_min`: the smallest number of versions that is worth a trim.
-    public lazy var paxosTrimMin: UInt64 = options.int("paxos_trim_min")
-    /// `paxos_trim_max`: the largest number of versions in one trim.
-    public lazy var paxosTrimMax: UInt64 = options.int("paxos_trim_max")
     /// `paxos_service_trim_min`
     public lazy var serviceTrimMin: UInt64 = options.int("paxos_service_trim_min")
     /// `paxos_service_trim_max`
@@ -61,56 +23,10 @@ public final class MonitorTunables {
     public lazy var stashFullInterval: UInt64 = options.int("paxos_stash_full_interval")
     /// `mon_max_log_entries_per_event`
     lazy var mostLogEntriesAtOnce: Int = options.int("mon_max_log_entries_per_event")
-    /// `paxos_max_join_drift`
-    public lazy var maxJoinDrift: UInt64 = options.int("paxos_max_join_drift")
-    /// `mon_compact_on_bootstrap`
-    public lazy var compactOnBootstrap = options.bool("mon_compact_on_bootstrap")
-    /// `mon_compact_on_trim`
-    public lazy var compactOnTrim = options.bool("mon_compact_on_trim")
-    /// `mon_timecheck_interval`
-    public lazy var timeCheckInterval = time("mon_timecheck_interval")
-    /// `mon_timecheck_skew_interval`
-    public lazy var timeCheckSkewInterval = time("mon_timecheck_skew_interval")
-    /// `mon_clock_drift_allowed`
-    public lazy var clockDriftAllowed = options.duration("mon_clock_drift_allowed")
     /// `mon_session_timeout`
     public lazy var sessionTimeout = time("mon_session_timeout", atLeast: .seconds(10))
-    /// `mon_elector_ping_timeout`
-    public lazy var electorPingTimeout = time("mon_elector_ping_timeout")
-    /// `mon_con_tracker_score_halflife`
-    public lazy var electorScoreHalfLife = options.float("mon_con_tracker_score_halflife")
-    /// `mon_con_tracker_persist_interval`
-    lazy var electorScorePersistInterval: UInt64 = options.int("mon_con_tracker_persist_interval")
     /// `clog_to_monitors`
     lazy var commitsOwnLog = ChannelValues(options.string("clog_to_monitors"))
-    /// `mon_elector_ping_divisor`: the number of pings within a timeout.
-    public lazy var electorPingDivisor = max(options.int("mon_elector_ping_divisor"), 1)
-    /// `mon_elector_ignore_propose_margin`
-    public lazy var electorIgnoreProposeMargin = options.float("mon_elector_ignore_propose_margin")
-    /// `mon_force_quorum_join`: asks to be added again to a monmap from which this monitor was removed.
-    public lazy var forceQuorumJoin = options.bool("mon_force_quorum_join")
-    /// `mon_fast_failover` (not in Ceph): elects at once when nothing listens at a lost peer's address any
-    /// more.
-    public lazy var fastFailover = options.bool("mon_fast_failover")
-    /// `mon_slow_disk_failover` (not in Ceph): leaves the quorum while the disk is stalled or slow.
-    public lazy var slowDiskFailover = options.bool("mon_slow_disk_failover")
-    /// How long a vote waits for a better candidate.
-    public var voteDelay = Duration.milliseconds(50)
-    /// How long a candidate with a majority waits before it checks whether the silent monitors are running.
-    public var absenceProbeDelay = Duration.milliseconds(200)
     /// `mon_config_key_max_entry_size`
     lazy var longestConfigKey: Int = options.int("mon_config_key_max_entry_size")
-    /// `mon_scrub_interval`
-    public lazy var scrubInterval = options.duration("mon_scrub_interval")
-    /// `mon_scrub_timeout`
-    public lazy var scrubTimeout = time("mon_scrub_timeout")
-    /// `mon_scrub_max_keys`
-    public lazy var scrubMaxKeys = max(options.int("mon_scrub_max_keys"), 1)
-
-    /// How long a leader waits for `accept`.
-    var acceptTimeout: Duration { max(lease.scaled(by: acceptTimeoutFactor), .seconds(1)) }
-    /// How long a leader waits for lease acknowledgements, and a peon for a lease.
-    var leaseAckTimeout: Duration { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) }
-    /// The interval at which a leader renews leases.
-    var leaseRenewInterval: Duration { lease.scaled(by: min(max(leaseRenewIntervalFactor, 0.05), 0.95)) }
 }

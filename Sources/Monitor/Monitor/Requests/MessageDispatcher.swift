@@ -50,9 +50,10 @@ struct MessageDispatcher: MonitorComponent {
         }
         if let message = body.as(MForward.self) { return monitor.forwarder.receiveForward(message, request) }
         if let message = body.as(MRoute.self) { return monitor.forwarder.receiveRoute(message, request) }
-        if let message = body.as(MMonPaxos.self) { return receivePaxos(message, request) }
-        if dispatchPeerMessage(request) { return }
+        if let peer = request.session.monitorPeer, monitor.member.receive(body, from: peer) { return }
         switch request.message.body {
+        // The acknowledgement is not needed: a monitor sends its log entries only once.
+        case is MLogAck: break
         case let message as MCommand: TellDispatcher(monitor: monitor).receive(message, request)
         case let message as MAuth:
             monitor.settle(request) { monitor.service(AuthService.self).authenticate(message, request) }
@@ -93,53 +94,6 @@ struct MessageDispatcher: MonitorComponent {
         }
         monitor.end(request.session)
         return true
-    }
-
-    /// Handles the less frequent messages between monitors, which `isAdmitted` accepts only from monitors.
-    /// Returns false for any other message.
-    private func dispatchPeerMessage(_ request: Request) -> Bool {
-        switch request.message.body {
-        case let message as MMonProbe: monitor.prober.handle(message, request)
-        case let message as MMonElection: receiveElection(message, request)
-        case let message as MMonSync: monitor.sync.handle(message, request.session)
-        case let message as MMonGetVersionReply: monitor.rebuild?.take(message, from: request.session)
-        case let message as MTimeCheck2:
-            guard let sender = monitor.rank(of: request.session) else { break }
-            if let report = DiskReport(message) {
-                monitor.slowDisk.handle(report, from: sender)
-            } else {
-                monitor.timeCheck.handle(message, from: sender)
-            }
-        case let message as MMonScrub:
-            if let sender = monitor.rank(of: request.session) { monitor.scrub.handle(message, from: sender) }
-        case let message as MMonPing:
-            if let sender = monitor.rank(of: request.session) {
-                monitor.elector.handlePing(message, from: sender)
-            }
-        // The acknowledgement is not needed: a monitor sends its log entries only once.
-        case is MLogAck: break
-        default: return false
-        }
-        return true
-    }
-
-    private func receivePaxos(_ message: MMonPaxos, _ request: Request) {
-        guard monitor.state != .synchronizing, let sender = monitor.rank(of: request.session) else { return }
-        paxos.receive(message, from: sender)
-        if monitor.isInQuorum { monitor.timeCheck.checkStamp(of: message, from: sender) }
-    }
-
-    private func receiveElection(_ message: MMonElection, _ request: Request) {
-        guard monitor.state != .probing, monitor.state != .synchronizing, monitor.state != .initializing
-        else { return }
-        paxos.writer.whenIdle {
-            guard monitor.state != .probing, monitor.state != .shutdown, !monitor.slowDisk.isAway else {
-                return
-            }
-            guard let sender = monitor.rank(of: request.session) else { return }
-            monitor.slowPeers.noteReturn(of: sender)
-            monitor.elector.handle(message, from: sender, features: request.session.features)
-        }
     }
 
     private func dispatchToService(_ request: Request) {

@@ -69,7 +69,7 @@ final class RequestForwarder: MonitorComponent {
         forward.clientCaps = session.caps
         forward.connectionFeatures = session.features
         forward.entityName = session.authName
-        monitor.send(forward, toRank: monitor.leader, tid: UInt64(monitor.electionEpoch))
+        monitor.member.send(forward, toRank: monitor.leader, tid: UInt64(monitor.electionEpoch))
     }
 
     /// Returns the number that identifies a request in Paxos values, and assigns one on first use.
@@ -78,7 +78,8 @@ final class RequestForwarder: MonitorComponent {
         if lastRequestNumber == 0 {
             // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            lastRequestNumber = random << 24 | (monitor.program.isCephMon ? 0 : RequestMark.readByPeonBit)
+            lastRequestNumber =
+                random << 24 | (monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit)
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)
@@ -128,7 +129,7 @@ final class RequestForwarder: MonitorComponent {
         }
         let peer = monitor.rank(of: request.session).flatMap { monmap.name(ofRank: $0) } ?? ""
         var isDuplicate = !forwardsSeen.insert(message.tid, from: peer)
-        if monitor.hasFault(.applyForwardedTwice) { isDuplicate = false }
+        if monitor.member.hasFault(.applyForwardedTwice) { isDuplicate = false }
         guard !isDuplicate else { return }
         environment.log(
             10, .mon,
@@ -200,7 +201,7 @@ final class RequestForwarder: MonitorComponent {
     /// Finishes a request whose change was committed although its leader never replied.
     /// - Returns: whether the request is finished and must not be executed again.
     func answerIfApplied(_ request: Request) -> Bool {
-        if monitor.hasFault(.applyForwardedTwice) { return false }
+        if monitor.member.hasFault(.applyForwardedTwice) { return false }
         guard let number = request.number else { return false }
         guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }

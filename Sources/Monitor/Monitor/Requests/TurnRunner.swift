@@ -1,15 +1,5 @@
 import DequeModule
 
-/// The phases that run after a turn's requests, in this order.
-enum TurnPhase: Int, CaseIterable {
-    /// Services encode their pending states; Paxos opens a round.
-    case encode, propose
-    /// A peon handles the leader's messages that it held during a write.
-    case follow
-    /// Updates are sent to subscribers.
-    case publish
-}
-
 /// Runs turns. A turn handles one input and all the work that follows from it immediately.
 final class TurnRunner: MonitorComponent {
     unowned let monitor: Monitor
@@ -71,7 +61,9 @@ extension Monitor {
     }
 
     /// Runs `action` when the requests of this turn are done. Starts a turn if none is running.
-    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) { turns.add(action, to: phase) }
+    package func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
+        turns.add(action, to: phase)
+    }
 
     /// Queues a waiting request for another attempt, after the requests that are already queued.
     func redispatch(_ request: Request) { turns.retry(request) }

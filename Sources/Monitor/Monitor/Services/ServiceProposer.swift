@@ -105,7 +105,7 @@ extension PaxosService {
         }
         try read(changes)
         var asCommitted = CommittedChanges()
-        try asCommitted.note(changes, countersOf: monitor.prefixesWithCounters)
+        try asCommitted.note(changes, countersOf: monitor.member.prefixesWithCounters)
         _ = try changes.record(HealthCheckMap.self, HealthService.prefix, name)
         return changes
     }

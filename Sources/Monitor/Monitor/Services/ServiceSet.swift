@@ -17,8 +17,6 @@ final class ServiceSet: MonitorComponent {
     private(set) var all: [any PaxosService] = []
     /// The types of `all`, in the same order.
     private var kinds: [ObjectIdentifier] = []
-    /// The store prefixes that have version counters: one for each service, and one for Paxos.
-    private(set) var prefixesWithCounters: Set<String> = []
     private var mustBootstrap = false
 
     init(monitor: Monitor) { self.monitor = monitor }
@@ -26,7 +24,6 @@ final class ServiceSet: MonitorComponent {
     func create(adding more: [any PaxosService]) {
         all = Self.serviceTypes.map { $0.type.init(monitor: monitor, name: $0.name) } + more
         kinds = all.map { ObjectIdentifier(type(of: $0)) }
-        prefixesWithCounters = Set(all.map(\.name)).union([Paxos.prefix])
     }
 
     func service(ofKind kind: ObjectIdentifier) -> (any PaxosService)? {

@@ -129,7 +129,7 @@ final class SessionTable: MonitorComponent {
         monitor.formerAddressKeeper.tick()
         if monitor.isInQuorum {
             let members = monmap.monitors.values.map(\.publicAddresses)
-            environment.giveUpMonitors(except: monitor.prober.extraPeers.union(members))
+            environment.giveUpMonitors(except: monitor.member.prober.extraPeers.union(members))
         }
         let now = environment.monotonicTime
         let isOutForTooLong = isOutForTooLong

@@ -10,7 +10,7 @@ import Testing
     /// Two file systems, `a` and `b`, with the ids 1 and 2.
     private func fileSystems() throws -> FileSystemCluster {
         let cluster = try FileSystemCluster()
-        cluster.monitor.monmap.minMonRelease = .tentacle
+        cluster.monitor.uncommittedMonMap.minMonRelease = .tentacle
         for (name, metadata, data) in [("a", "m", "d"), ("b", "r", "bulk")] {
             try cluster.ask(
                 "fs new", ["fs_name": .string(name), "metadata": .string(metadata), "data": .string(data)])
@@ -82,7 +82,7 @@ import Testing
 
     @Test func `a rotated key keeps its capabilities, and all service keys can be regenerated`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         let service = monitor.service(AuthService.self)
         let caps: CommandValue = .strings(["mon", "allow r"])
         _ = try monitor.ask("auth add", ["entity": .string("client.x"), "caps": caps])

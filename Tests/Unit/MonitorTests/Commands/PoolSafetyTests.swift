@@ -31,7 +31,7 @@ import Testing
 
     @Test(arguments: [CephRelease.reef, .tentacle])
     func `overriding a profile requires confirmation`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+        cluster.monitor.uncommittedMonMap.minMonRelease = level
         #expect(
             try setProfile(["k=2", "m=2"], ["force": .bool(true)])
                 == "-1 overriding erasure code profile can be DANGEROUS; add --yes-i-really-mean-it to do it anyway"
@@ -71,7 +71,7 @@ import Testing
 
     @Test(arguments: [CephRelease.reef, .tentacle])
     func `deleting an erasure-coded pool deletes its own rule`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+        cluster.monitor.uncommittedMonMap.minMonRelease = level
         #expect(map.crush.rule(named: "ec") != nil)
         #expect(
             try ask(
@@ -82,14 +82,14 @@ import Testing
     }
 
     @Test func `a rule that another pool uses is kept`() throws {
-        cluster.monitor.monmap.minMonRelease = .tentacle
+        cluster.monitor.uncommittedMonMap.minMonRelease = .tentacle
         let other = try create("ec2", ["pool_type": "erasure", "erasure_code_profile": "k2", "rule": "ec"])
         _ = try ask("osd pool rm", ["pool": "ec", "pool2": "ec", "yes_i_really_really_mean_it": .bool(true)])
         #expect(map.crush.rule(named: "ec") == Int(other.crushRule))
     }
 
     @Test func `upmap primaries apply only to replicated pools, and are removed with them`() throws {
-        cluster.monitor.monmap.minMonRelease = .tentacle
+        cluster.monitor.uncommittedMonMap.minMonRelease = .tentacle
         cluster.osdMaps.map.requireMinCompatClient = .reef
         let number = try #require(map.pool(named: "ec"))
         #expect(
@@ -104,14 +104,14 @@ import Testing
 
     @Test func `since 17 a pool starts with one PG, and the autoscaler adds more`() throws {
         #expect(try create("old").pgNumTarget == 32)
-        cluster.monitor.monmap.minMonRelease = .reef
+        cluster.monitor.uncommittedMonMap.minMonRelease = .reef
         #expect(try create("new").pgNumTarget == 1)
         #expect(try create("fixed", ["autoscale_mode": "off"]).pgNumTarget == 32)
         #expect(try create("given", ["pg_num": .int(4)]).pgNumTarget == 4)
     }
 
     @Test func `reducing the size is allowed even if there are too many PGs`() throws {
-        cluster.monitor.monmap.minMonRelease = .tentacle
+        cluster.monitor.uncommittedMonMap.minMonRelease = .tentacle
         _ = try ask("config set", ["who": "mon", "name": "mon_max_pg_per_osd", "value": "10"])
         func size(_ value: String) throws -> String {
             try ask("osd pool set", ["pool": "m", "var": "size", "val": .string(value)])
@@ -127,7 +127,7 @@ import Testing
 
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
     func `a new pool in a stretch cluster has replicas at both sites`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+        cluster.monitor.uncommittedMonMap.minMonRelease = level
         #expect(
             try ask("osd crush rule create-replicated", ["name": "sites", "root": "default", "type": "host"])
                 .hasPrefix("0"))

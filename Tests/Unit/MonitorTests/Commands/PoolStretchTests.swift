@@ -3,6 +3,7 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Tests the commands of 20.2 for stretch pools and for force-removing snapshots. The expected messages are
@@ -15,7 +16,7 @@ import Testing
     /// Two datacenters and two pools, `p` and `q`.
     init() throws {
         (monitor, environment) = try TestEnvironment.newCluster()
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         for name in ["dc1", "dc2"] {
             try done("osd crush add-bucket", ["name": .string(name), "type": .string("datacenter")])
             try done("osd crush move", ["name": .string(name), "args": .strings(["root=default"])])
@@ -143,7 +144,7 @@ import Testing
                 == "-22 You can't disable stretch mode with the same crush rule you are using")
         #expect(try leave(rule) == "0 ")
         #expect(!map.stretchModeEnabled && !monitor.monmap.stretchModeEnabled)
-        #expect(monitor.monmap.tiebreakerMonitor.isEmpty && monitor.elector.disallowed.isEmpty)
+        #expect(monitor.monmap.tiebreakerMonitor.isEmpty && monitor.member.elector.disallowed.isEmpty)
         let pool = try #require(map.pools[2])
         #expect(!pool.isStretchPool && pool.size == 3 && pool.minSize == 2)
         #expect(Int(pool.crushRule) == map.crush.rule(named: rule))

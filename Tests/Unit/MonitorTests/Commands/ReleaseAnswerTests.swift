@@ -38,7 +38,7 @@ import Testing
             String(buffer: try monitor.ask("status").output).split(separator: "\n")[2]
         }
         #expect(try thirdLine().hasPrefix("    health: "))
-        monitor.monmap.stretchModeEnabled = true
+        monitor.uncommittedMonMap.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix("    health: "))
         monitor.service(OSDMapService.self).map.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))

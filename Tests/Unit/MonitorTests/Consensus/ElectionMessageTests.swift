@@ -3,6 +3,7 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// The conditions on election messages and pings without which ceph-mon crashes or miscounts.
@@ -40,11 +41,11 @@ import Testing
     }
 
     @Test func `the scores forget a removed monitor of the highest rank`() throws {
-        try #require(quorum.monitors[0].elector.tracker.reports.count == 3)
+        try #require(quorum.monitors[0].member.elector.tracker.reports.count == 3)
         try quorum.run("mon rm", ["name": "c"])
         for monitor in quorum.monitors.prefix(2) {
-            #expect(monitor.elector.tracker.isClean(rank: Int32(monitor.rank), monitorCount: 2))
-            #expect(monitor.elector.tracker.totalScore(of: 2).liveCount == 0)
+            #expect(monitor.member.elector.tracker.isClean(rank: Int32(monitor.rank), monitorCount: 2))
+            #expect(monitor.member.elector.tracker.totalScore(of: 2).liveCount == 0)
         }
     }
 }

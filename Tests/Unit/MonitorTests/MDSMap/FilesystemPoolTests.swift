@@ -10,7 +10,7 @@ import Testing
 
     private func cluster(at level: CephRelease) throws -> FileSystemCluster {
         let cluster = try FileSystemCluster()
-        cluster.monitor.monmap.minMonRelease = level
+        cluster.monitor.uncommittedMonMap.minMonRelease = level
         let first = try cluster.ask("fs new", ["fs_name": "a", "metadata": "m", "data": "d"])
         try #require(first.code == 0, "\(first.status)")
         return cluster

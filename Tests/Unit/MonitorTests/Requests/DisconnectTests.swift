@@ -4,6 +4,7 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Tests what happens to the requests of a peer that disconnects.
@@ -44,7 +45,7 @@ import Testing
         monitor.turn { monitor.joinElection() }
         setKey(from: session, on: monitor)
         if closes { monitor.sessionClosed(session.connection) }
-        monitor.turn { monitor.startElection() }
+        monitor.turn { monitor.member.startElection() }
         try environment.advance(by: .seconds(2))
         let isDropped = closes && type == .client
         #expect(try hasKey(monitor) != isDropped)

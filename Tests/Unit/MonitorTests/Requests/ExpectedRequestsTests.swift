@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Clients that write sequentially should share Paxos rounds.

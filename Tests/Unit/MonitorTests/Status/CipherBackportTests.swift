@@ -3,6 +3,7 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Clusters of 19.2.6, which have the cipher feature of 20.2.4 at an older release.
@@ -36,7 +37,7 @@ import Testing
         #expect(try MonMap.decode(from: monitor.ask("mon getmap").output).ciphers == .strict)
         #expect(monitor.service(AuthService.self).keyServer?.ciphers == .strict)
         #expect(String(buffer: try monitor.ask("mon dump").output).contains("auth_allowed_ciphers aes256k\n"))
-        #expect(monitor.level == .squid && monitor.featureRequirements.store.impliedRelease == .squid)
+        #expect(monitor.level == .squid && monitor.member.featureRequirements.store.impliedRelease == .squid)
     }
 
     @Test func `a cluster of 19.2 with ciphers has their commands and options`() throws {
@@ -63,7 +64,7 @@ import Testing
     @Test func `a quorum has the cipher feature if all of Ceph's monitors in it have it`() {
         let own = Voter(
             features: .all, monFeatures: .supported(by: .newest), release: .newest,
-            metadata: [Monitor.programKey: "x"])
+            metadata: [MonitorProgram.metadataKey: "x"])
         let older = Voter(features: .all, monFeatures: .supported(by: .squid), release: .squid, metadata: [:])
         var patched = older
         patched.monFeatures.insert(.cephxAES256K)
@@ -78,7 +79,7 @@ import Testing
         monitor.service(AuthService.self).onKeysChanged = { published = $0?.ciphers }
         var map = monitor.monmap
         map.ciphers.allowed = [.aes]
-        monitor.replaceMap(map)
+        monitor.member.replaceMap(map)
         #expect(published?.allowed == [.aes])
     }
 }

@@ -4,12 +4,13 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
 @Suite struct LevelTests {
     private func voter(_ program: MonitorProgram) -> Voter {
-        let marker: CephMap<String, String> = program.isCephMon ? [:] : [Monitor.programKey: "x"]
+        let marker: CephMap<String, String> = program.isCephMon ? [:] : [MonitorProgram.metadataKey: "x"]
         return Voter(
             features: program.features, monFeatures: program.monFeatures, release: program.newest,
             metadata: marker)
@@ -47,7 +48,7 @@ import Testing
             (environment.memory.value(of: StoreKey("logm", "cluster/00000000")) != nil) == (level >= .quincy))
         monitor.shutDown()
         let again = try TestEnvironment.start(environment)
-        #expect(again.featureRequirements.store.hasSameFeatures(as: .monitorSupported(by: level)))
+        #expect(again.member.featureRequirements.store.hasSameFeatures(as: .monitorSupported(by: level)))
     }
 
     @Test func `an operator raises the release of a swift-ceph-mon cluster, and its log is converted`() throws

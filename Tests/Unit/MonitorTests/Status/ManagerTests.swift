@@ -172,7 +172,7 @@ import Testing
     }
 
     @Test func `pool availability is tracked if enabled, and can be reset`() throws {
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         let pool = ["pool": CommandValue.string("p")]
         _ = try monitor.ask("osd pool create", ["pool": .string("p"), "pg_num": .int(8)])
         let manager = session(4100)
@@ -210,7 +210,7 @@ import Testing
     @Test func `no manager is active while the down flag is set, and an always-on module can be disabled`()
         throws
     {
-        monitor.monmap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
         try live(4, [(session(1), beacon("x", gid: 1))])
         #expect(service.map.activeName == "x")
         func set(_ value: String) throws -> Int32 {

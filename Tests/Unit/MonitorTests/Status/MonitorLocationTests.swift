@@ -3,6 +3,7 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// Tests the CRUSH locations of monitors, which define the sites of a stretch cluster.
@@ -19,15 +20,15 @@ import Testing
 
     @Test func `a monitor's startup location applies until it is given another`() throws {
         try monitor.requestCrushLocation(["datacenter=east"])
-        #expect(monitor.requestedLocation.isDue)
+        #expect(monitor.member.requestedLocation.isDue)
         try setLocation("east")
-        #expect(!monitor.requestedLocation.isDue)
+        #expect(!monitor.member.requestedLocation.isDue)
         try setLocation("west")
         #expect(
-            !monitor.requestedLocation.isDue
+            !monitor.member.requestedLocation.isDue
                 && monitor.monmap.monitors["a"]?.crushLocation == ["datacenter": "west"])
         try monitor.requestCrushLocation([])
-        #expect(!monitor.requestedLocation.isDue)
+        #expect(!monitor.member.requestedLocation.isDue)
     }
 
     private func join(_ change: (inout MMonJoin) -> Void) throws -> MonInfo? {
@@ -47,7 +48,7 @@ import Testing
     }
 
     @Test func `a monitor cannot join a stretch cluster without a location`() throws {
-        monitor.monmap.stretchModeEnabled = true
+        monitor.uncommittedMonMap.stretchModeEnabled = true
         #expect(try join { _ in } == nil)
         let joined = try join { $0.crushLocation = ["datacenter": "west"] }
         #expect(joined?.crushLocation == ["datacenter": "west"])

@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 @Suite struct NetsplitTests {
@@ -49,11 +50,11 @@ import Testing
     @Test func `a partition is reported once it has lasted`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         for name in ["b", "c"] {
-            monitor.monmap.add(MonInfo(name: name, publicAddresses: EntityAddressVector()))
+            monitor.uncommittedMonMap.add(MonInfo(name: name, publicAddresses: EntityAddressVector()))
         }
-        monitor.monmap.minMonRelease = .tentacle
-        monitor.monmap.strategy = .connectivity
-        monitor.elector.tracker = tracker([
+        monitor.uncommittedMonMap.minMonRelease = .tentacle
+        monitor.uncommittedMonMap.strategy = .connectivity
+        monitor.member.elector.tracker = tracker([
             0: [1: true, 2: true], 1: [0: true, 2: false], 2: [0: true, 1: false],
         ])
         let health = monitor.service(HealthService.self)

@@ -5,6 +5,7 @@ import MonitorStore
 import NIOCore
 import TestSupport
 
+@testable import Consensus
 @testable import Monitor
 
 /// The store of a real 16.2.15 monitor (Tests/Fixtures/monitor) without old map versions, and that monitor's
@@ -30,7 +31,7 @@ enum RecordedStore {
         let monitor = try TestEnvironment.start(
             environment, program: MonitorProgram(newest: .pacific, isCephMon: true))
         // The recorded monitor had not been restarted.
-        monitor.elector.epoch = 3
+        monitor.member.elector.epoch = 3
         environment.monotonicTime = monitor.quorumSince + .seconds(2571)
         return monitor
     }

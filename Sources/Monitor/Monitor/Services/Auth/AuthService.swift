@@ -74,7 +74,7 @@ public final class AuthService: ServiceState, PaxosService {
             if next == 1 { forgetInitialKeyring() }
         }
         globalIDs.maximum = state.maxGlobalID
-        if monitor.hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
+        if monitor.member.hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
         forgetReplacedKeys()
         onKeysChanged?(keyServer)
         monitor.keysChanged()
@@ -250,7 +250,7 @@ public final class AuthService: ServiceState, PaxosService {
     public func tickAsMember() {
         if monitor.isPeon {
             let used = usedPendingKeys
-            if !used.isEmpty { monitor.send(MMonUsedPendingKeys(keys: used), toRank: monitor.leader) }
+            if !used.isEmpty { monitor.member.send(MMonUsedPendingKeys(keys: used), toRank: monitor.leader) }
         }
         // Request ids before they run out. This also repeats a request that the leader missed.
         guard monitor.isPeon, globalIDs.last &+ preallocated / 2 >= globalIDs.maximum else { return }
@@ -258,7 +258,7 @@ public final class AuthService: ServiceState, PaxosService {
     }
 
     private func askForGlobalIDs() {
-        monitor.send(MMonGlobalID(oldMaxID: globalIDs.maximum), toRank: monitor.leader)
+        monitor.member.send(MMonGlobalID(oldMaxID: globalIDs.maximum), toRank: monitor.leader)
     }
 
     /// `mon_globalid_prealloc`, clamped. With too few ids no client could authenticate, even to reset the option; with

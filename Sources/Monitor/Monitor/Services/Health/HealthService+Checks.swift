@@ -18,7 +18,7 @@ extension HealthService {
             return false
         }
         guard monitor.isLeader else {
-            monitor.send(MMonHealthChecks(healthChecks: next), toRank: monitor.leader)
+            monitor.member.send(MMonHealthChecks(healthChecks: next), toRank: monitor.leader)
             return false
         }
         quorumChecks.checks[rank] = next
@@ -97,7 +97,7 @@ extension HealthService {
         let missing = monitor.monmap.ranks.indices.filter { !monitor.quorum.contains($0) }
         checkQuorum(&next, without: missing)
         checkNetsplits(&next, down: Set(missing.compactMap { monitor.monmap.name(ofRank: $0) }))
-        monitor.timeCheck.check(&next)
+        monitor.member.timeCheck.check(&next)
         checkMessenger(&next)
         monitor.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
         checkLocations(&next)

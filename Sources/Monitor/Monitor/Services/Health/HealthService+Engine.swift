@@ -34,6 +34,6 @@ extension HealthService {
     /// The cluster's release, if one of its monitors is a `ceph-mon`.
     private var releaseOfCephMonitors: CephRelease? {
         let monitors = (try? monitor.storedMonitorMetadata())?.monitors.values ?? []
-        return monitors.contains { $0[Monitor.programKey] == nil } ? monitor.level : nil
+        return monitors.contains { $0[MonitorProgram.metadataKey] == nil } ? monitor.level : nil
     }
 }

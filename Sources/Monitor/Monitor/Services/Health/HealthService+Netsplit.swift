@@ -12,7 +12,8 @@ extension HealthService {
             return
         }
         let ranks = Set(down.compactMap { monmap.rank(of: $0) }.map(Int32.init(clamping:)))
-        let pairs = monitor.elector.tracker.separatedPairs(without: ranks).compactMap { first, second in
+        let pairs = monitor.member.elector.tracker.separatedPairs(without: ranks).compactMap {
+            first, second in
             monmap.name(ofRank: Int(first)).flatMap { first in
                 monmap.name(ofRank: Int(second)).map { MonitorPair(first, $0) }
             }

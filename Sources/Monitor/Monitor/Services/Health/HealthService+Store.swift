@@ -17,7 +17,7 @@ extension HealthService {
 
     /// Names the monitors that have left the quorum because of their disks.
     func checkSlowDisks(_ next: inout HealthCheckMap) {
-        let ranks = monitor.abstainingRanks.subtracting(monitor.quorum).sorted()
+        let ranks = monitor.member.abstainingRanks.subtracting(monitor.quorum).sorted()
         let names = ranks.compactMap { monitor.monmap.name(ofRank: $0) }.map { "mon.\($0)" }
         guard !names.isEmpty else { return }
         next.add(
@@ -27,8 +27,8 @@ extension HealthService {
     }
 
     func checkScrub(_ next: inout HealthCheckMap) {
-        let (record, interval) = (monitor.scrub.record, monitor.tunables.scrubInterval)
-        let age = monitor.scrub.age(of: record)
+        let (record, interval) = (monitor.member.scrub.record, monitor.tunables.scrubInterval)
+        let age = monitor.member.scrub.age(of: record)
         let last =
             age == nil ? "no scrub has finished yet" : "the last complete scrub was at \(record.finished)"
         if !record.mismatches.isEmpty {
@@ -38,7 +38,7 @@ extension HealthService {
                 detail: record.mismatches.map { "the store of mon.\($0) differed at \(record.finished)" })
         }
         // A new leader gets a minute to repeat an interrupted scrub or to start an overdue one.
-        guard !monitor.scrub.isRunning, environment.monotonicTime - monitor.quorumSince > .seconds(60),
+        guard !monitor.member.scrub.isRunning, environment.monotonicTime - monitor.quorumSince > .seconds(60),
             record.isUnfinished || interval > .zero && (age ?? .zero) > interval * 2
         else { return }
         next.add(
@@ -46,5 +46,12 @@ extension HealthService {
             record.isUnfinished
                 ? "the last scrub of the monitors did not finish" : "a scrub of the monitors is overdue",
             count: 1, detail: ["\(last); run 'ceph mon scrub'"])
+    }
+
+    /// Raises the warning for a peer with a slow disk without waiting for the next tick.
+    func noteSlowPeer(_ name: String) {
+        guard slowPeerEpochs[name] != monitor.electionEpoch, isActive else { return }
+        slowPeerEpochs[name] = monitor.electionEpoch
+        tickAsMember()
     }
 }

@@ -16,6 +16,8 @@ import NIOCore
 ///
 /// Its versions have no values of their own: they count changes.
 public final class HealthService: ServiceState, PaxosService {
+    /// The election epoch in which each slow peer last caused an update.
+    var slowPeerEpochs: [String: UInt32] = [:]
     static let prefix = "health"
 
     var quorumChecks = QuorumHealth()
@@ -251,4 +253,5 @@ extension ClogType {
         default: self = .info
         }
     }
+
 }

@@ -17,7 +17,7 @@ final class ClusterLogWriter: MonitorComponent {
         logSequence &+= 1
         let entry = LogEntry(
             name: AuthEntityName(.mon, monitor.name), rank: EntityName(.mon, Int64(monitor.rank)),
-            addresses: monmap.ranks.firstIndex(of: monitor.name).map { monitor.addressesByRank[$0] }
+            addresses: monmap.ranks.firstIndex(of: monitor.name).map { monitor.member.addressesByRank[$0] }
                 ?? EntityAddressVector(),
             stamp: environment.now,
             sequence: logSequence, priority: priority, message: text, channel: channel)

@@ -176,7 +176,7 @@ public final class LogService: ServiceState, PaxosService {
         } else if monitor.isPeon {
             let entries = unsent
             unsent = []
-            monitor.send(MLog(fsid: monitor.monmap.fsid, entries: entries), toRank: monitor.leader)
+            monitor.member.send(MLog(fsid: monitor.monmap.fsid, entries: entries), toRank: monitor.leader)
         }
     }
 

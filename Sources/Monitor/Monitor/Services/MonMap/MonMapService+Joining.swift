@@ -2,19 +2,10 @@ import CephEncoding
 import CephMessages
 import CephTypes
 
-/// The CRUSH location given at startup. The monmap adopts it once; after that `mon set_location` applies.
-struct RequestedLocation {
-    var location: CephMap<String, String> = [:]
-    /// Whether the monmap has yet to adopt the location.
-    var isDue = false
-}
-
 extension Monitor {
     /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
     public func requestCrushLocation(_ words: [String]) throws {
-        requestedLocation.location = words.isEmpty ? [:] : try MonMemberCommands.location(words)
-        requestedLocation.isDue =
-            !words.isEmpty && monmap.monitors[name]?.crushLocation != requestedLocation.location
+        member.request(location: words.isEmpty ? [:] : try MonMemberCommands.location(words))
     }
 
     /// Updates the monitor's state after its monmap has changed.
@@ -22,9 +13,6 @@ extension Monitor {
         if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { levelChanged() }
         // The map may come from a peer's probe reply, without a commit.
         service(AuthService.self).ciphersChanged()
-        if monmap.monitors[name]?.crushLocation == requestedLocation.location {
-            requestedLocation.isDue = false
-        }
     }
 }
 

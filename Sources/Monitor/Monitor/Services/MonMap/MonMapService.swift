@@ -21,7 +21,9 @@ public final class MonMapService: ServiceState, PaxosService {
 
     public func updateFromPaxos() throws {
         guard lastCommitted > 0 else { return }
-        if UInt64(monitor.monmap.epoch) < lastCommitted { monitor.adopt(try committedMap()) }
+        if UInt64(monitor.monmap.epoch) < lastCommitted, monitor.member.adopt(try committedMap()) {
+            monitor.serviceSet.requestBootstrap()
+        }
         // The remaining steps are needed even if the monitor has already adopted this map from a probe reply.
         guard monitor.state != .initializing else { return }
         // The release and the features decide which options exist.
@@ -81,7 +83,7 @@ public final class MonMapService: ServiceState, PaxosService {
 
     public func onActive() {
         // Makes sure that this monitor never forms a quorum of its own again with an old initial map.
-        if lastCommitted >= 1, !monitor.hasEverJoined { monitor.markJoined() }
+        if lastCommitted >= 1, !monitor.hasEverJoined { monitor.member.markJoined() }
         guard monitor.isLeader else { return }
         monitor.clusterLog(.debug, "monmap \(monitor.monmap.summary)")
         adoptQuorumFeatures()
@@ -90,7 +92,7 @@ public final class MonMapService: ServiceState, PaxosService {
     /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
     private func adoptQuorumFeatures() {
         guard isWriteable, monitor.quorum.count >= monitor.monmap.count else { return }
-        let features = pending.persistentFeatures.union(monitor.quorumState.terms.automaticFeatures)
+        let features = pending.persistentFeatures.union(monitor.member.quorumState.terms.automaticFeatures)
         let release = max(pending.minMonRelease, monitor.quorumMinRelease)
         guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
         pending.persistentFeatures = features

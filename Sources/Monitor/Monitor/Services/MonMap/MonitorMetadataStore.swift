@@ -15,7 +15,7 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version"] = monitor.version.pretty
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
-        if !monitor.program.isCephMon { values[Monitor.programKey] = "swift-ceph-mon" }
+        if !monitor.member.program.isCephMon { values[MonitorProgram.metadataKey] = "swift-ceph-mon" }
         values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
         return DaemonMetadata(values)
     }
@@ -48,13 +48,13 @@ struct MonitorMetadataStore: MonitorComponent {
     /// Lets the recorded versions of swift-ceph-mon follow an upgrade of Ceph's daemons. Monitors report their metadata
     /// only in elections, and this program need not restart for an upgrade.
     func proposeVersionsIfOutdated() {
-        guard monitor.isLeader, paxos.isActive, paxos.proposals.isEmpty,
+        guard monitor.isLeader, paxos.isActive, !paxos.hasQueuedChanges,
             let wanted = monitor.versionOfCephDaemons, let known = try? stored()
         else { return }
         // Where Ceph is installed, a newer version means that the upgrade has begun with that monitor's host.
         let keepsNewer = monitor.installedVersion?.release == monitor.level
         var changed: [Int: DaemonMetadata] = [:]
-        for (rank, metadata) in known.monitors where metadata[Monitor.programKey] != nil {
+        for (rank, metadata) in known.monitors where metadata[MonitorProgram.metadataKey] != nil {
             let old = ProgramVersion(pretty: metadata["ceph_version"] ?? "")
             guard old != wanted, !(keepsNewer && wanted.isOlder(than: old)) else { continue }
             var values = metadata.values
@@ -91,8 +91,6 @@ struct MonitorMetadataStore: MonitorComponent {
 }
 
 extension Monitor {
-    /// The metadata key that identifies a monitor as swift-ceph-mon.
-    static let programKey = "monitor_program"
 
     /// The host of this monitor, as reported when it last joined a quorum.
     package var committedHostname: String? {

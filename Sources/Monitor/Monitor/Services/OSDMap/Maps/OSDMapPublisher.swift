@@ -13,7 +13,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// The last epoch that was sent to a random OSD.
     private var sharedEpoch: UInt32 = 0
     /// Sends more maps to subscribers that lag.
-    private lazy var catchUpTimer = OneShotTimer(monitor)
+    private lazy var catchUpTimer = OneShotTimer(monitor.member)
 
     init(service: OSDMapService) { self.service = service }
 

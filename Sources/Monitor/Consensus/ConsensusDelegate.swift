@@ -1,0 +1,67 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The state machine that a ``QuorumMember`` replicates. In the daemon this is the monitor with its services.
+package protocol ConsensusDelegate: AnyObject {
+    /// The metadata that the member sends with its vote.
+    var ownMetadata: DaemonMetadata { get }
+    /// The command descriptions that a new leader sends to its peons.
+    var encodedCommandDescriptions: ByteBuffer { get }
+    /// The features of the connected clients, which a peon reports with its lease acknowledgements.
+    var encodedFeatureMap: ByteBuffer { get }
+
+    /// Handles one input to completion.
+    func turn(_ body: () -> Void)
+    /// Runs `action` when the requests of this turn are done.
+    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void)
+    /// Returns the store changes of a committed value, before they are applied.
+    func changes(in value: consuming StoreTransaction) -> StoreTransaction
+    /// Reads committed changes, which are in the store.
+    func didCommit(_ changes: CommittedChanges) -> RefreshResult
+    func handle(_ event: ConsensusEvent)
+}
+
+/// A notification from a ``QuorumMember``.
+package enum ConsensusEvent {
+    case stateChanged(wasInQuorum: Bool)
+    case monmapChanged(from: MonMap)
+    /// An election has ended. The leader has the metadata from the members' votes, by rank.
+    case quorumFormed(metadata: [Int: DaemonMetadata])
+    /// All work in progress is void, because an election or a probe begins.
+    case restarted(hadQuorum: Bool)
+    /// The store is about to be erased, and some committed values will never be seen.
+    case fullSyncStarted
+    /// A sync has changed the store, which must be read again.
+    case storeSynced
+    case moving(from: EntityAddressVector, to: EntityAddressVector)
+    /// The member stays out of the quorum for some time, because its disk is slow.
+    case steppedAside
+    /// On the leader: a peer reports that it stays out of the quorum because its disk is slow.
+    case peerSteppedAside(String)
+    /// The member has addressed a message to its own rank.
+    case ownMessage(any CephMessage)
+    case clusterLog(ClogType, String)
+    case shutDown
+}
+
+/// The state of a monitor after its services have read a commit.
+package enum RefreshResult {
+    case done
+    /// The monmap has changed in a way that requires a new election.
+    case mustBootstrap
+    /// A value was unreadable, and the monitor has shut down.
+    case failed
+}
+
+/// The phases that run after a turn's requests, in this order.
+package enum TurnPhase: Int, CaseIterable {
+    /// Services encode their pending states; Paxos opens a round.
+    case encode, propose
+    /// A peon handles the leader's messages that it held during a write.
+    case follow
+    /// Updates are sent to subscribers.
+    case publish
+}

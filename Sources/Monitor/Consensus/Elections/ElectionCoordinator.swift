@@ -1,0 +1,120 @@
+import CephEncoding
+import CephTypes
+
+/// Moves the monitor into an election, and out of it as leader or peon. The ``Elector`` runs the election itself.
+package final class ElectionCoordinator: MemberComponent {
+    unowned let member: QuorumMember
+    /// Whether a call for an election is waiting for a Paxos write.
+    private(set) var isElectionDue = false
+    package private(set) var counts: (called: UInt64, won: UInt64, lost: UInt64) = (0, 0, 0)
+
+    init(member: QuorumMember) { self.member = member }
+
+    private var elector: Elector { member.elector }
+
+    // MARK: Leaving a quorum
+
+    /// Proposes this monitor as leader (`start_election`).
+    func start() {
+        guard !isElectionDue, member.rebuild == nil else { return }
+        isElectionDue = true
+        paxos.writer.whenIdle { [self] in
+            isElectionDue = false
+            guard member.state != .shutdown, member.rank >= 0, !member.slowDisk.isAway else { return }
+            environment.log(10, .mon, "start_election")
+            member.joinElection()
+            counts.called += 1
+            if elector.isParticipating {
+                member.clusterLog(.info, "mon.\(member.name) calling monitor election")
+            }
+            elector.start()
+        }
+    }
+
+    // MARK: Entering a quorum
+
+    /// Becomes the leader (`win_election`) or a peon (`lose_election`).
+    func finish(_ outcome: ElectionOutcome) {
+        member.enter(outcome)
+        member.failureDetector.quorumFormed()
+        member.prober.quorumFormed()
+        if member.isLeader { lead(outcome) } else { follow(outcome) }
+    }
+
+    private func lead(_ outcome: ElectionOutcome) {
+        counts.won += 1
+        raiseReleaseOfNewCluster(to: outcome.terms.release)
+        let (names, ranks) = (
+            member.quorumNames.joined(separator: ","), outcome.quorum.sorted().commaSeparated
+        )
+        member.clusterLog(
+            .info, "mon.\(member.name) is new leader, mons \(names) in quorum (ranks \(ranks))")
+        paxos.startAsLeader(noCommitBefore: outcome.noCommitBefore, lease: adoptLease(of: outcome))
+        activate(outcome)
+        if monmap.count > 1 { member.timeCheck.start() }
+        member.scrub.schedule()
+    }
+
+    private func follow(_ outcome: ElectionOutcome) {
+        counts.lost += 1
+        let (leader, names) = (monmap.name(ofRank: outcome.leader) ?? "?", member.quorumNames)
+        environment.log(
+            0, .mon,
+            "mon.\(leader) is the leader, mons \(names.joined(separator: ",")) in quorum, election epoch \(elector.epoch)"
+        )
+        paxos.startAsPeon(lease: adoptLease(of: outcome))
+        activate(outcome)
+    }
+
+    /// Adopts and returns the lease duration for a new quorum; nil for `mon_lease`.
+    private func adoptLease(of outcome: ElectionOutcome) -> Duration? {
+        guard outcome.quorum.count > 1, let doublings = outcome.terms.leaseDoublings else { return nil }
+        member.shortLease.adopt(doublings, at: environment.monotonicTime)
+        return member.shortLeaseLength
+    }
+
+    /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
+    private func raiseReleaseOfNewCluster(to release: CephRelease) {
+        guard monmap.epoch == 0, release > member.monmap.level else { return }
+        var map = monmap
+        map.minMonRelease = release
+        member.replaceMap(map)
+    }
+
+    /// Starts the work of a leader or peon in its new quorum (`finish_election`).
+    private func activate(_ outcome: ElectionOutcome) {
+        member.applyFeatures()
+        member.notify(.quorumFormed(metadata: outcome.metadata))
+
+        elector.startPinging()
+        member.ownEntry.requestUpdateIfOutdated()
+    }
+
+    // MARK: quorum enter, quorum exit
+
+    /// Takes part in elections again.
+    package func enterQuorum() {
+        elector.isParticipating = true
+        start()
+    }
+
+    /// Stops taking part in elections, so that the other monitors form a quorum without this one.
+    package func exitQuorum() {
+        let peers = member.quorumPeers
+        start()
+        paxos.writer.whenIdle { [self] in
+            elector.isParticipating = false
+            elector.stop()
+            guard member.state == .electing else { return }
+            // An election proposal would win votes that are never counted, and delay the other monitors. Any
+            // Paxos message from a later epoch makes them call an election at once, and ceph-mon does the
+            // same.
+            for peer in peers { member.send(paxos.message(.leaseAck), toRank: peer) }
+        }
+    }
+}
+
+extension [Int] {
+    /// The numbers as a comma-separated list, such as `0,1,2`.
+    var commaSeparated: String { map(String.init).joined(separator: ",") }
+}

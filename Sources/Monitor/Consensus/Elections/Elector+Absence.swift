@@ -1,0 +1,69 @@
+import CephTypes
+
+/// Shortens elections in which some monitors do not reply, usually because they are not running.
+extension Elector {
+    /// Whether every monitor has either voted or refused a connection since the latest vote arrived. If so,
+    /// no monitor outside the new quorum can still hold a lease from an earlier one.
+    var isEveryoneAccountedFor: Bool {
+        member.monmap.ranks.indices.allSatisfy { voters[$0] != nil || absentees[$0] == voters.count }
+    }
+
+    /// Whether a majority has voted, and every other monitor abstains. An abstainer may still hold a lease.
+    var hasAllExpectedVotes: Bool {
+        voters.count >= member.monmap.majority
+            && member.abstainingRanks.union(voters.keys).isSuperset(of: member.monmap.ranks.indices)
+    }
+
+    /// Checks whether the monitors that have not voted are running, once this candidate has a majority.
+    func probeMissingVoters() {
+        guard isCandidate, member.tunables.fastFailover else { return }
+        guard voters.count >= member.monmap.majority else { return }
+        let missing = member.monmap.ranks.indices.filter { voters[$0] == nil }
+        if missing.allSatisfy({ member.suspectedRanks.contains($0) }) {
+            probe(missing)
+        } else if !absenceTimer.isRunning {
+            absenceTimer.start(after: member.tunables.absenceProbeDelay) { [self] in
+                guard isCandidate else { return }
+                probe(member.monmap.ranks.indices.filter { voters[$0] == nil })
+            }
+        }
+    }
+
+    /// Schedules the victory of a candidate that has a majority, if the previous quorum used short leases.
+    ///
+    /// The candidate waits only a fraction of a lease for the remaining votes. A running monitor that is left
+    /// out calls a new election itself.
+    func waitForLateVotes() {
+        let lease = member.shortLeaseLength
+        guard paxos.statedLease != nil, usesShortLeases, lease < member.tunables.lease else {
+            return
+        }
+        guard isCandidate, voters.count >= member.monmap.majority else { return }
+        // A monitor that has already been silent for a whole lease is unlikely to vote now.
+        let expectsVotes = !member.suspectedRanks.union(voters.keys).isSuperset(
+            of: member.monmap.ranks.indices)
+        lateTimer.start(after: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
+            guard isCandidate, member.state == .electing else { return }
+            // A monitor whose process is gone is not slow, so it must not lengthen the lease.
+            let late = member.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }
+            member.shortLease.miss(
+                late.filter { !member.abstainingRanks.contains($0) }, at: environment.monotonicTime)
+            declareVictory()
+        }
+    }
+
+    private func probe(_ ranks: [Int]) {
+        let (probedEpoch, voteCount) = (epoch, voters.count)
+        for peer in ranks {
+            guard let addresses = member.monmap.info(ofRank: peer)?.publicAddresses else { continue }
+            environment.probe(addresses) { [self, member] result in
+                member.turn {
+                    guard isCandidate, epoch == probedEpoch, result == .refused else { return }
+                    guard member.state == .electing, voters.count == voteCount else { return }
+                    absentees[peer] = voteCount
+                    if isEveryoneAccountedFor { declareVictory() }
+                }
+            }
+        }
+    }
+}

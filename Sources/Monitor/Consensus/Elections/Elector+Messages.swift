@@ -1,0 +1,79 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+// Builds election messages, and holds them back until their epoch is durable.
+
+extension Elector {
+    /// The vote that this monitor casts for itself.
+    var ownVote: Voter {
+        Voter(
+            features: member.program.features, monFeatures: member.program.monFeatures,
+            release: member.program.newest,
+            metadata: member.delegate.ownMetadata.values, shortLeaseOffer: shortLeaseOffer)
+    }
+
+    /// Whether this monitor offers short leases to a quorum.
+    var usesShortLeases: Bool {
+        let tunables = member.tunables
+        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease
+    }
+
+    /// See ``Voter/shortLeaseOffer``.
+    var shortLeaseOffer: UInt64 {
+        usesShortLeases ? UInt64(member.shortLease.doublings(at: environment.monotonicTime)) + 1 : 0
+    }
+
+    func message(_ op: MMonElection.Op) -> MMonElection {
+        var message = MMonElection(
+            fsid: member.monmap.fsid, op: op, epoch: epoch, monMap: member.encodedMonMap,
+            quorumFeatures: member.program.features.rawValue, monFeatures: member.program.monFeatures,
+            monRelease: member.program.newest,
+            strategy: strategy)
+        if strategy == .connectivity {
+            message.scoring = CephEncoder.encode(tracker)
+            // ceph-mon keeps the scores of the candidate that it votes for, and crashes if a proposal has none.
+            if op == .propose { message.sharing = CephEncoder.encode(stableTracker) }
+        }
+        return message
+    }
+
+    func send(_ message: MMonElection, to peer: Int) {
+        // A message of an even epoch need not wait: the odd epoch of its election is already on disk.
+        guard message.epoch % 2 == 0 || durableEpoch >= message.epoch else {
+            return outbox.append((message, peer))
+        }
+        member.send(message, toRank: peer)
+    }
+
+    func flush() {
+        let waiting = outbox
+        outbox = []
+        for (message, peer) in waiting { send(message, to: peer) }
+    }
+
+    // MARK: Missing features
+
+    /// Stops this monitor if the nak shows that it lacks features that the quorum requires.
+    func handleNak(_ message: MMonElection) {
+        let missing = CephFeatures(rawValue: message.quorumFeatures).subtracting(member.program.features)
+        let missingMon = message.monFeatures.subtracting(member.program.monFeatures)
+        var needs: [String] = []
+        if message.monRelease > member.program.newest { needs.append("release \(message.monRelease)") }
+        if !missingMon.isEmpty { needs.append("\(missingMon)") }
+        if !missing.isEmpty { needs.append("connection features \(missing.rawValue)") }
+        guard !needs.isEmpty else { return }
+        member.fail(
+            "this monitor is too old for the quorum, which needs \(needs.joined(separator: ", ")): upgrade it"
+        )
+    }
+
+    func sendNak(to peer: Int) {
+        var reply = message(.nak)
+        reply.quorumFeatures = member.featureRequirements.connections.rawValue
+        reply.monFeatures = member.monmap.requiredFeatures
+        reply.monRelease = member.monmap.minMonRelease
+        reply.sharing = CephEncoder.encode(member.featureRequirements.store)
+        send(reply, to: peer)
+    }
+}

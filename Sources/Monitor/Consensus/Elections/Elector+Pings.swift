@@ -1,0 +1,127 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The peers that a monitor watches with pings (`Elector::begin_peer_ping`, `ping_check`, `dead_ping`).
+struct PeerPinger {
+    /// When each peer last replied, and when it was last scored as alive or dead.
+    var lastReply: [Int: Duration] = [:]
+    var lastScored: [Int: Duration] = [:]
+    /// The peers that have this monitor in their monmap. ceph-mon aborts on a ping from an unknown address, and a
+    /// peer that was down while this monitor was added or moved does not know it yet.
+    var contacts: Set<Int> = []
+}
+
+/// Pings between monitors. The replies, or their absence, produce the connectivity scores.
+extension Elector {
+    private static let scoresKey = "connectivity_scores"
+
+    func loadTracker() throws {
+        tracker = ConnectionTracker(
+            rank: Int32(clamping: member.rank), halfLife: member.tunables.electorScoreHalfLife)
+        defer { tracker.persistInterval = member.tunables.electorScorePersistInterval }
+        guard
+            let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, Self.scoresKey)),
+            value.readableBytes > 0
+        else { return }
+        let stored = try CephDecoder.decode(
+            ConnectionTracker.self, from: value, named: "\(MonitorKeys.prefix)/\(Self.scoresKey)")
+        if stored.isClean(rank: Int32(clamping: member.rank), monitorCount: member.monmap.count) {
+            tracker = stored
+        }
+    }
+
+    func decodedTracker(_ bytes: ByteBuffer) -> ConnectionTracker? {
+        guard bytes.readableBytes > 0 else { return nil }
+        return try? CephDecoder.decode(ConnectionTracker.self, from: bytes, named: "scoring")
+    }
+
+    /// Handles a ping or election message, which monitors send only to the members of their monmap.
+    func noteContact(with sender: Int, scores: ByteBuffer) {
+        pinger.contacts.insert(sender)
+        guard let scores = decodedTracker(scores) else { return }
+        tracker.receive(scores)
+        tracker.dropReports(from: Int32(clamping: member.monmap.count))
+    }
+
+    private func storeTracker() {
+        var transaction = StoreTransaction()
+        transaction.put(MonitorKeys.prefix, Self.scoresKey, CephEncoder.encode(tracker))
+        environment.submit(transaction, sync: false) { [member] error in
+            if let error { member.fail("cannot write to the store: \(error)") }
+        }
+    }
+
+    /// Updates the scores after monitors were added, removed, moved or reordered.
+    func membersChanged(from old: MonMap) {
+        let map = member.monmap
+        tracker.renumber { old.name(ofRank: Int($0)).flatMap(map.rank(of:)).map(Int32.init(clamping:)) }
+        pinger = PeerPinger()
+    }
+
+    /// Starts pinging if the election strategy is `connectivity` and the whole quorum supports pings.
+    func startPinging() {
+        pinger.contacts.formUnion(member.quorum)
+        guard strategy == .connectivity,
+            member.quorumState.terms.monFeatures.contains(.electorPinging)
+        else { return }
+        let now = environment.monotonicTime
+        for peer in member.monmap.ranks.indices where peer != rank {
+            if pinger.lastReply[peer] == nil { pinger.lastReply[peer] = now }
+            if pinger.lastScored[peer] == nil { pinger.lastScored[peer] = now }
+        }
+        if !pingTimer.isRunning { schedulePing() }
+    }
+
+    func stopPinging() { pingTimer.cancel() }
+
+    private func schedulePing() {
+        let interval = member.tunables.electorPingTimeout / member.tunables.electorPingDivisor
+        pingTimer.start(after: interval) { [self] in
+            guard member.state != .shutdown else { return }
+            guard strategy == .connectivity else { return }
+            pingAll()
+            schedulePing()
+        }
+    }
+
+    private func pingAll() {
+        let now = environment.monotonicTime
+        for peer in member.monmap.ranks.indices where peer != rank {
+            let silent = now - (pinger.lastReply[peer] ?? now)
+            if silent > member.tunables.electorPingTimeout {
+                let since = now - (pinger.lastScored[peer] ?? now)
+                pinger.lastScored[peer] = now
+                if tracker.reportDead(Int32(peer), seconds: since.inSeconds) { storeTracker() }
+            }
+            guard pinger.contacts.contains(peer) else { continue }
+            let ping = MMonPing(
+                op: .ping, stamp: stamp(now), tracker: CephEncoder.encode(tracker), minimumSize: 0)
+            member.send(ping, toRank: peer)
+        }
+    }
+
+    /// Encodes this monitor's monotonic time as a ping's stamp, which the peer echoes in its reply.
+    private func stamp(_ time: Duration) -> UTime { UTime.zero.advanced(by: time) }
+
+    func handlePing(_ message: MMonPing, from sender: Int) {
+        noteContact(with: sender, scores: message.tracker)
+        switch message.op {
+        case .ping:
+            startPinging()
+            let reply = MMonPing(
+                op: .pingReply, stamp: message.stamp, tracker: CephEncoder.encode(tracker), minimumSize: 0)
+            member.send(reply, toRank: sender)
+        case .pingReply:
+            let now = environment.monotonicTime
+            let sent = Duration.nanoseconds(message.stamp.nanosecondCount)
+            guard sent <= now, sent >= pinger.lastReply[sender] ?? .zero else { return }
+            let since = now - (pinger.lastScored[sender] ?? now)
+            pinger.lastReply[sender] = now
+            pinger.lastScored[sender] = now
+            if tracker.reportAlive(Int32(sender), seconds: since.inSeconds) { storeTracker() }
+        }
+    }
+}

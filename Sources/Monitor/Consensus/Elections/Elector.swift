@@ -1,0 +1,381 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).
+///
+/// The epoch counts elections: it is odd during an election and even afterwards. A candidate proposes itself
+/// to all other monitors. A monitor that knows no better candidate votes for it with an ack. The candidate
+/// wins when all monitors have voted, or when a majority has and `mon_election_timeout` expires. If the
+/// previous quorum used short leases, it waits only a fraction of a lease.
+///
+/// Differences from Ceph, which peers cannot notice:
+/// - A message of an odd epoch is sent only once that epoch is on disk, and a monitor votes at most once per
+///   epoch, so an epoch has at most one leader. Because a vote cannot be changed without a new epoch, a
+///   monitor delays it briefly while a better candidate may still propose.
+/// - A candidate does not wait for monitors whose addresses refuse connections: their processes are gone, and
+///   so are their leases. The refusal counts only if it was seen after the latest vote arrived.
+package final class Elector {
+    unowned let member: QuorumMember
+    /// Provides the lease state that votes report.
+    let paxos: Paxos
+
+    /// The election epoch.
+    var epoch: UInt32 = 0
+    /// The last value of ``epoch`` that is known to be durable.
+    private(set) var durableEpoch: UInt32 = 0
+    /// Whether this monitor takes part in elections (`quorum enter`, `quorum exit`).
+    var isParticipating = true
+    /// Whether this monitor is a candidate in the current epoch.
+    private(set) var isCandidate = false
+    /// How many proposals of each other candidate this monitor has answered with its own.
+    var rivalProposals: [Int: Int] = [:]
+    /// The candidate that this monitor defers to.
+    private(set) var favorite: Int?
+    /// The candidate that has this monitor's vote in this epoch.
+    private var votedFor: Int?
+    private(set) var lastWinner: Int?
+    private(set) var lastVotedFor: Int?
+
+    private(set) var voters: [Int: Voter] = [:]
+    /// The monotonic time by which all leases of earlier quorums have expired, according to the votes.
+    private var leasesEnd = Duration.zero
+
+    /// The current connectivity scores, merged from the reports of all monitors.
+    package var tracker = ConnectionTracker()
+    /// ``tracker`` as it was when this election began.
+    var stableTracker = ConnectionTracker()
+    /// The scores as seen by the candidate that this monitor defers to.
+    var leaderTracker: ConnectionTracker?
+    var pinger = PeerPinger()
+
+    private lazy var expireTimer = OneShotTimer(member)
+    private lazy var voteTimer = OneShotTimer(member)
+    private(set) lazy var absenceTimer = OneShotTimer(member)
+    private(set) lazy var lateTimer = OneShotTimer(member)
+    private(set) lazy var pingTimer = OneShotTimer(member)
+    /// The ranks whose addresses refused a connection, each with the number of votes received by then.
+    var absentees: [Int: Int] = [:]
+    var outbox: [(message: MMonElection, rank: Int)] = []
+
+    init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
+
+    var environment: any ConsensusEnvironment { member.environment }
+    var rank: Int { member.rank }
+    var strategy: MonMap.ElectionStrategy { member.monmap.strategy }
+    /// The ranks that may not lead. In stretch mode they include the tiebreaker, and the monitors of a failed
+    /// site, which may still lack data (`set_elector_disallowed_leaders`).
+    var disallowed: Set<Int> {
+        let map = member.monmap
+        var names = Array(map.disallowedLeaders)
+        if map.stretchModeEnabled { names += Array(map.stretchMarkedDownMonitors) + [map.tiebreakerMonitor] }
+        return Set(names.compactMap { map.rank(of: $0) })
+    }
+
+    // MARK: Epochs
+
+    /// Reads the epoch and the scores from the store.
+    func load() throws {
+        let stored = try environment.store.version(MonitorKeys.prefix, "election_epoch") ?? 0
+        epoch = UInt32(truncatingIfNeeded: stored)
+        durableEpoch = epoch
+        try loadTracker()
+    }
+
+    /// Ends an election that a restart has interrupted. The very first epoch is 1.
+    private func settleEpoch() {
+        if epoch == 0 {
+            epoch = 1
+        } else if epoch % 2 == 1 {
+            epoch &+= 1
+        }
+    }
+
+    /// Enters a later epoch, and forgets the votes of the previous epoch (`bump_epoch`).
+    func advance(to newEpoch: UInt32) {
+        // Only the epoch distinguishes one election's votes from another's. If an epoch were reused, an old
+        // vote could count again and elect a second leader.
+        guard
+            member.require(
+                newEpoch >= epoch, "election epochs only grow", "\(newEpoch) would follow \(epoch)")
+        else { return }
+        environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
+        epoch = newEpoch
+        tracker.advance(toEpoch: newEpoch)
+        persist()
+        isCandidate = false
+        (favorite, votedFor) = (nil, nil)
+        rivalProposals = [:]
+        voters = [:]
+        absentees = [:]
+        outbox = []
+        member.joinElection()
+    }
+
+    private func persist() {
+        let written = epoch
+        var transaction = StoreTransaction()
+        transaction.put(MonitorKeys.prefix, "election_epoch", version: UInt64(written))
+        environment.submit(transaction, sync: true) { [self, member] error in
+            guard member.state != .shutdown else { return }
+            member.turn {
+                if let error { return member.fail("cannot write to the store: \(error)") }
+                durableEpoch = max(durableEpoch, written)
+                flush()
+            }
+        }
+    }
+
+    /// Wins as the only monitor (`declare_standalone_victory`).
+    func winAlone() {
+        settleEpoch()
+        epoch &+= 1
+        if epoch % 2 == 0 { epoch &+= 1 }
+        persist()
+    }
+
+    // MARK: Proposing
+
+    /// Proposes this monitor as leader (`ElectionLogic::start`). The member must be in the `electing` state.
+    func start() {
+        guard isParticipating else {
+            return environment.log(0, .mon, "not starting new election -- not participating")
+        }
+        settleEpoch()
+        var oddEpoch = epoch | 1
+        if member.hasFault(.electOnEvenEpoch) { oddEpoch = max(epoch, 2) - 1 }
+        advance(to: oddEpoch)
+        guard member.state != .shutdown else { return }
+        voters = [rank: ownVote]
+        leasesEnd = environment.monotonicTime + paxos.remainingPromise
+        leaderTracker = nil
+        stableTracker = tracker
+        isCandidate = true
+        resetTimer()
+        for peer in member.monmap.ranks.indices where peer != rank {
+            send(message(.propose), to: peer)
+        }
+        // With a single monitor in the monmap, no other vote will arrive.
+        if voters.count == member.monmap.count { declareVictory() }
+    }
+
+    /// Resends this monitor's proposal to a rival that may have ignored it while still probing.
+    func repeatProposal(to peer: Int) {
+        if isCandidate, voters[peer] == nil { send(message(.propose), to: peer) }
+    }
+
+    /// Votes for a better candidate (`defer`).
+    func deferTo(_ other: Int) {
+        var mayVote = votedFor == nil || votedFor == other
+        if member.hasFault(.voteTwice) { mayVote = true }
+        guard mayVote else { return member.startElection() }
+        isCandidate = false
+        voters = [:]
+        favorite = other
+        // Wait one second longer than the candidate, so that its timer fires first.
+        resetTimer(plus: .seconds(1))
+        if votedFor == other || isBestCandidate(other) { return vote() }
+        voteTimer.start(after: member.tunables.voteDelay) { [self] in vote() }
+    }
+
+    /// Whether every better candidate is known to be absent or may not lead.
+    private func isBestCandidate(_ other: Int) -> Bool {
+        guard strategy != .connectivity else { return false }
+        return member.monmap.ranks.indices.allSatisfy {
+            $0 >= other || disallowed.contains($0) || member.suspectedRanks.contains($0)
+        }
+    }
+
+    private func vote() {
+        guard let candidate = favorite, member.state == .electing else { return }
+        // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
+        guard
+            member.require(
+                votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
+                "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
+        else { return }
+        votedFor = candidate
+        environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
+        var reply = message(.ack)
+        reply.metadata = member.delegate.ownMetadata.values
+        reply.shortLeaseLevel = shortLeaseOffer
+        reply.leaseLeft = UInt64(clamping: paxos.remainingPromise.nanosecondCount)
+        send(reply, to: candidate)
+    }
+
+    func stop() {
+        cancelTimers()
+        isCandidate = false
+        favorite = nil
+        outbox = []
+    }
+
+    private func cancelTimers() {
+        for timer in [expireTimer, absenceTimer, lateTimer, voteTimer] { timer.cancel() }
+    }
+
+    private func resetTimer(plus more: Duration = .zero) {
+        cancelTimers()
+        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in electionTimedOut() }
+    }
+
+    private func electionTimedOut() {
+        guard member.state == .electing else { return }
+        environment.log(5, .mon, "election period ended")
+        var hasMajority = voters.count >= member.monmap.majority
+        if member.hasFault(.winWithMinority) { hasMajority = true }
+        if isCandidate, hasMajority {
+            declareVictory()
+        } else {
+            // The others may have a newer monmap without this monitor; probing finds out.
+            member.bootstrap()
+        }
+    }
+
+    // MARK: Messages
+
+    /// Handles an election message (`Elector::dispatch`).
+    /// - Parameter features: the features of the sender's connection.
+    func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
+        guard isParticipating, message.fsid == member.monmap.fsid, sender != rank, rank >= 0 else { return }
+        environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
+        member.shortLease.heard(from: sender, at: environment.monotonicTime, majority: member.monmap.majority)
+        guard adoptsNoNewerMap(message) else { return }
+        noteContact(with: sender, scores: message.scoring)
+        switch message.op {
+        case .propose: handlePropose(message, from: sender, features)
+        case .ack where isLate(message, from: sender): member.startElection()
+        case _ where message.epoch < epoch: environment.log(5, .mon, "old epoch, dropping")
+        case .ack: handleAck(message, from: sender, features)
+        case .victory: handleVictory(message, from: sender)
+        case .nak: handleNak(message)
+        }
+    }
+
+    /// Whether a vote arrived just after the victory, perhaps because the voter's disk is slow. Without a new
+    /// election, the voter would stay out of the quorum for seconds.
+    private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
+        vote.epoch == epoch &- 1 && member.isLeader && paxos.statedLease != nil
+            && !member.quorum.contains(sender)
+    }
+
+    /// Returns false if the message carries a newer monmap, with which this monitor then bootstraps.
+    private func adoptsNoNewerMap(_ message: MMonElection) -> Bool {
+        guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
+            map.epoch > member.monmap.epoch
+        else { return true }
+        environment.log(0, .mon, "a peer has newer monmap epoch \(map.epoch), bootstrapping with it")
+        cancelTimers()
+        guard map.fsid == member.monmap.fsid else { return false }
+        member.replaceMap(map)
+        member.bootstrap()
+        return false
+    }
+
+    private func handlePropose(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
+        guard message.epoch % 2 == 1 else { return }
+        let missing = member.featureRequirements.connections.subtracting(features)
+        let missingMon = member.monmap.requiredFeatures.subtracting(message.monFeatures)
+        guard missing.isEmpty, missingMon.isEmpty, message.monRelease >= member.monmap.minMonRelease else {
+            environment.log(5, .mon, "rank \(sender) lacks required features, nak")
+            return sendNak(to: sender)
+        }
+        receivePropose(from: sender, epoch: message.epoch, decodedTracker(message.sharing))
+    }
+
+    private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
+        guard message.epoch % 2 == 1 else { return }
+        if message.epoch > epoch {
+            environment.log(
+                5, .mon,
+                "received a vote for a newer epoch, probably from before a restart; calling an election")
+            advance(to: message.epoch)
+            return member.startElection()
+        }
+        guard isCandidate else { return }
+        guard member.featureRequirements.connections.isSubset(of: features),
+            member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
+        else {
+            return environment.log(
+                5, .mon, "ignoring vote from rank \(sender), which lacks required features")
+        }
+        let voter = Voter(
+            features: features, monFeatures: message.monFeatures, release: message.monRelease,
+            metadata: message.metadata, shortLeaseOffer: message.shortLeaseLevel)
+        voters[sender] = voter
+        let longest = paxos.leasePromise.longestLease(monLease: member.tunables.lease)
+        let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
+        leasesEnd = max(leasesEnd, environment.monotonicTime + min(left, .seconds(600)))
+        absentees[sender] = nil
+        if hasAllExpectedVotes {
+            declareVictory()
+        } else {
+            probeMissingVoters()
+            waitForLateVotes()
+        }
+    }
+
+    private func handleVictory(_ message: MMonElection, from sender: Int) {
+        guard message.epoch % 2 == 0 else { return }
+        lastWinner = sender
+        let wins = isPlausible(victoryOf: sender)
+        lastVotedFor = votedFor
+        let isMember = message.quorum.contains(Int32(clamping: rank))
+        guard wins, isMember else { return member.startElection() }
+        // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
+        guard message.epoch == epoch &+ 1 else {
+            advance(to: message.epoch)
+            return member.startElection()
+        }
+        advance(to: message.epoch)
+        cancelTimers()
+        var terms = QuorumTerms(
+            features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
+            release: message.monRelease, reach: message.monRelease)
+        if message.shortLeaseLevel > 0 { terms.leaseDoublings = Int(clamping: message.shortLeaseLevel - 1) }
+        member.elections.finish(
+            ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
+    }
+
+    // MARK: Winning
+
+    func declareVictory() {
+        guard isCandidate else { return }
+        // Any two majorities of one monmap share a monitor, which carries the commits of the earlier quorum
+        // into the later one. Smaller quorums could be disjoint and commit conflicting values.
+        guard
+            member.require(
+                voters.count >= member.monmap.majority, "a leader has the votes of a majority",
+                "\(voters.count) of \(member.monmap.count) voted")
+        else { return }
+        environment.log(5, .mon, "I win! acked_me=\(voters.keys.sorted())")
+        let quorum = voters
+        (lastWinner, lastVotedFor, favorite) = (rank, rank, nil)
+        leaderTracker = nil
+        stableTracker = tracker
+        let everyoneAccounted = isEveryoneAccountedFor
+        let leasesEnd = leasesEnd
+        cancelTimers()
+        advance(to: epoch &+ 1)
+        let ranks = Set(quorum.keys)
+        let terms = QuorumTerms(
+            of: quorum.values, at: member.monmap.level, required: member.monmap.requiredFeatures)
+        for peer in ranks.sorted() where peer != rank {
+            var message = message(.victory)
+            message.quorum = CephSet(ranks.map(Int32.init(clamping:)))
+            message.quorumFeatures = terms.features.rawValue
+            message.monFeatures = terms.monFeatures
+            message.monRelease = terms.release
+            message.shortLeaseLevel = terms.leaseDoublings.map { UInt64(clamping: $0) &+ 1 } ?? 0
+            message.sharing = member.delegate.encodedCommandDescriptions
+            send(message, to: peer)
+        }
+        member.elections.finish(
+            ElectionOutcome(
+                leader: rank, quorum: ranks, terms: terms,
+                metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
+                noCommitBefore: everyoneAccounted ? .zero : leasesEnd))
+    }
+}

@@ -1,0 +1,24 @@
+import CephEncoding
+import CephTypes
+
+/// The quorum that the last election formed.
+package struct QuorumState {
+    /// The members' ranks; empty outside a quorum.
+    private(set) var members: Set<Int> = []
+    /// The leader's rank; -1 outside a quorum.
+    private(set) var leader = -1
+    /// The monotonic time at which the quorum was formed.
+    package private(set) var since = Duration.zero
+    /// When this monitor became the leader; zero if it is not the leader.
+    package private(set) var leaderSince = UTime.zero
+    /// The members' common features and release. They stay in effect until the next quorum is formed.
+    package private(set) var terms = QuorumTerms(
+        features: .all, monFeatures: .supported, release: .pacific, reach: .newest)
+
+    mutating func form(_ outcome: ElectionOutcome, at now: Duration, leaderSince: UTime) {
+        (members, leader, terms) = (outcome.quorum, outcome.leader, outcome.terms)
+        (since, self.leaderSince) = (now, leaderSince)
+    }
+
+    mutating func dissolve() { (members, leader, leaderSince) = ([], -1, .zero) }
+}

@@ -1,0 +1,24 @@
+import CephEncoding
+import CephTypes
+
+/// The monitor implementation as its peers see it. Simulations also model the ceph-mon of each release.
+public struct MonitorProgram: Hashable, Sendable {
+    /// The newest release that the program supports.
+    public var newest: CephRelease
+    /// Whether the program is ceph-mon, whose release the cluster follows.
+    public var isCephMon: Bool
+
+    /// The metadata key that identifies a monitor as swift-ceph-mon.
+    package static let metadataKey = "monitor_program"
+
+    public static let own = MonitorProgram(newest: .newest, isCephMon: false)
+
+    public init(newest: CephRelease, isCephMon: Bool) {
+        self.newest = newest
+        self.isCephMon = isCephMon
+    }
+
+    /// The feature bits of the program's connections.
+    public var features: CephFeatures { isCephMon ? .all(of: newest) : .own }
+    var monFeatures: MonFeatures { .supported(by: newest) }
+}

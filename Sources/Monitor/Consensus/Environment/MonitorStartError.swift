@@ -1,0 +1,21 @@
+/// The reason why a monitor does not start on a store.
+public struct MonitorStartError: Error, CustomStringConvertible {
+    public let description: String
+
+    public init(_ reason: String) {
+        description = "\(reason); `monstore-tool PATH check` lists all problems in the store"
+    }
+
+    /// Runs `body`, and converts any error that it throws into this type, prefixed with `context`.
+    package static func naming<T>(_ context: String = "", _ body: () throws -> T) throws(MonitorStartError)
+        -> T
+    {
+        do {
+            return try body()
+        } catch let error as MonitorStartError {
+            throw error
+        } catch {
+            throw MonitorStartError("\(context)\(error)")
+        }
+    }
+}

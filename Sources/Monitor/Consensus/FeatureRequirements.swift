@@ -1,0 +1,100 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+
+/// The features that a monitor needs to open this store, and to join this quorum.
+package struct FeatureRequirements {
+    private static let key = StoreKey(MonitorKeys.prefix, "feature_set")
+
+    /// The on-disk features of the store.
+    package private(set) var store = CompatSet.monitorInitial
+    /// The connection features that a peer needs to join.
+    package private(set) var connections: CephFeatures = []
+
+    /// Reads the features that the store requires, and throws if `program` lacks any.
+    mutating func load(from reader: any KeyValueReader, monmap: MonMap, program: MonitorProgram) throws {
+        defer { monmapChanged(to: monmap) }
+        guard let value = try reader.value(of: Self.key) else { return }
+        store = try CephDecoder.decode(CompatSet.self, from: value, named: "monitor/feature_set")
+        let known = CompatSet.monitorSupported(by: program.newest)
+        guard known.canRead(store) else {
+            throw MonitorStartError(
+                "the store needs features that this monitor lacks: \(known.unsupported(of: store))")
+        }
+        guard monmap.level <= program.newest else {
+            throw MonitorStartError(
+                "the store is from Ceph \(monmap.level.rawValue), but this monitor supports releases up to "
+                    + "\(program.newest.rawValue) (\(program.newest)): start that release's ceph-mon on it"
+            )
+        }
+    }
+
+    /// Adds the features that the quorum and the monmap require (`apply_quorum_to_compatset_features`,
+    /// `apply_monmap_to_compatset_features`).
+    /// - Returns: the change to write to the store; nil if the store has all of them.
+    mutating func raise(for monmap: MonMap, quorumFeatures: CephFeatures) -> StoreTransaction? {
+        defer { monmapChanged(to: monmap) }
+        var wanted = store
+        wanted.incompat.insert(.monErasureCodes)
+        if quorumFeatures.contains(.osdMapEnc) { wanted.incompat.insert(.monOSDMapEncoding) }
+        wanted.incompat.insert(.monErasureCodePlugins2)
+        wanted.incompat.insert(.monErasureCodePlugins3)
+        for needed in ReleaseRequirements.all where monmap.requiredFeatures.contains(needed.monitors) {
+            wanted.incompat.insert(needed.store)
+        }
+        guard !wanted.hasSameFeatures(as: store) else { return nil }
+        store = wanted
+        var transaction = StoreTransaction()
+        transaction.put(Self.key.prefix, Self.key.key, CephEncoder.encode(store))
+        return transaction
+    }
+
+    /// Recomputes ``connections`` (`calc_quorum_requirements`).
+    mutating func monmapChanged(to monmap: MonMap) {
+        connections = store.incompat.contains(.monOSDMapEncoding) ? .osdMapEnc : []
+        for needed in ReleaseRequirements.all
+        where store.incompat.contains(needed.store) || monmap.requiredFeatures.contains(needed.monitors) {
+            connections.formUnion(needed.connections)
+        }
+    }
+}
+
+/// The features that a release requires of monitors.
+package struct ReleaseRequirements {
+    package var release: CephRelease
+    /// The monitor features that the monmap requires.
+    package var monitors: MonFeatures
+    /// The feature that a monitor needs to open the store.
+    package var store: CompatSet.Feature
+    /// The feature bits that a peer's connection needs.
+    package var connections: CephFeatures
+
+    init(
+        _ release: CephRelease, _ monitors: MonFeatures, _ store: CompatSet.Feature,
+        _ connections: CephFeatures
+    ) {
+        (self.release, self.monitors, self.store) = (release, monitors, store)
+        self.connections = connections
+    }
+
+    package static let all = [
+        Self(.kraken, .kraken, .monKraken, .serverKraken),
+        Self(.luminous, .luminous, .monLuminous, .serverLuminous),
+        Self(.mimic, .mimic, .monMimic, .serverMimic),
+        Self(.nautilus, .nautilus, .monNautilus, [.serverNautilus, .cephxV2]),
+        Self(.octopus, .octopus, .monOctopus, .serverOctopus),
+        Self(.pacific, .pacific, .monPacific, .serverPacific),
+        Self(.quincy, .quincy, .monQuincy, .serverQuincy),
+        // 16.2 also sets reef's feature bits, so quincy's are required with them.
+        Self(.reef, .reef, .monReef, [.serverQuincy, .serverReef]),
+        Self(.squid, .squid, .monSquid, .serverSquid),
+        Self(.tentacle, .tentacle, .monTentacle, .serverTentacle),
+        Self(.tentacle, .cephxAES256K, .monCephXAES256K, []),
+        Self(.tentacle, .nvmeofBeaconDiff, .monNVMeofBeaconDiff, []),
+    ]
+
+    /// Returns the requirements of a release.
+    package static func of(_ release: CephRelease) -> ReleaseRequirements? {
+        all.first { $0.release == release }
+    }
+}

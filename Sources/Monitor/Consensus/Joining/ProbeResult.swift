@@ -1,0 +1,67 @@
+import CephEncoding
+import CephTypes
+
+/// The result of probing another monitor.
+public enum ProbeResult: Hashable, Sendable {
+    /// The connection failed, with the system's error message.
+    case unreachable(String)
+    /// Authentication failed: the two monitors have different `mon.` keys.
+    case wrongKey
+    case otherCluster(CephUUID)
+    /// The peer requires a newer release than this monitor supports.
+    case requiresRelease(CephRelease)
+    /// The peer is also looking for a quorum.
+    case noQuorum
+    case inQuorum
+
+    /// A description with advice, to be printed after `mon.b at 10.0.0.2:3300`.
+    public var text: String {
+        switch self {
+        case .unreachable(let reason):
+            "cannot be reached: \(reason). Check that it is running at that address"
+        case .wrongKey:
+            "has a different mon. key: give both monitors the same keyring in their data directories"
+        case .otherCluster(let fsid): "belongs to another cluster, \(fsid): compare fsid and mon_host"
+        case .requiresRelease(let release): "requires release \(release) or newer: upgrade this monitor"
+        case .noQuorum: "is running, and has no quorum either"
+        case .inQuorum: "is in a quorum"
+        }
+    }
+}
+
+/// Explains why a monitor has no quorum.
+extension Prober {
+    /// An explanation for the operator of why there is no quorum; nil in a quorum.
+    package var whyNoQuorum: String? {
+        if member.slowDisk.isAway {
+            return
+                "This monitor has left the quorum because its disk is slow, and returns when the disk has recovered."
+        }
+        switch member.state {
+        case .leader, .peon, .shutdown, .initializing: return nil
+        case .synchronizing:
+            return
+                "This monitor is syncing its store from another monitor, and will join the quorum afterwards."
+        case .probing, .electing: break
+        }
+        let others = monmap.ranks.filter { $0 != member.ownEntry.memberName }.map { name in
+            let addresses = monmap.monitors[name]?.publicAddresses ?? EntityAddressVector()
+            return "mon.\(name) at \(addresses) \(results[addresses]?.text ?? "has not answered")"
+        }
+        let nonMembers = extraPeers.filter {
+            member.rank(of: $0) == nil && $0 != member.ownEntry.listeningAddresses
+        }
+        let found = nonMembers.sorted { "\($0)" < "\($1)" }.compactMap { peer in
+            results[peer].map { "a monitor at \(peer) \($0.text)" }
+        }
+        let need =
+            member.ownEntry.memberName == nil
+            ? "this monitor is not in the monmap, and needs a quorum to add it"
+            : "\(monmap.majority) of \(monmap.count) monitors are required"
+        let peers = (others + found).map { "\($0)." }.joined(separator: " ")
+        guard let rebuild = member.rebuild else { return "No quorum: \(need). " + peers }
+        return
+            "The store is corrupt, and self-repair waits for a quorum of \(monmap.majority) other monitors. "
+            + "\(peers) If they cannot form one: \(rebuild.advice)"
+    }
+}

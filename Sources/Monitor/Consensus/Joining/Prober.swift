@@ -1,0 +1,271 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Probing, the phase between startup and an election: finds out which monitors are up, which versions their
+/// stores hold, and which monmap is current (`Monitor::bootstrap`).
+package final class Prober: MemberComponent {
+    unowned let member: QuorumMember
+    /// Whether a bootstrap is waiting for a Paxos write.
+    private(set) var isBootstrapDue = false
+    /// Names of the monmap's members that were seen while there was no quorum.
+    package private(set) var outsideQuorum: Set<String> = []
+    /// Monitors to probe besides those in the monmap.
+    package private(set) var extraPeers: Set<EntityAddressVector> = []
+    /// The results of probes since this monitor was last in a quorum.
+    package private(set) var results: [EntityAddressVector: ProbeResult] = [:]
+    private let timer: OneShotTimer
+    /// When the log last said that there is no quorum.
+    private var lastWarning: Duration?
+
+    init(member: QuorumMember) {
+        self.member = member
+        timer = OneShotTimer(member)
+    }
+
+    /// Leaves the current state and starts probing again, once no Paxos write is in progress.
+    func bootstrap() {
+        guard !isBootstrapDue else { return }
+        isBootstrapDue = true
+        paxos.writer.whenIdle { [self] in bootstrapNow() }
+    }
+
+    private func bootstrapNow() {
+        isBootstrapDue = false
+        guard member.state != .shutdown else { return }
+        member.elector.stop()
+        member.sync.abandon()
+        guard member.state != .shutdown else { return }
+        let earlier = member.state
+        member.beginProbing()
+        logProbing(from: earlier)
+        guard member.ownEntry.updateRank() else { return }
+        if member.tunables.compactOnBootstrap {
+            compactBeforeQuorum()
+        } else {
+            findQuorum()
+        }
+    }
+
+    private func compactBeforeQuorum() {
+        let began = environment.monotonicTime
+        let before = environment.dataStatistics().storeStats.bytesTotal
+        environment.log(0, .mon, "bootstrap -- triggering compaction")
+        environment.compact(prefixes: nil) { [self, member] error in
+            guard member.state == .probing else { return }
+            member.turn {
+                if let error { return member.fail("cannot compact the store: \(error)") }
+                let after = environment.dataStatistics().storeStats.bytesTotal
+                let seconds = (environment.monotonicTime - began).inSeconds
+                environment.log(
+                    0, .mon, "bootstrap -- finished compaction: \(before) to \(after) bytes in \(seconds) s")
+                findQuorum()
+            }
+        }
+    }
+
+    private func findQuorum() {
+        member.rebuild?.beginRound()
+        if monmap.count == 1 && member.rank == 0 && member.rebuild == nil
+            || member.leadsAlone
+        {
+            member.elector.winAlone()
+            let terms = QuorumTerms(
+                of: [member.elector.ownVote], at: member.monmap.level, required: monmap.requiredFeatures)
+            let rank = member.rank
+            return member.elections.finish(
+                ElectionOutcome(
+                    leader: rank, quorum: [rank], terms: terms, metadata: [rank: member.delegate.ownMetadata])
+            )
+        }
+        timer.start(after: member.tunables.probeTimeout) { [self] in
+            if member.state == .probing { bootstrap() }
+        }
+        if let name = member.ownEntry.memberName { outsideQuorum.insert(name) }
+        var probe = makeProbe(.probe)
+        probe.monRelease = member.program.newest
+        for peer in monmap.ranks.indices where peer != member.rank { member.send(probe, toRank: peer) }
+        for addresses in extraPeers.sorted(by: { $0.description < $1.description })
+        where member.rank(of: addresses) == nil {
+            member.send(probe, to: addresses)
+        }
+    }
+
+    /// Logs a line when probing begins, and another every 30 seconds while there is no quorum.
+    private func logProbing(from earlier: MemberState) {
+        let now = environment.monotonicTime
+        guard earlier == .probing || member.slowDisk.isAway && lastWarning != nil else {
+            lastWarning = now
+            let others = monmap.ranks.filter { $0 != member.name }
+            guard !others.isEmpty else { return }
+            return environment.log(
+                0, .mon, "looking for a quorum: probing mon.\(others.joined(separator: ", mon."))")
+        }
+        guard let lastWarning, now - lastWarning >= .seconds(30) else { return }
+        self.lastWarning = now
+        if let whyNoQuorum { environment.log(0, .mon, whyNoQuorum) }
+    }
+
+    func cancelTimer() { timer.cancel() }
+
+    /// Ends the current round of probes, for an election or another round.
+    func endRound() {
+        timer.cancel()
+        outsideQuorum = []
+    }
+
+    func quorumFormed() { (outsideQuorum, results) = ([], [:]) }
+
+    func addExtraPeer(_ addresses: EntityAddressVector) { extraPeers.insert(addresses) }
+
+    func removeExtraPeer(_ addresses: EntityAddressVector) { extraPeers.remove(addresses) }
+
+    /// Records the result of an attempt to reach another monitor.
+    package func record(_ result: ProbeResult, at addresses: EntityAddressVector) {
+        guard !member.isInQuorum, member.state != .shutdown else { return }
+        results[fullAddresses(addresses)] = result
+    }
+
+    /// Records that authentication with a peer failed because the `mon.` keys differ.
+    package func recordWrongKey(at addresses: EntityAddressVector) {
+        if results[fullAddresses(addresses)] != .wrongKey {
+            environment.log(-1, .mon, "the monitor at \(addresses) \(ProbeResult.wrongKey.text)")
+        }
+        record(.wrongKey, at: addresses)
+    }
+
+    /// Returns a member's full addresses from the monmap, or `addresses` unchanged for a non-member.
+    private func fullAddresses(_ addresses: EntityAddressVector) -> EntityAddressVector {
+        member.rank(of: addresses).flatMap(monmap.info(ofRank:))?.publicAddresses ?? addresses
+    }
+
+    // MARK: Messages
+
+    private var initialMembers: InitialMembers { InitialMembers(member: member) }
+
+    private func makeProbe(_ op: MMonProbe.Op) -> MMonProbe {
+        MMonProbe(fsid: monmap.fsid, op: op, name: member.name, hasEverJoined: member.hasEverJoined)
+    }
+
+    func handle(_ message: MMonProbe, _ session: MonitorPeer) {
+        let sender = session.addresses
+        environment.log(10, .mon, "\(message) from mon.\(message.name) at \(sender)")
+        guard message.fsid == monmap.fsid else {
+            environment.log(
+                0, .mon,
+                "mon.\(message.name) at \(sender) belongs to another cluster, \(message.fsid); this cluster is \(monmap.fsid)"
+            )
+            record(.otherCluster(message.fsid), at: sender)
+            // Reply anyway, so that the peer can report the fsid mismatch too.
+            if message.op == .probe {
+                member.push(makeProbe(.reply), to: session)
+            }
+            return
+        }
+        switch message.op {
+        // A reply would make the peer count on this monitor's vote.
+        case .probe where member.rebuild != nil: break
+        case .probe:
+            initialMembers.learn(from: message, at: session.addresses)
+            answerProbe(message, session)
+        case .reply: handleProbeReply(message, session)
+        case .missingFeatures:
+            environment.log(0, .mon, "probe: mon.\(message.name) says that this monitor lacks features")
+            record(.requiresRelease(message.monRelease), at: sender)
+        case .slurp, .slurpLatest, .data:
+            environment.log(0, .mon, "ignoring probe \(message.op) from a monitor older than 0.61")
+        }
+    }
+
+    private func answerProbe(_ message: MMonProbe, _ session: MonitorPeer) {
+        let missing = member.featureRequirements.connections.subtracting(session.features)
+        // A monmap of epoch 0 sets no minimum release: this monitor may be about to join an older cluster.
+        let isTooOld =
+            monmap.epoch > 0 && message.monRelease != .unknown && message.monRelease < monmap.minMonRelease
+        var reply = makeProbe(.reply)
+        reply.monRelease = member.program.newest
+        if !missing.isEmpty || isTooOld {
+            reply.op = .missingFeatures
+            reply.requiredFeatures = member.featureRequirements.connections.rawValue
+            reply.monRelease = monmap.minMonRelease
+        } else {
+            // The peer's Paxos log begins after this monitor's ends, so this monitor needs a store sync, not
+            // an election.
+            if member.state != .probing, member.state != .synchronizing,
+                paxos.lastCommitted &+ 1 < message.paxosFirstVersion
+            {
+                bootstrap()
+            }
+            reply.quorum = CephSet(member.quorum.map(Int32.init(clamping:)))
+            reply.leader = Int32(clamping: member.leader)
+            reply.monMap = member.encodedMonMap
+            reply.paxosFirstVersion = paxos.firstCommitted
+            reply.paxosLastVersion = paxos.lastCommitted
+        }
+        member.push(reply, to: session)
+        if member.rank(of: session) == nil { extraPeers.insert(session.addresses) }
+    }
+
+    private func handleProbeReply(_ message: MMonProbe, _ session: MonitorPeer) {
+        record(message.quorum.isEmpty ? .noQuorum : .inQuorum, at: session.addresses)
+        guard member.state == .probing || member.state == .synchronizing else {
+            initialMembers.learn(from: message, at: session.addresses)
+            return
+        }
+        guard adoptMonMap(of: message, session), !initialMembers.learn(from: message, at: session.addresses),
+            member.state == .probing
+        else { return }
+        if let rebuild = member.rebuild { return rebuild.take(message, from: session) }
+        if message.paxosLastVersion >= member.sync.lastCommittedFloor {
+            // A peer whose log still begins at version 1 can bring this monitor up to date without a full
+            // sync.
+            if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {
+                // A full sync erases the store, and a slow disk might never complete the copy.
+                guard !member.slowDisk.isAway else { return }
+                return member.sync.start(from: session.addresses, full: true)
+            }
+            if paxos.lastCommitted &+ member.tunables.maxJoinDrift < message.paxosLastVersion {
+                guard member.slowDisk.claimCatchUp() else { return }
+                return member.sync.start(from: session.addresses, full: false)
+            }
+        }
+        if !message.quorum.isEmpty {
+            joinQuorum(message)
+        } else if let peer = member.ownEntry.memberName(of: message.name, at: session.addresses) {
+            outsideQuorum.insert(peer)
+            if outsideQuorum.count >= monmap.majority, member.ownEntry.memberName != nil {
+                member.startElection()
+            }
+        }
+    }
+
+    private func joinQuorum(_ message: MMonProbe) {
+        if let info = monmap.monitors[member.name], !info.publicAddresses.front.socket.isBlank {
+            return member.startElection()
+        }
+        environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")
+        member.ownEntry.requestJoin(
+            from: Int(message.leader), forcingLocation: member.requestedLocation.isDue)
+    }
+
+    /// Adopts the peer's monmap if it is committed and newer. Returns false if the probe reply must not be
+    /// handled further: the monitor bootstraps again, or the peer's monmap is unusable.
+    private func adoptMonMap(of message: MMonProbe, _ session: MonitorPeer) -> Bool {
+        guard message.monMap.readableBytes > 0, message.monMap != member.encodedMonMap else { return true }
+        guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
+            map.fsid == monmap.fsid
+        else {
+            environment.log(0, .mon, "mon.\(message.name) sent an unreadable monmap, ignored")
+            return false
+        }
+        // Of two committed monmaps, the newer one wins. A monmap of epoch 0 was never committed.
+        if message.hasEverJoined, map.epoch > monmap.epoch {
+            environment.log(10, .mon, "got newer or committed monmap epoch \(map.epoch)")
+            member.replaceMap(map)
+            bootstrap()
+            return false
+        }
+        return true
+    }
+}

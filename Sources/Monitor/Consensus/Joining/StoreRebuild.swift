@@ -1,0 +1,76 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// Chooses the peer from which a monitor with a corrupt store may copy a new one.
+///
+/// Such a monitor has forgotten which values it accepted, and a committed value may have depended on its
+/// acceptance. If it copied a peer that lacks the value and then voted, the two could form a quorum that loses the
+/// value. So it neither votes nor answers probes, and it copies only after two proofs:
+///
+/// 1. A majority of the monmap reports the same leader and a quorum without this monitor. That majority overlaps
+///    every quorum that this monitor was ever in, so the reported quorum is newer than all of those.
+/// 2. That leader then answers a read. A monitor answers reads only after Paxos recovery, so its store has every
+///    value that an earlier quorum may have committed.
+///
+/// Both proofs use messages that Ceph's monitors answer too.
+final class StoreRebuild {
+    private unowned let member: QuorumMember
+    /// Advice for the operator in case no quorum forms.
+    let advice: String
+    /// The leader that each peer has reported in the current round of probes, by rank.
+    private var reportedLeaders: [Int: Int] = [:]
+    /// The leaders that were asked for a read after the first proof.
+    private var asked: Set<EntityAddressVector> = []
+    /// Distinguishes replies to this process from replies to an earlier process.
+    private let handle: UInt64
+
+    init(member: QuorumMember, advice: String) {
+        self.member = member
+        self.advice = advice
+        handle = member.environment.randomBytes(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
+
+    /// Begins a round of probes. Ranks may have changed since the last round.
+    func beginRound() { reportedLeaders = [:] }
+
+    func take(_ reply: MMonProbe, from session: MonitorPeer) {
+        if member.hasFault(.copyFromAnyPeer) {
+            return member.sync.start(from: session.addresses, full: true)
+        }
+        guard let sender = member.rank(of: session), isOfCurrentMap(reply) else { return }
+        let isIndependent =
+            reply.quorum.contains(Int32(clamping: sender))
+            && !reply.quorum.contains(Int32(clamping: member.rank))
+        let leader = Int(reply.leader)
+        reportedLeaders[sender] = isIndependent ? leader : nil
+        guard reportedLeaders.values.count(where: { $0 == leader }) >= member.monmap.majority,
+            let addresses = member.monmap.info(ofRank: leader)?.publicAddresses
+        else { return }
+        asked.insert(addresses)
+        member.send(MMonGetVersion(handle: handle, what: "monmap"), toRank: leader)
+    }
+
+    func take(_ reply: MMonGetVersionReply, from session: MonitorPeer) {
+        guard reply.handle == handle, reply.version == UInt64(member.monmap.epoch),
+            member.state == .probing,
+            let sender = member.rank(of: session), let peer = member.monmap.info(ofRank: sender),
+            asked.contains(peer.publicAddresses)
+        else { return }
+        member.environment.log(0, .mon, "self-repair: copying the store of mon.\(peer.name)")
+        member.sync.start(from: session.addresses, full: true)
+    }
+
+    private func isOfCurrentMap(_ reply: MMonProbe) -> Bool {
+        (try? CephDecoder.decode(MonMap.self, from: reply.monMap))?.epoch == member.monmap.epoch
+    }
+}
+
+/// The reason why a monitor exits to restart on another store.
+public enum StoreChange: Sendable {
+    /// A scrub has shown that the store differs from the stores of a majority.
+    case diverged
+    /// The store is now a complete copy of a peer's, and can replace the corrupt one.
+    case rebuilt
+}

@@ -1,0 +1,273 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Copies a peer's store if Paxos recovery cannot bring this monitor up to date: either the whole store, or
+/// the missing Paxos versions (`Monitor::sync_start` …).
+///
+/// The first transaction of a full sync sets the marker `mon_sync/in_sync`, saves the newest monmap, and
+/// erases everything that will be replaced. Only the last transaction removes the marker. A monitor that
+/// finds the marker at startup erases the partial copy and syncs again.
+///
+/// Unlike in Ceph, a sync never lowers the proposal numbers that this monitor has promised
+/// (`paxos/accepted_pn`) or generated (`paxos/last_pn`).
+final class StoreSync {
+    private unowned let member: QuorumMember
+    private let paxos: Paxos
+    /// Serves the peers that copy this monitor's store.
+    let serving: SyncProvider
+    private var isFull = false
+    private var provider: EntityAddressVector?
+    private var cookie: UInt64 = 0
+    /// The Paxos version at which a full copy began. Values after it are applied at the end.
+    private var startVersion: UInt64 = 0
+    private let timer: OneShotTimer
+    /// Counts copies, so that late results of an earlier one are recognized.
+    private var generation = 0
+    /// The version that this monitor had reached before a full sync. It never syncs from a peer below this
+    /// version.
+    private(set) var lastCommittedFloor: UInt64 = 0
+    /// Whether a sync of recent versions has written versions that the services have not read yet.
+    private var hasUnreadVersions = false
+
+    init(member: QuorumMember, paxos: Paxos) {
+        (self.member, self.paxos) = (member, paxos)
+        serving = SyncProvider(member: member, paxos: paxos)
+        timer = OneShotTimer(member)
+    }
+
+    private var environment: any ConsensusEnvironment { member.environment }
+    private var store: any KeyValueReader { member.environment.store }
+
+    /// The prefixes that a copy replaces (`get_sync_targets_names`). Ceph leaves `monitor_store` out, because
+    /// each of its new leaders commits it again.
+    static let prefixes = [
+        "paxos", "mdsmap", "mds_metadata", "mds_health", "osdmap", "osd_metadata", "osd_pg_creating",
+        "osd_snap", "logm", "monmap", "mon_config_key", "auth", "mgr", "mgr_metadata",
+        "mgr_command_descs", "mgrstat", "health", "config", "config-history", "kv", "config-key", "pgmap",
+        "pgmap_meta", "pgmap_pg", "pgmap_osd", "monitor_store",
+    ]
+    private static let proposalNumberKeys: Set<String> = ["accepted_pn", "last_pn"]
+
+    /// The prefixes that a sync copies: Ceph's, and those of any further services.
+    static func targets(of member: QuorumMember) -> [String] {
+        prefixes + member.servicePrefixes.filter { !prefixes.contains($0) }
+    }
+
+    var targets: [String] { Self.targets(of: member) }
+
+    // MARK: Startup
+
+    /// Erases the remains of an interrupted copy before anything is read.
+    func recover(_ done: @escaping () -> Void) throws {
+        lastCommittedFloor = try store.version(MonitorKeys.sync, "last_committed_floor") ?? 0
+        if member.hasFault(.resumeHalfSync) { return done() }
+        guard try needsFullSync() else { return done() }
+        environment.log(1, .mon, "clean up potentially inconsistent store state")
+        var transaction = try erasure()
+        // Without a monmap, neither program could start again before the sync has begun.
+        transaction.put(MonitorKeys.sync, "latest_monmap", member.encodedMonMap)
+        submit(transaction, sync: true, done)
+    }
+
+    /// Whether the store needs a full sync, because one was interrupted or forced.
+    func needsFullSync() throws -> Bool {
+        try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil
+            || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
+    }
+
+    private func erasure() throws -> StoreTransaction {
+        var transaction = StoreTransaction()
+        for prefix in targets {
+            for key in try store.keys(of: prefix)
+            where prefix != Paxos.prefix || !Self.proposalNumberKeys.contains(key) {
+                transaction.erase(prefix, key)
+            }
+        }
+        return transaction
+    }
+
+    private func submit(_ transaction: StoreTransaction, sync: Bool, _ done: @escaping () -> Void) {
+        let started = generation
+        // Bootstrapping waits for Paxos writes, so the next full sync sees and erases everything copied so
+        // far.
+        paxos.writer.write(transaction, sync: sync) { [self] in if started == generation { done() } }
+    }
+
+    // MARK: Requesting a sync
+
+    /// Begins a copy from a peer.
+    func start(from peer: EntityAddressVector, full: Bool) {
+        guard member.state == .probing else { return }
+        environment.log(10, .mon, "sync_start \(peer)\(full ? " full" : " recent")")
+        member.beginSync(isFull: full)
+        serving.removeAll()
+        generation += 1
+        (isFull, provider, cookie) = (full, peer, 0)
+        resetTimer()
+        let started = generation
+        guard full else {
+            return sendToProvider(MMonSync(op: .getCookieRecent, lastCommitted: paxos.lastCommitted))
+        }
+        do {
+            lastCommittedFloor = max(lastCommittedFloor, paxos.lastCommitted)
+            hasUnreadVersions = false
+            var transaction = try erasure()
+            transaction.put(MonitorKeys.sync, "latest_monmap", member.encodedMonMap)
+            transaction.put(MonitorKeys.sync, "in_sync", version: 1)
+            transaction.put(MonitorKeys.sync, "last_committed_floor", version: lastCommittedFloor)
+            submit(transaction, sync: true) { [self] in
+                guard started == generation, reloadPaxos() else { return }
+                sendToProvider(MMonSync(op: .getCookieFull))
+            }
+        } catch {
+            member.fail("\(error)")
+        }
+    }
+
+    private func reloadPaxos() -> Bool {
+        do {
+            try paxos.load()
+            return true
+        } catch {
+            member.fail("\(error)")
+            return false
+        }
+    }
+
+    private func sendToProvider(_ message: MMonSync) {
+        guard let provider else { return }
+        member.send(message, to: provider)
+    }
+
+    private func resetTimer() {
+        timer.start(after: member.tunables.syncTimeout) { [self] in
+            environment.log(
+                0, .mon, "the sync provider has not replied within mon_sync_timeout; restarting the sync")
+            member.bootstrap()
+        }
+    }
+
+    /// Cancels the sync that this monitor requested.
+    func resetRequester() {
+        timer.cancel()
+        if provider != nil { generation += 1 }
+        (provider, cookie) = (nil, 0)
+    }
+
+    /// Cancels the sync before the monitor probes again, and loads any recent versions that it has written. A
+    /// leader whose services had not read them would propose from stale maps, and so undo committed changes.
+    func abandon() {
+        resetRequester()
+        guard hasUnreadVersions else { return }
+        hasUnreadVersions = false
+        member.notify(.storeSynced)
+    }
+
+    // MARK: Messages
+
+    func handle(_ message: MMonSync, _ session: MonitorPeer) {
+        switch message.op {
+        case .getCookieFull, .getCookieRecent: serving.sendCookie(message, session)
+        case .getChunk: serving.sendChunk(message, session)
+        case .cookie where cookie == 0 && isProvider(session):
+            cookie = message.cookie
+            startVersion = message.lastCommitted
+            resetTimer()
+            requestChunk()
+        case .chunk where message.cookie == cookie && isProvider(session): take(message, isLast: false)
+        case .lastChunk where message.cookie == cookie && isProvider(session): take(message, isLast: true)
+        case .noCookie where isProvider(session): member.bootstrap()
+        case .cookie, .chunk, .lastChunk, .noCookie: break
+        }
+    }
+
+    /// Whether a copy from this peer is in progress.
+    func isCopying(from peer: EntityAddressVector) -> Bool {
+        member.state == .synchronizing && provider == peer
+    }
+
+    private func isProvider(_ session: MonitorPeer) -> Bool {
+        isCopying(from: session.addresses)
+    }
+
+    private func requestChunk() { sendToProvider(MMonSync(op: .getChunk, cookie: cookie)) }
+
+    private func take(_ message: MMonSync, isLast: Bool) {
+        resetTimer()
+        do {
+            var transaction = try chunkTransaction(message)
+            if !isFull {
+                try apply(from: paxos.lastCommitted + 1, message, to: &transaction)
+                hasUnreadVersions = true
+            }
+            // Unsynced chunks can fill whole logs. A power loss then leaves gaps that look like corruption.
+            submit(transaction, sync: true) { [self] in
+                guard isFull || reloadPaxos() else { return }
+                if isLast { finish(message) } else { requestChunk() }
+            }
+        } catch {
+            environment.log(0, .mon, "the sync provider sent an invalid chunk: \(error)")
+            member.bootstrap()
+        }
+    }
+
+    /// Decodes a chunk, omitting keys that would lower this monitor's proposal numbers.
+    private func chunkTransaction(_ message: MMonSync) throws -> StoreTransaction {
+        guard message.chunk.readableBytes > 0 else { return StoreTransaction() }
+        let sent = try CephDecoder.decode(StoreTransaction.self, from: message.chunk, named: "chunk")
+        var transaction = StoreTransaction()
+        for case .put(let key, let value) in sent.operations where targets.contains(key.prefix) {
+            if key.prefix == Paxos.prefix, Self.proposalNumberKeys.contains(key.key) {
+                let sentNumber = try CephDecoder.decode(UInt64.self, from: value, named: "\(key)")
+                guard sentNumber > (try store.version(key.prefix, key.key) ?? 0) else { continue }
+            }
+            transaction.put(key.prefix, key.key, value)
+        }
+        return transaction
+    }
+
+    /// Appends the changes of a range of Paxos values, and marks the range as committed. The values are in
+    /// the store, or in the transaction itself.
+    private func apply(
+        from first: UInt64, _ message: MMonSync, to transaction: inout StoreTransaction
+    ) throws {
+        guard first <= message.lastCommitted else { return }
+        var values: [String: ByteBuffer] = [:]
+        for case .put(let key, let value) in transaction.operations where key.prefix == Paxos.prefix {
+            values[key.key] = value
+        }
+        for version in first...message.lastCommitted {
+            let key = StoreKey(Paxos.prefix, String(version))
+            guard let value = try values[key.key] ?? store.value(of: key), value.readableBytes > 0 else {
+                if member.hasFault(.trimPastSync) { continue }
+                throw MonitorStartError("the provider did not send paxos/\(version)")
+            }
+            transaction.append(try member.changes(of: value))
+        }
+        transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted)
+    }
+
+    private func finish(_ message: MMonSync) {
+        do {
+            var transaction = StoreTransaction()
+            if isFull { try apply(from: startVersion + 1, message, to: &transaction) }
+            if isFull { transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted) }
+            for key in ["in_sync", "force_sync", "last_committed_floor", "latest_monmap"] {
+                transaction.erase(MonitorKeys.sync, key)
+            }
+            submit(transaction, sync: true) { [self] in
+                lastCommittedFloor = 0
+                resetRequester()
+                hasUnreadVersions = false
+                member.notify(.storeSynced)
+                if member.rebuild == nil { member.bootstrap() } else { member.exit(for: .rebuilt) }
+            }
+        } catch {
+            environment.log(0, .mon, "the copied store is inconsistent: \(error)")
+            member.bootstrap()
+        }
+    }
+}

@@ -1,0 +1,147 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The provider's side of a store sync: sends this monitor's store to peers, in chunks.
+final class SyncProvider {
+    /// A copy in progress.
+    private struct Copy {
+        var peer: EntityAddressVector
+        /// Reads the store as it was when the copy began; nil if only the recent versions are copied.
+        var cursor: (any StoreCursor)?
+        /// The last Paxos version that the cursor's store had committed. Later ones are sent separately.
+        var start: UInt64
+        /// The last Paxos version that was sent.
+        var lastCommitted: UInt64
+        var deadline: Duration
+        /// Whether another thread is using the cursor.
+        var isReading = false
+    }
+
+    private unowned let member: QuorumMember
+    private let paxos: Paxos
+    /// The copies in progress, by cookie.
+    private var copies: [UInt64: Copy] = [:]
+    private var cookieCount: UInt64 = 0
+
+    init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
+
+    private var environment: any ConsensusEnvironment { member.environment }
+
+    func removeAll() { copies = [:] }
+
+    func sendCookie(_ message: MMonSync, _ session: MonitorPeer) {
+        // A store that holds an incomplete sync must not be copied.
+        guard member.isInQuorum || member.state == .probing || member.state == .electing,
+            (try? environment.store.value(of: StoreKey(MonitorKeys.sync, "in_sync"))) == nil
+        else {
+            return send(MMonSync(op: .noCookie), session)
+        }
+        trim(at: environment.monotonicTime)
+        cookieCount += 1
+        let cookie = UInt64(member.electionEpoch) << 24 &+ cookieCount
+        var copy = Copy(
+            peer: session.addresses, cursor: nil, start: paxos.lastCommitted,
+            lastCommitted: message.lastCommitted, deadline: .zero)
+        do {
+            if message.op == .getCookieFull {
+                let cursor = try environment.store.makeCursor()
+                try cursor.seekToFirst()
+                copy.cursor = cursor
+                copy.lastCommitted = paxos.lastCommitted
+            }
+        } catch {
+            return member.fail("\(error)")
+        }
+        copy.deadline = environment.monotonicTime + member.tunables.syncTimeout * 2
+        copies[cookie] = copy
+        send(MMonSync(op: .cookie, cookie: cookie, lastCommitted: copy.lastCommitted), session)
+    }
+
+    func sendChunk(_ message: MMonSync, _ session: MonitorPeer) {
+        guard var copy = copies[message.cookie], copy.peer == session.addresses else {
+            return send(MMonSync(op: .noCookie, cookie: message.cookie), session)
+        }
+        guard !copy.isReading else { return }
+        var isTrimmed = copy.lastCommitted &+ 1 < paxos.firstCommitted
+        if member.hasFault(.trimPastSync) { isTrimmed = false }
+        if isTrimmed {
+            environment.log(
+                10, .mon, "a peer that copies this store needs Paxos versions that have been trimmed")
+            copies[message.cookie] = nil
+            return send(MMonSync(op: .noCookie, cookie: message.cookie), session)
+        }
+        do {
+            let chunk = try newerVersions(for: &copy)
+            let hasAllVersions = copy.lastCommitted >= paxos.lastCommitted
+            addKeys(to: chunk, from: copy, message.cookie) { [self] chunk in
+                send(chunk, isLast: hasAllVersions && copy.cursor?.isValid != true, message.cookie, session)
+            }
+        } catch {
+            member.fail("\(error)")
+        }
+    }
+
+    /// Begins a chunk with the Paxos versions that the peer lacks.
+    private func newerVersions(for copy: inout Copy) throws -> SyncChunk {
+        var chunk = SyncChunk(
+            bytes: member.tunables.syncMaxPayloadSize, keys: member.tunables.syncMaxPayloadKeys)
+        while copy.lastCommitted < paxos.lastCommitted, chunk.hasRoom {
+            copy.lastCommitted += 1
+            let key = StoreKey(Paxos.prefix, String(copy.lastCommitted))
+            guard let value = try environment.store.value(of: key) else {
+                if member.hasFault(.trimPastSync) { continue }
+                throw MonitorStartError("\(key) is not in the store")
+            }
+            chunk.add(version: key, value)
+        }
+        return chunk
+    }
+
+    /// Fills the rest of a chunk from the copy's snapshot, on another thread. `done` does not run if the copy is dropped.
+    private func addKeys(
+        to chunk: SyncChunk, from copy: Copy, _ cookie: UInt64, done: @escaping (SyncChunk) -> Void
+    ) {
+        copies[cookie] = copy
+        guard let cursor = copy.cursor else { return done(chunk) }
+        let (prefixes, committed) = (Set(StoreSync.targets(of: member)), copy.start)
+        copies[cookie]?.isReading = true
+        environment.read(from: cursor) { cursor in
+            var chunk = chunk
+            try chunk.addKeys(from: cursor, in: prefixes, committed: committed)
+            return chunk
+        } completion: { [self, member] result in
+            guard member.state != .shutdown, copies[cookie] != nil else { return }
+            copies[cookie]?.isReading = false
+            member.turn {
+                switch result {
+                case .success(let chunk): done(chunk)
+                case .failure(let error): member.fail("\(error)")
+                }
+            }
+        }
+    }
+
+    private func send(_ chunk: SyncChunk, isLast: Bool, _ cookie: UInt64, _ session: MonitorPeer) {
+        guard var copy = copies[cookie] else { return }
+        var reply = MMonSync(
+            op: isLast ? .lastChunk : .chunk, cookie: cookie, lastCommitted: copy.lastCommitted)
+        if let key = chunk.lastKey { reply.lastKey = Pair(key.prefix, key.key) }
+        reply.chunk = CephEncoder.encode(chunk.transaction)
+        copy.deadline = environment.monotonicTime + member.tunables.syncTimeout * 2
+        copies[cookie] = isLast ? nil : copy
+        send(reply, session)
+    }
+
+    private func send(_ message: MMonSync, _ session: MonitorPeer) {
+        environment.send(
+            MessageEnvelope(message, source: EntityName(.mon, Int64(member.rank))), on: session.connection)
+    }
+
+    /// Drops the copies whose peers have stopped requesting chunks.
+    func trim(at now: Duration) {
+        for (cookie, copy) in copies where copy.deadline < now { copies[cookie] = nil }
+    }
+}

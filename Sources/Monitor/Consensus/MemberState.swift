@@ -1,0 +1,10 @@
+/// The states of a monitor (`Monitor::STATE_*`).
+public enum MemberState: String, Sendable {
+    case initializing = "init"
+    case probing
+    case synchronizing
+    case electing
+    case leader
+    case peon
+    case shutdown
+}

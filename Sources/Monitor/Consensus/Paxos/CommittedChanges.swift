@@ -1,0 +1,58 @@
+import CephEncoding
+import MonitorStore
+import NIOCore
+
+/// The changes made by committed values that the services have not seen yet.
+///
+/// One store lookup takes as long as the rest of a small commit, so counters and health checks are taken from
+/// the committed values instead of being read back.
+package struct CommittedChanges {
+    /// The per-service keys whose values are tracked.
+    private static let counterKeys: Set<String> = ["first_committed", "last_committed", "format_version"]
+
+    package private(set) var prefixes: Set<String> = []
+    private var counters: [StoreKey: UInt64] = [:]
+    /// The new values under the `health` prefix, which each service writes with every change. An erased key
+    /// has an empty value.
+    package private(set) var health: [String: ByteBuffer] = [:]
+
+    package init() {}
+
+    /// Records the changes of one committed transaction.
+    /// - Parameter services: the prefixes that have counters. Keys under other prefixes may be chosen by
+    ///   users: a `config-key` entry may be named `last_committed` and hold any value.
+    package mutating func note(_ change: StoreTransaction, countersOf services: Set<String>) throws {
+        var (last, hasCounters) = ("", false)
+        for operation in change.operations {
+            if operation.prefix != last {
+                last = operation.prefix
+                hasCounters = services.contains(last)
+                prefixes.insert(last)
+            }
+            if last == "health" { noteHealth(operation) }
+            guard hasCounters, case .put(let key, let value) = operation, Self.counterKeys.contains(key.key)
+            else { continue }
+            counters[key] = try CephDecoder.decode(
+                UInt64.self, from: value, named: "\(key.prefix)/\(key.key)")
+        }
+    }
+
+    private mutating func noteHealth(_ operation: StoreTransaction.Operation) {
+        switch operation {
+        // The value is copied because it is a slice that would keep the whole proposal in memory.
+        case .put(let key, let value): health[key.key] = ByteBuffer(bytes: value.readableBytesView)
+        case .erase(let key): health[key.key] = ByteBuffer()
+        // Health keys are never erased by range.
+        case .eraseRange, .compact: break
+        }
+    }
+
+    mutating func merge(_ later: CommittedChanges) {
+        health.merge(later.health) { $1 }
+        prefixes.formUnion(later.prefixes)
+        counters.merge(later.counters) { $1 }
+    }
+
+    /// The new value of a counter; nil if it has not changed.
+    package func counter(_ prefix: String, _ key: String) -> UInt64? { counters[StoreKey(prefix, key)] }
+}

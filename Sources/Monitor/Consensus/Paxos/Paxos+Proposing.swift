@@ -1,0 +1,249 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The leader's side of a round: begin, accept, commit.
+extension Paxos {
+    /// Adds changes to the next round's proposal. The caller then calls ``triggerPropose()``.
+    public func queue(_ transaction: StoreTransaction, finisher: @escaping (WakeReason) -> Void) {
+        proposals.add(transaction, finisher: finisher)
+    }
+
+    /// Proposes the pending changes now, or as soon as the current round is over.
+    public func triggerPropose() {
+        guard mayBeginRound, !proposals.isEmpty, member.isLeader else { return }
+        member.delegate.atEndOfTurn(.propose) { [self] in
+            if mayBeginRound, !proposals.isEmpty { proposePending() }
+        }
+    }
+
+    private var mayBeginRound: Bool {
+        if member.hasFault(.overlapRounds), isUpdating || isWriting { return true }
+        return isActive
+    }
+
+    private func proposePending() {
+        // A member stores only one accepted, uncommitted value. A second round would overwrite the first
+        // value on some members while others commit it.
+        guard
+            member.require(
+                isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
+        else {
+            return
+        }
+        let changes = proposals.takeForRound()
+        var encoder = CephEncoder(capacity: Int(clamping: changes.byteCount))
+        encoder.encode(changes)
+        state = .updating
+        begin(encoder.buffer, madeOf: changes)
+    }
+
+    /// Begins a round for a value (`Paxos::begin`).
+    /// - Parameter changes: the decoded value, if the caller has it.
+    func begin(_ value: ByteBuffer, madeOf changes: StoreTransaction? = nil) {
+        let isFirst = lastCommitted == 0
+        round = PaxosRound(
+            proposing: isFirst ? markedAsFirst(value) : value, madeOf: isFirst ? nil : changes,
+            at: environment.monotonicTime, leaseSpan: leaseSpan)
+        var version = lastCommitted + 1
+        if member.hasFault(.reuseVersion) { version = max(lastCommitted, 1) }
+        // A committed version may already have been applied, acknowledged and copied, so it is never proposed
+        // again.
+        guard
+            member.require(
+                version > lastCommitted, "a new value has a new version",
+                "version \(version) would be proposed, and \(lastCommitted) is committed")
+        else { return }
+        // A peon that accepts this value rejects older tokens.
+        leaderLeases.revokeGrants()
+        let transaction = accepting(round.value, as: version, pn: acceptedPN)
+        counters.begins += 1
+        counters.begun.add(transaction)
+        environment.log(10, .paxos, "begin for \(version) \(value.readableBytes) bytes")
+        if member.quorum.count == 1 { return commit(version, with: transaction) }
+        for peer in member.quorumPeers {
+            var message = message(.begin)
+            message.values[version] = round.value
+            message.pn = acceptedPN
+            member.send(message, toRank: peer)
+        }
+        promiseLease(statedLease)
+        timers.accept.start(after: member.tunables.acceptTimeout) { [self] in acceptTimedOut() }
+        // The commit's sync makes this write durable before any peer or client relies on it.
+        writer.write(transaction, sync: false) { [self] in
+            counters.beginLatency.add(environment.monotonicTime - round.started)
+            round.addAcceptance(of: member.rank)
+            commitIfAccepted()
+        }
+    }
+
+    /// Adds `first_committed` to the very first value, unless the value is a re-proposal that already sets
+    /// it.
+    private func markedAsFirst(_ value: ByteBuffer) -> ByteBuffer {
+        var transaction = StoreTransaction()
+        transaction.put(Self.prefix, "first_committed", version: 1)
+        guard let changes = try? CephDecoder.decode(StoreTransaction.self, from: value) else {
+            member.fail("a proposed value is not a transaction")
+            return value
+        }
+        guard changes.operations.first != transaction.operations.first else { return value }
+        transaction.append(changes)
+        return CephEncoder.encode(transaction)
+    }
+
+    /// The transaction with which a member accepts a value.
+    func accepting(_ value: ByteBuffer, as version: UInt64, pn: UInt64) -> StoreTransaction {
+        var transaction = StoreTransaction()
+        transaction.put(Self.prefix, version, value)
+        transaction.put(Self.prefix, "pending_v", version: version)
+        transaction.put(Self.prefix, "pending_pn", version: pn)
+        return transaction
+    }
+
+    func handleAccept(_ message: MMonPaxos, from rank: Int) {
+        guard isUpdating || isWriting else { return }
+        guard message.pn == acceptedPN else {
+            return environment.log(10, .paxos, "ignoring accept with old pn \(message.pn)")
+        }
+        guard message.lastCommitted == lastCommitted, member.quorum.contains(rank) else { return }
+        guard round.addAcceptance(of: rank) else { return }
+        leaderLeases.noteAcknowledgement(
+            from: rank, until: round.leaseEnd, token: message.uncommittedPN, at: environment.monotonicTime)
+        commitIfAccepted()
+    }
+
+    /// Commits once every member of the quorum has accepted: leases rely on that (`Paxos::handle_accept`).
+    private func commitIfAccepted() {
+        var isAccepted = round.acceptedBy == member.quorum
+        if member.hasFault(.commitWithMinority) { isAccepted = round.acceptedBy.contains(member.rank) }
+        guard isUpdating, isAccepted else { return }
+        let now = environment.monotonicTime
+        var haveOldLeasesExpired = now >= noCommitBefore
+        if member.hasFault(.commitUnderOldLease) { haveOldLeasesExpired = true }
+        guard haveOldLeasesExpired else {
+            return timers.commit.start(after: noCommitBefore - now) { [self] in commitIfAccepted() }
+        }
+        // A member that has not accepted may still hold a lease. It may also lack the value, which would then
+        // be lost with this monitor's disk.
+        guard
+            member.require(
+                round.acceptedBy == member.quorum,
+                "a value is committed only after all quorum members have accepted it",
+                "only ranks \(round.acceptedBy.sorted()) of \(member.quorum.sorted()) have")
+        else { return }
+        // Monitors outside the quorum have not given up their leases from the previous leader, so those must
+        // expire.
+        guard
+            member.require(
+                now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
+                "such a lease may be valid for another \(noCommitBefore - now)")
+        else { return }
+        timers.accept.cancel()
+        grantPeonLeases(until: round.leaseEnd)
+        commit(lastCommitted + 1, with: StoreTransaction())
+    }
+
+    /// Applies the value and marks it as committed, in one durable write (`commit_start`).
+    private func commit(_ version: UInt64, with accepted: StoreTransaction) {
+        var transaction = accepted
+        transaction.put(Self.prefix, "last_committed", version: version)
+        var committing = CommittedChanges()
+        do {
+            let change =
+                try round.takeChanges().map { member.delegate.changes(in: $0) }
+                ?? member.changes(of: round.value)
+            try committing.note(change, countersOf: member.prefixesWithCounters)
+            transaction.append(change)
+        } catch {
+            return member.fail("paxos/\(version) is not a transaction: \(error)")
+        }
+        state = state == .updatingPrevious ? .writingPrevious : .writing
+        counters.commits += 1
+        counters.committed.add(transaction)
+        var sync = true
+        if member.hasFault(.skipCommitSync) { sync = false }
+        if member.hasFault(.readWhileWriting) { announceCommit(version) }
+        writer.write(transaction, sync: sync) { [self, committing] in
+            noteCommitted(version, committing)
+            committed(version)
+        }
+    }
+
+    /// Lets the peons apply the value and reply to their clients. The commit must be durable in the leader's store.
+    private func announceCommit(_ version: UInt64) {
+        guard member.quorum.count > 1 else { return }
+        var message = message(.commit)
+        message.values[version] = round.value
+        message.lastCommitted = version
+        message.pn = acceptedPN
+        for peer in member.quorumPeers { member.send(message, toRank: peer) }
+    }
+
+    private func committed(_ version: UInt64) {
+        state = .refresh
+        announceCommit(version)
+        if member.quorum.count > 1 { resumeLeases() }
+        let started = round.started
+        round = PaxosRound()
+        let result = refreshServices()
+        guard result != .failed else { return }
+        counters.commitLatency.add(environment.monotonicTime - started)
+        for finisher in proposals.takeCommitted() { finisher(.ready) }
+        // Requests that changed the monmap get their replies before the change dissolves the quorum.
+        if result == .mustBootstrap { return member.bootstrap() }
+        guard state == .refresh else { return }
+        finishRound()
+    }
+
+    /// Ends a round, and proposes the changes that were queued during it (`finish_round`).
+    func finishRound() {
+        state = .active
+        wakeActiveWaiters()
+        wakeReadableWaiters()
+        guard isActive else { return }
+        trimIfDue()
+        triggerPropose()
+    }
+
+    private func acceptTimedOut() {
+        guard isUpdating || isWriting else { return }
+        counters.acceptTimeouts += 1
+        environment.log(1, .paxos, "accept timeout, calling fresh election")
+        member.bootstrap()
+    }
+
+    // MARK: Trimming
+
+    private func trimIfDue() {
+        guard member.isLeader, !isTrimming, lastCommitted >= firstCommitted else { return }
+        let available = lastCommitted - firstCommitted
+        guard available > member.tunables.paxosMin &+ member.tunables.paxosTrimMin else { return }
+        // A longer log spares a monitor with a slow disk the full sync, which would delay its return.
+        if !member.abstainingRanks.isEmpty, available / 10 <= member.tunables.paxosMin { return }
+        var end = min(
+            lastCommitted - member.tunables.paxosMin, firstCommitted &+ member.tunables.paxosTrimMax)
+        if member.hasFault(.trimNewest) { end = lastCommitted + 1 }
+        guard firstCommitted < end else { return }
+        // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
+        guard
+            member.require(
+                end <= lastCommitted, "trimming keeps the newest value",
+                "\(firstCommitted) to \(end - 1) of \(lastCommitted) would be erased")
+        else { return }
+        environment.log(10, .paxos, "trim to \(end) (was \(firstCommitted))")
+        var transaction = StoreTransaction()
+        for version in firstCommitted..<end {
+            transaction.erase(Self.prefix, String(version))
+        }
+        transaction.put(Self.prefix, "first_committed", version: end)
+        if member.tunables.compactOnTrim {
+            // In a repaired store, `first_committed` can be 0.
+            let start = max(firstCommitted, 1) - 1
+            transaction.compact(Self.prefix, from: String(start), to: String(end))
+        }
+        isTrimming = true
+        queue(transaction) { [self] _ in isTrimming = false }
+    }
+}

@@ -1,0 +1,302 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Reaches consensus on a sequence of transactions (src/mon/Paxos.h).
+///
+/// A value is an encoded `StoreTransaction`, stored under its version in the prefix `paxos`. The leader
+/// proposes one value at a time. The value is committed when every quorum member has it on disk, and is then
+/// applied to the store. A member's persistent state is in `last_committed`, `last_pn`, `accepted_pn`,
+/// `pending_v` and `pending_pn`.
+///
+/// Differences from Ceph, which peers cannot notice:
+/// - With a quorum of one, a value, its commit and its changes are one durable write.
+/// - The leader does not sync its own acceptance. It commits once all peons have accepted durably, and the
+///   sync of that commit covers its acceptance. No peer or client learns of the commit before that sync, so
+///   the leader's store alone holds every acknowledged change.
+/// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power
+///   loss.
+public final class Paxos {
+    /// The states of Paxos (`Paxos::STATE_*`).
+    public enum State: String, Sendable {
+        case recovering
+        case active
+        case updating
+        /// Proposing again a value that an earlier leader left uncommitted.
+        case updatingPrevious = "updating-previous"
+        case writing
+        case writingPrevious = "writing-previous"
+        case refresh
+        case shutdown
+    }
+
+    package static let prefix = "paxos"
+
+    unowned let member: QuorumMember
+    let environment: any ConsensusEnvironment
+    public internal(set) var state = State.recovering
+
+    public private(set) var firstCommitted: UInt64 = 0
+    public private(set) var lastCommitted: UInt64 = 0
+    /// The largest proposal number that this monitor has generated.
+    public private(set) var lastPN: UInt64 = 0
+    /// The largest proposal number that this monitor has promised to follow.
+    public private(set) var acceptedPN: UInt64 = 0
+    /// The election epoch in which a peon promised `acceptedPN`; 0 if an earlier process promised it.
+    private(set) var promisedEpoch: UInt32 = 0
+    /// Committed changes that the services have not seen yet.
+    private var unreadChanges = CommittedChanges()
+
+    var recovery = PaxosRecovery()
+    var round = PaxosRound()
+    var proposals = ProposalQueue()
+    package var hasQueuedChanges: Bool { !proposals.isEmpty }
+    var isTrimming = false
+    var deferred = DeferredMessages()
+    let writer: PaxosWriter
+    let timers: Timers
+
+    // Leases, see `Paxos+Lease.swift`.
+    /// The lease duration that the leader states; nil for `mon_lease`. During an election, this is the
+    /// previous quorum's value.
+    var statedLease: Duration?
+    /// Nothing is committed before this time, because a lease of an earlier quorum may still hold.
+    var noCommitBefore = Duration.zero
+    var leasePromise = LeasePromise()
+    var leaderLeases = LeaderLeases()
+    var peonLease = PeonLease()
+    var silence = SilenceDetector()
+    package var featureMaps = FeatureMapReports()
+
+    private var waitingForActive = Waiters()
+    private var waitingForReadable = Waiters()
+
+    public internal(set) var counters = PaxosCounters()
+
+    struct Timers {
+        /// On the leader: the timeouts for the replies to `collect`, `begin` and `lease`.
+        let collect, accept, leaseAck: OneShotTimer
+        /// On the leader: delays a commit until `noCommitBefore`.
+        let commit: OneShotTimer
+        /// The next heartbeat or, without short leases, the leader's next lease renewal.
+        let heartbeat: OneShotTimer
+        /// On a peon: the timeout for the leader's next message.
+        let lease: OneShotTimer
+
+        init(_ member: QuorumMember) {
+            (collect, accept, leaseAck) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+            (commit, heartbeat, lease) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+        }
+
+        func cancelAll() {
+            for timer in [collect, accept, leaseAck, commit, heartbeat, lease] { timer.cancel() }
+        }
+    }
+
+    init(member: QuorumMember) {
+        self.member = member
+        environment = member.environment
+        writer = PaxosWriter(member: member)
+        timers = Timers(member)
+    }
+
+    var store: any KeyValueReader { environment.store }
+
+    /// Reads the state from the store.
+    func load() throws {
+        unreadChanges = CommittedChanges()
+        leasePromise.storeLoaded(at: environment.monotonicTime)
+        lastPN = try store.version(Self.prefix, "last_pn") ?? 0
+        acceptedPN = try store.version(Self.prefix, "accepted_pn") ?? 0
+        if member.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
+        lastCommitted = try store.version(Self.prefix, "last_committed") ?? 0
+        firstCommitted = try store.version(Self.prefix, "first_committed") ?? 0
+        guard firstCommitted <= lastCommitted else {
+            throw MonitorStartError(
+                "paxos/first_committed is \(firstCommitted), above paxos/last_committed, \(lastCommitted)")
+        }
+        try Self.checkVersion(lastCommitted, Self.prefix)
+        guard lastCommitted > 0 else { return }
+        guard let value = try store.value(of: StoreKey(Self.prefix, String(lastCommitted))) else {
+            throw MonitorStartError("paxos/\(lastCommitted), the last committed value, is not in the store")
+        }
+        // Returning peers are sent this value, so it must be decodable.
+        _ = try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(lastCommitted)")
+    }
+
+    /// Rejects a version that is close to overflowing. Versions grow by one, so such a number means
+    /// corruption.
+    package static func checkVersion(_ version: UInt64, _ prefix: String) throws {
+        guard version < 1 << 62 else {
+            throw MonitorStartError("\(prefix)/last_committed is \(version), which is impossibly high")
+        }
+    }
+
+    // MARK: State
+
+    public var isActive: Bool { state == .active }
+    public var isUpdating: Bool { state == .updating || state == .updatingPrevious }
+    public var isWriting: Bool { state == .writing || state == .writingPrevious }
+
+    /// Whether reads of the state up to `version` may be answered.
+    public func isReadable(_ version: UInt64 = 0) -> Bool {
+        guard version <= lastCommitted, lastCommitted > 0, member.isInQuorum else { return false }
+        guard state == .active || state == .updating || state == .writing else { return false }
+        return isLeaseValid
+    }
+
+    /// Whether the leader may begin a round.
+    public var isWriteable: Bool { member.isLeader && isActive && isLeaseValid }
+
+    // MARK: Waiting
+
+    package func waitForActive(_ action: @escaping Waiters.Action) { waitingForActive.add(action) }
+
+    package func waitForReadable(_ action: @escaping Waiters.Action) { waitingForReadable.add(action) }
+
+    func wakeActiveWaiters() { for action in waitingForActive.takeAll() { action(.ready) } }
+
+    func wakeReadableWaiters() { for action in waitingForReadable.takeAll() { action(.ready) } }
+
+    // MARK: Proposal numbers
+
+    /// Generates and promises a proposal number above `floor` and above all that this monitor has seen. The last
+    /// two digits are the rank, so no other monitor generates the same number (`get_new_proposal_number`).
+    func promiseNewNumber(above floor: UInt64) -> UInt64 {
+        lastPN = (max(lastPN, acceptedPN, floor) / 100 &+ 1) &* 100 &+ UInt64(max(member.rank, 0))
+        acceptedPN = lastPN
+        return lastPN
+    }
+
+    /// Promises to follow a leader's proposal number. Returns false if the monitor has shut down instead.
+    func promise(toFollow number: UInt64) -> Bool {
+        // With its promise, this monitor reports everything that it has accepted. Accepting an earlier
+        // leader's value afterwards would make that report false.
+        guard
+            member.require(
+                number >= acceptedPN, "a promise is only replaced by one for a higher number",
+                "\(number) comes after \(acceptedPN)")
+        else { return false }
+        (acceptedPN, promisedEpoch) = (number, member.electionEpoch)
+        return true
+    }
+
+    // MARK: Commits
+
+    /// Records that the values up to `version`, and their changes, are in the store.
+    func noteCommitted(_ version: UInt64, _ changes: CommittedChanges) {
+        environment.log(10, .paxos, "\(version) is committed")
+        lastCommitted = version
+        firstCommitted = changes.counter(Self.prefix, "first_committed") ?? firstCommitted
+        unreadChanges.merge(changes)
+    }
+
+    /// Passes the committed changes to the services.
+    func refreshServices() -> RefreshResult {
+        counters.refreshes += 1
+        let changes = unreadChanges
+        unreadChanges = CommittedChanges()
+        let began = environment.monotonicTime
+        defer { counters.refreshLatency.add(environment.monotonicTime - began) }
+        let result = member.delegate.didCommit(changes)
+        if result != .failed { member.scrub.versionCommitted() }
+        return result
+    }
+
+    /// Refreshes the services, and bootstraps if they require it. Returns whether the quorum continues.
+    func refresh() -> Bool {
+        let result = refreshServices()
+        if result == .mustBootstrap { member.bootstrap() }
+        return result == .done
+    }
+
+    // MARK: Messages
+
+    /// Handles a Paxos message from another monitor.
+    func receive(_ message: MMonPaxos, from rank: Int) {
+        if member.hasFault(.acceptLowerNumber), message.op == .begin { return handle(message, from: rank) }
+        guard member.isInQuorum else { return }
+        guard message.epoch <= member.electionEpoch else {
+            environment.log(5, .mon, "a peer is in a later election epoch, bootstrapping")
+            return member.bootstrap()
+        }
+        guard message.epoch == member.electionEpoch, !member.isLeavingQuorum else { return }
+        noteHeartbeat(message, from: rank)
+        handle(message, from: rank)
+    }
+
+    /// Handles a message of the current election epoch (`Paxos::dispatch`).
+    func handle(_ message: MMonPaxos, from rank: Int) {
+        let (isLeader, isPeon) = (member.isLeader, member.isPeon)
+        var isFromLeader = rank == member.leader
+        if member.hasFault(.acceptLowerNumber) { isFromLeader = true }
+        guard isLeader || (isPeon && isFromLeader) else { return }
+        let isAboutLease = message.op == .lease || message.op == .leaseAck
+        environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) from rank \(rank)")
+        // A message must see the changes of the write in progress, so it is held until that write completes.
+        if isPeon, writer.isBusy { return deferred.holdUntilWritten(message, from: rank) }
+        switch message.op {
+        case .collect: if isPeon { handleCollect(message, from: rank) }
+        case .last: if isLeader { handleLast(message, from: rank) }
+        case .begin: if isPeon { handleBegin(message, from: rank) }
+        case .accept: if isLeader { handleAccept(message, from: rank) }
+        case .commit: if isPeon { handleCommit(message, from: rank) }
+        case .lease: if isPeon { handleLease(message, from: rank) }
+        case .leaseAck: if isLeader { handleLeaseAck(message, from: rank) }
+        }
+    }
+
+    /// Creates a message with the fields that all Paxos messages share.
+    func message(_ operation: MMonPaxos.Op) -> MMonPaxos {
+        var message = MMonPaxos(op: operation)
+        message.epoch = member.electionEpoch
+        message.lastCommitted = lastCommitted
+        message.firstCommitted = firstCommitted
+        message.sentTimestamp = environment.now
+        if member.isLeader, let statedLease {
+            message.leaseLength = UInt64(clamping: statedLease.nanosecondCount)
+        }
+        return message
+    }
+
+    // MARK: Lifecycle
+
+    /// Resets the state that belongs to one quorum, when this monitor becomes a leader or a peon.
+    /// - Parameter lease: the lease duration; nil for `mon_lease`.
+    func startTerm(lease: Duration?) {
+        timers.cancelAll()
+        resetLeases()
+        statedLease = lease
+        scheduleHeartbeat()
+        round = PaxosRound()
+        state = .recovering
+        for finisher in proposals.abandon() { finisher(.again) }
+    }
+
+    /// Returns to the recovering state, for an election or when the monitor leaves the quorum
+    /// (`Paxos::restart`). The caller must have waited for writes in progress (``PaxosWriter/whenIdle(_:)``).
+    func restart() {
+        state = .recovering
+        deferred = DeferredMessages()
+        resetLeases()
+        counters.restarts += 1
+        isTrimming = false
+        abandonWork(.again)
+    }
+
+    func shutDown() {
+        state = .shutdown
+        writer.shutDown()
+        abandonWork(.cancelled)
+    }
+
+    private func abandonWork(_ reason: WakeReason) {
+        timers.cancelAll()
+        round = PaxosRound()
+        writer.dropCompletions()
+        let waiters = proposals.abandon() + waitingForActive.takeAll() + waitingForReadable.takeAll()
+        for waiter in waiters { waiter(reason) }
+    }
+}

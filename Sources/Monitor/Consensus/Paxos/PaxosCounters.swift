@@ -1,0 +1,157 @@
+import CephTypes
+import MonitorStore
+
+/// Ceph's counters under `paxos` in `perf dump` (src/mon/Paxos.cc).
+public struct PaxosCounters: Sendable {
+    /// A count, and the sum of the sizes.
+    public struct Size: Sendable {
+        public internal(set) var count: UInt64 = 0
+        public internal(set) var sum: UInt64 = 0
+
+        mutating func add(_ amount: some BinaryInteger) {
+            count += 1
+            sum &+= UInt64(clamping: amount)
+        }
+
+        var value: PerfCounter.Value { .sum(count: count, sum: sum) }
+    }
+
+    /// Counters of one kind of transaction.
+    public struct Transactions: Sendable {
+        public internal(set) var keys = Size()
+        public internal(set) var bytes = Size()
+
+        mutating func add(_ transaction: StoreTransaction) {
+            keys.add(transaction.keyCount)
+            bytes.add(transaction.byteCount)
+        }
+    }
+
+    public internal(set) var startsAsLeader: UInt64 = 0
+    public internal(set) var startsAsPeon: UInt64 = 0
+    public internal(set) var restarts: UInt64 = 0
+    public internal(set) var refreshes: UInt64 = 0
+    public internal(set) var refreshLatency = LatencySum()
+    public internal(set) var begins: UInt64 = 0
+    public internal(set) var begun = Transactions()
+    /// The time from `begin` until this monitor has accepted the value.
+    public internal(set) var beginLatency = LatencySum()
+    public internal(set) var commits: UInt64 = 0
+    public internal(set) var committed = Transactions()
+    /// The time from `begin` until the refresh after the commit.
+    public internal(set) var commitLatency = LatencyHistogram()
+    /// The number of `collect` messages handled as a peon.
+    public internal(set) var collects: UInt64 = 0
+    public internal(set) var collected = Transactions()
+    public internal(set) var collectLatency = LatencySum()
+    public internal(set) var uncommittedValues: UInt64 = 0
+    public internal(set) var collectTimeouts: UInt64 = 0
+    public internal(set) var acceptTimeouts: UInt64 = 0
+    public internal(set) var leaseAckTimeouts: UInt64 = 0
+    public internal(set) var leaseTimeouts: UInt64 = 0
+    /// Messages with committed values that were stored.
+    public internal(set) var stores: UInt64 = 0
+    public internal(set) var stored = Transactions()
+    public internal(set) var storeLatency = LatencySum()
+    public internal(set) var shares: UInt64 = 0
+    public internal(set) var sharedKeys = Size()
+    public internal(set) var sharedBytes = Size()
+    public internal(set) var proposalNumbers: UInt64 = 0
+    public internal(set) var proposalNumberLatency = LatencySum()
+
+    public init() {}
+}
+
+/// A sum and a count, as `perf dump` shows an average.
+public struct LatencySum: Sendable {
+    public private(set) var count: UInt64 = 0
+    public private(set) var sum = Duration.zero
+
+    public init() {}
+
+    public mutating func add(_ duration: Duration) {
+        count += 1
+        sum += duration
+    }
+
+    var value: PerfCounter.Value { .average(count: count, sum: sum) }
+}
+
+/// A sum and a count, with a histogram.
+public struct LatencyHistogram: Sendable {
+    public private(set) var total = LatencySum()
+    /// For each bound in seconds, how many samples are not above it. The last bound is `+Inf`.
+    public private(set) var buckets: [(bound: String, count: UInt64)] =
+        LatencyHistogram.bounds.map { ("\($0)", 0) } + [("+Inf", 0)]
+    private static let bounds = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5]
+
+    public init() {}
+
+    public mutating func add(_ duration: Duration) {
+        total.add(duration)
+        let seconds = duration.inSeconds
+        for (index, bound) in Self.bounds.enumerated() where seconds <= bound { buckets[index].count += 1 }
+        buckets[Self.bounds.count].count += 1
+    }
+}
+
+extension PaxosCounters {
+    package var perfCounters: [PerfCounter] {
+        func counter(_ name: String, _ description: String, _ value: UInt64, nick: String = "") -> PerfCounter
+        {
+            PerfCounter("paxos", name, description, .counter(value), nick: nick)
+        }
+        func latency(_ name: String, _ description: String, _ sum: LatencySum, nick: String = "")
+            -> PerfCounter
+        {
+            PerfCounter("paxos", name + "_latency", description, sum.value, nick: nick)
+        }
+        func sizes(_ name: String, _ what: String, _ keys: Size, _ bytes: Size) -> [PerfCounter] {
+            [
+                PerfCounter("paxos", name + "_keys", "Key count of " + what, keys.value),
+                PerfCounter("paxos", name + "_bytes", "Size of " + what, bytes.value, unit: .bytes),
+            ]
+        }
+        func sizes(_ name: String, _ what: String, _ transactions: Transactions) -> [PerfCounter] {
+            sizes(name, what, transactions.keys, transactions.bytes)
+        }
+        let roles = [
+            counter("start_leader", "Times that Paxos started as leader", startsAsLeader),
+            counter("start_peon", "Times that Paxos started as peon", startsAsPeon),
+            counter("restart", "Times that Paxos was reset for an election", restarts),
+            counter("refresh", "Reloads of service state after a commit", refreshes),
+            latency("refresh", "Time to reload service state", refreshLatency),
+        ]
+        let rounds =
+            [counter("begin", "Proposals sent or received", begins)]
+            + sizes("begin", "proposed values", begun) + [
+                latency("begin", "Time to accept a proposal locally", beginLatency),
+                counter("commit", "Values committed", commits, nick: "cmt"),
+            ] + sizes("commit", "committed values", committed) + [
+                latency("commit", "Time from proposal to readable commit", commitLatency.total, nick: "clat")
+            ]
+        let collecting =
+            [counter("collect", "Recovery requests answered as peon", collects)]
+            + sizes("collect", "writes during recovery as peon", collected) + [
+                latency("collect", "Time to answer a recovery request", collectLatency),
+                counter(
+                    "collect_uncommitted", "Uncommitted values found during recovery",
+                    uncommittedValues),
+                counter("collect_timeout", "Recovery rounds that timed out", collectTimeouts),
+                counter("accept_timeout", "Proposals that were not accepted in time", acceptTimeouts),
+                counter(
+                    "lease_ack_timeout", "Leases that a peon did not acknowledge in time", leaseAckTimeouts),
+                counter("lease_timeout", "Leases that the leader did not renew in time", leaseTimeouts),
+            ]
+        let sharing =
+            [counter("store_state", "Batches of committed values stored from peers", stores)]
+            + sizes("store_state", "batches stored from peers", stored) + [
+                latency("store_state", "Time to store a batch from a peer", storeLatency),
+                counter("share_state", "Batches of committed values sent to peers", shares),
+            ] + sizes("share_state", "batches sent to peers", sharedKeys, sharedBytes) + [
+                counter("new_pn", "Proposal numbers generated", proposalNumbers),
+                latency("new_pn", "Time to generate a proposal number", proposalNumberLatency),
+            ]
+        return roles + rounds + collecting + sharing
+    }
+}

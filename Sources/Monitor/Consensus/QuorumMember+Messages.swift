@@ -1,0 +1,110 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+/// The authenticated monitor that has sent a message. It need not be in the monmap.
+package struct MonitorPeer {
+    let connection: ConnectionID
+    /// The rank that the peer states.
+    let number: Int
+    let addresses: EntityAddressVector
+    let features: CephFeatures
+
+    package init(
+        connection: ConnectionID, number: Int, addresses: EntityAddressVector, features: CephFeatures
+    ) {
+        (self.connection, self.number, self.addresses, self.features) = (
+            connection, number, addresses, features
+        )
+    }
+}
+
+/// Messages from and to the members of the monmap, and their ranks.
+extension QuorumMember {
+    /// Sends a message to a member of the monmap.
+    package func send(_ body: any CephMessage, toRank rank: Int, tid: UInt64 = 0) {
+        guard addressesByRank.indices.contains(rank) else { return }
+        if rank == self.rank {
+            return notify(.ownMessage(body))
+        }
+        let addresses = addressesByRank[rank]
+        // In a new cluster, a member's address may not be known yet.
+        guard !addresses.front.socket.isBlank else { return }
+        send(body, to: addresses, tid: tid)
+    }
+
+    func send(_ body: any CephMessage, to addresses: EntityAddressVector, tid: UInt64 = 0) {
+        environment.send(
+            MessageEnvelope(
+                body, tid: tid, priority: MessageEnvelope.highPriority,
+                source: EntityName(.mon, Int64(rank))),
+            toMonitor: addresses)
+    }
+
+    /// Replies on the connection on which a message arrived.
+    func push(_ body: any CephMessage, to peer: MonitorPeer) {
+        environment.send(MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), on: peer.connection)
+    }
+
+    /// Handles a message from another monitor, within a turn.
+    /// - Returns: false if the message does not concern consensus.
+    package func receive(_ body: any CephMessage, from peer: MonitorPeer) -> Bool {
+        // Every failed cast takes time, so the most frequent message is tested first.
+        if let message = body.as(MMonPaxos.self) {
+            guard state != .synchronizing, let sender = rank(of: peer) else { return true }
+            paxos.receive(message, from: sender)
+            if isInQuorum { timeCheck.checkStamp(of: message, from: sender) }
+            return true
+        }
+        switch body {
+        case let message as MMonProbe: prober.handle(message, peer)
+        case let message as MMonElection: receiveElection(message, from: peer)
+        case let message as MMonSync: sync.handle(message, peer)
+        case let message as MMonGetVersionReply: rebuild?.take(message, from: peer)
+        case let message as MTimeCheck2:
+            guard let sender = rank(of: peer) else { break }
+            if let report = DiskReport(message) {
+                slowDisk.handle(report, from: sender)
+            } else {
+                timeCheck.handle(message, from: sender)
+            }
+        case let message as MMonScrub: if let sender = rank(of: peer) { scrub.handle(message, from: sender) }
+        case let message as MMonPing:
+            if let sender = rank(of: peer) { elector.handlePing(message, from: sender) }
+        default: return false
+        }
+        return true
+    }
+
+    private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {
+        guard state != .probing, state != .synchronizing, state != .initializing else { return }
+        paxos.writer.whenIdle { [self] in
+            guard state != .probing, state != .shutdown, !slowDisk.isAway, let sender = rank(of: peer) else {
+                return
+            }
+            slowPeers.noteReturn(of: sender)
+            elector.handle(message, from: sender, features: peer.features)
+        }
+    }
+
+    /// Handles a broken connection to or from another monitor.
+    package func peerReset(_ addresses: EntityAddressVector) { failureDetector.peerReset(addresses) }
+
+    /// Returns a peer's rank; nil if the peer is not in the monmap.
+    package func rank(of peer: MonitorPeer) -> Int? {
+        let isRank = addressesByRank.indices.contains(peer.number)
+        guard !peer.addresses.addresses.isEmpty else { return isRank ? peer.number : nil }
+        // The rank that the peer states is correct except while ranks are changing.
+        if isRank, addressesByRank[peer.number] == peer.addresses { return peer.number }
+        return rank(of: peer.addresses)
+    }
+
+    /// The rank of the monitor with these addresses. A msgr v1 connection reveals only the v1 address.
+    func rank(of addresses: EntityAddressVector) -> Int? {
+        let legacy = addresses.addresses.count == 1 ? addresses.legacy : nil
+        return monmap.ranks.firstIndex { name in
+            guard let known = monmap.monitors[name]?.publicAddresses else { return false }
+            return known == addresses || legacy != nil && known.legacy == legacy
+        }
+    }
+}

@@ -1,0 +1,185 @@
+import CephTypes
+import MonitorStore
+
+/// Takes this monitor out of the quorum while its disk is stalled or far slower than those of a majority,
+/// because every commit waits for every member.
+///
+/// Safety does not depend on this type. To Paxos and to the leases, a monitor that leaves is one that has
+/// failed: the others hold an ordinary election, and commit nothing until its lease has expired.
+///
+/// Neither can a wrong decision cost the majority for long. The monitor stays away only while a leader keeps
+/// confirming that its quorum works (``SlowPeers``).
+final class SlowDiskFailover: MemberComponent {
+    private struct Absence {
+        var lastCovered: Duration
+        var leaderSyncTime = Duration.zero
+        /// Since when the disk has been fast again.
+        var fastSince: Duration?
+        var nextCatchUp = Duration.zero
+    }
+
+    private static let interval = Duration.milliseconds(250)
+    /// The interval while the disk is suspect, which bounds how late a stall is noticed.
+    private static let shortInterval = Duration.milliseconds(50)
+
+    unowned let member: QuorumMember
+    private lazy var timer = OneShotTimer(member)
+    private var comparison = DiskComparison()
+    private var backoff = AbsenceBackoff()
+    private var absence: Absence?
+    private var nextQuery = Duration.zero
+    private var isTesting = false
+
+    init(member: QuorumMember) { self.member = member }
+
+    /// Whether this monitor has left the quorum because of its disk, and takes no part in elections.
+    var isAway: Bool { absence != nil }
+
+    /// Whether this monitor may leave if its disk is slow. A quorum with short leases includes no ceph-mon.
+    var isEnabled: Bool {
+        member.tunables.slowDiskFailover && member.rank >= 0 && monmap.count > monmap.majority
+            && member.elector.usesShortLeases && member.rebuild == nil
+            && (!member.isInQuorum || paxos.statedLease != nil && member.quorum.count > monmap.majority)
+    }
+
+    func start() { schedule(after: Self.interval) }
+
+    func stop() { timer.cancel() }
+
+    private func schedule(after delay: Duration) {
+        timer.start(after: delay) { [self] in
+            let (disk, now) = (environment.diskActivity, environment.monotonicTime)
+            let isSuspect = !isAway && watch(disk, at: now)
+            if isAway { stayAwayOrReturn(disk, at: now) }
+            if member.state != .shutdown { schedule(after: isSuspect ? Self.shortInterval : Self.interval) }
+        }
+    }
+
+    func handle(_ report: DiskReport, from rank: Int) {
+        let now = environment.monotonicTime
+        switch report.kind {
+        case .syncTime: comparison.note(report.time, of: rank, at: now)
+        case .covered:
+            absence?.lastCovered = now
+            absence?.leaderSyncTime = report.time
+        case .query, .away: if !isAway { member.slowPeers.handle(report, from: rank) }
+        }
+    }
+
+    // MARK: Leaving
+
+    /// Compares a suspect disk with those of the peers. Returns whether the comparison continues.
+    private func watch(_ disk: DiskActivity, at now: Duration) -> Bool {
+        // The writes of a store sync are large, and delay no commit.
+        guard isEnabled, backoff.mayLeave(at: now), member.state != .synchronizing else {
+            comparison = DiskComparison()
+            return false
+        }
+        guard comparison.observe(disk, at: now) else { return false }
+        let isStalled = disk.currentWrite >= member.shortLeaseLength * 3 / 4
+        if let time = isStalled ? disk.currentWrite : comparison.lastingSyncTime, isOutpaced(time, at: now) {
+            leave(syncTime: time, at: now)
+            return false
+        }
+        if now >= nextQuery {
+            nextQuery = now + Self.interval
+            broadcast(.query, disk)
+        }
+        // A cluster with few commits would otherwise provide too few syncs.
+        if isOutpaced(disk.latestSync, at: now) { testDisk(disk, ifIdleFor: Self.interval) }
+        return true
+    }
+
+    /// Whether peers with far shorter syncs can form a quorum among themselves.
+    private func isOutpaced(_ time: Duration, at now: Duration) -> Bool {
+        let faster = comparison.peers(fasterThan: time, at: now)
+        return faster.count >= monmap.majority && !faster.isSubset(of: member.elector.disallowed)
+    }
+
+    private func leave(syncTime: Duration, at now: Duration) {
+        absence = Absence(lastCovered: now)
+        comparison = DiskComparison()
+        backoff.noteLeaving(at: now)
+        member.notify(.steppedAside)
+        member.bootstrap()
+        broadcast(.away, environment.diskActivity)
+        // The log comes last, because it may be on the same disk.
+        environment.log(
+            0, .mon,
+            "slow disk: a sync takes \(syncTime.inMilliseconds) ms; leaving the quorum until the disk has been "
+                + "fast for \(backoff.probation.components.seconds) s")
+    }
+
+    // MARK: Staying away
+
+    private func stayAwayOrReturn(_ disk: DiskActivity, at now: Duration) {
+        guard let known = absence else { return }
+        guard member.tunables.slowDiskFailover else {
+            return rejoin(because: "mon_slow_disk_failover is off", isNeeded: false)
+        }
+        // The others need one lease to commit again, and an election.
+        guard now - known.lastCovered < member.shortLeaseLength + .seconds(1) else {
+            return rejoin(because: "the other monitors have no working quorum", isNeeded: true)
+        }
+        let isSlow = DiskComparison.isSlow(disk.syncTime, comparedWith: known.leaderSyncTime)
+        absence?.fastSince = isSlow ? nil : known.fastSince ?? now
+        if let since = absence?.fastSince, now - since >= backoff.probation {
+            return rejoin(because: "the disk has recovered", isNeeded: false)
+        }
+        broadcast(.away, disk)
+        testDisk(disk, ifIdleFor: .seconds(1))
+    }
+
+    private func rejoin(because reason: String, isNeeded: Bool) {
+        absence = nil
+        backoff.noteReturning(at: environment.monotonicTime, isNeeded: isNeeded)
+        member.bootstrap()
+        environment.log(0, .mon, "returning to the quorum: \(reason)")
+    }
+
+    /// Whether this monitor may copy the versions that it has missed now. While away, it does so once per
+    /// `mon_probe_timeout`, so that it can return at once if it is needed.
+    func claimCatchUp() -> Bool {
+        guard let due = absence?.nextCatchUp else { return true }
+        let now = environment.monotonicTime
+        guard now >= due else { return false }
+        absence?.nextCatchUp = now + member.tunables.probeTimeout
+        return true
+    }
+
+    // MARK: Measuring
+
+    private func testDisk(_ disk: DiskActivity, ifIdleFor pause: Duration) {
+        guard !isTesting, disk.currentWrite == .zero, disk.sinceLatestSync >= pause else { return }
+        isTesting = true
+        member.syncDisk { [self] in isTesting = false }
+    }
+
+    private func broadcast(_ kind: DiskReport.Kind, _ disk: DiskActivity) {
+        let message = DiskReport(kind, time: disk.syncTime, epoch: member.electionEpoch).message
+        for peer in monmap.ranks.indices where peer != member.rank { member.send(message, toRank: peer) }
+    }
+}
+
+extension QuorumMember {
+    /// Syncs an empty write, which shows how fast the disk is.
+    func syncDisk(_ done: @escaping () -> Void) {
+        environment.submit(StoreTransaction(), sync: true) { [self] error in
+            guard state != .shutdown else { return }
+            turn {
+                if let error { return fail("cannot write to the store: \(error)") }
+                done()
+            }
+        }
+    }
+
+    /// Whether this monitor has left the quorum because its disk is slow.
+    package var isAwayForSlowDisk: Bool { slowDisk.isAway }
+
+    /// Whether the other members would continue without this monitor if its disk stalled.
+    package var isDispensable: Bool { isInQuorum && slowDisk.isEnabled }
+}
+
+extension Duration {
+    var inMilliseconds: Int64 { nanosecondCount / 1_000_000 }
+}

@@ -1,0 +1,150 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+/// Detects clock skew between the leader and its peons (`Monitor::timecheck_*`). Skew matters because
+/// ceph-mon measures leases by the wall clock, and because operators compare the monitors' logs.
+package final class TimeCheck {
+    private unowned let member: QuorumMember
+    /// The round counter, which is odd while replies are outstanding.
+    package private(set) var round: UInt64 = 0
+    private(set) var roundStarted = Duration.zero
+    /// Clock skews in seconds, by rank; the leader's is 0. A peon holds the values that the leader last
+    /// reported.
+    package private(set) var skews: CephMap<Int32, Double> = [:]
+    package private(set) var latencies: CephMap<Int32, Double> = [:]
+    /// When each peon that has not yet replied was pinged, by the wall clock and the monotonic clock.
+    private var waiting: [Int: (wall: UTime, monotonic: Duration)] = [:]
+    private lazy var timer = OneShotTimer(member)
+    /// The number of consecutive rounds that found a skew. Clocks are compared more often while one persists.
+    private var roundsWithSkew = 0
+
+    /// The number of warnings about messages from the future, and the time of the last.
+    private var futureWarnings: (count: Int, last: Duration) = (0, .zero)
+
+    init(member: QuorumMember) { self.member = member }
+
+    private var environment: any ConsensusEnvironment { member.environment }
+
+    /// Starts on a new leader (`timecheck_start`).
+    func start() {
+        stop()
+        startRound()
+    }
+
+    /// Stops at the end of a quorum (`timecheck_finish`).
+    func stop() {
+        timer.cancel()
+        (round, roundStarted, roundsWithSkew) = (0, .zero, 0)
+        (skews, latencies, waiting) = ([:], [:], [:])
+    }
+
+    /// Whether a skew is above `mon_clock_drift_allowed` (`timecheck_has_skew`).
+    func isSkewed(_ skew: Double) -> Bool { abs(skew) > member.tunables.clockDriftAllowed.inSeconds }
+
+    /// The warning text for a skew; nil if the skew is within the allowed drift (`timecheck_status`).
+    package func warning(about skew: Double) -> String? {
+        guard isSkewed(skew) else { return nil }
+        let allowed = member.tunables.clockDriftAllowed.inSeconds
+        return "clock skew \(CephNumber.general(abs(skew), precision: 6))s"
+            + " > max \(CephNumber.general(allowed, precision: 6))s"
+    }
+
+    /// Adds `MON_CLOCK_SKEW` to the health checks if any monitor's clock is skewed.
+    package func check(_ next: inout HealthCheckMap) {
+        var (names, detail): ([String], [String]) = ([], [])
+        for (rank, skew) in skews {
+            guard let warning = warning(about: skew), let name = member.monmap.name(ofRank: Int(rank))
+            else { continue }
+            names.append("mon.\(name)")
+            let latency = CephNumber.general(latencies[rank] ?? 0, precision: 6)
+            detail.append("mon.\(name) \(warning) (latency \(latency)s)")
+        }
+        guard !names.isEmpty else { return }
+        next.add(
+            "MON_CLOCK_SKEW", .warning, "clock skew detected on \(names.joined(separator: ", "))",
+            count: Int64(names.count), detail: detail)
+    }
+
+    /// Warns of a lease message whose sender's clock is ahead. The interval between warnings grows exponentially.
+    func checkStamp(of message: MMonPaxos, from peer: Int) {
+        guard message.op == .lease || message.op == .leaseAck else { return }
+        let (lead, now) = (message.sentTimestamp.since(environment.now), environment.monotonicTime)
+        guard lead > member.tunables.clockDriftAllowed else { return }
+        let factor = max(member.tunables.options.float("mon_clock_drift_warn_backoff"), 1)
+        let pause = repeatElement(factor, count: min(futureWarnings.count, 64)).reduce(1, *)
+        guard (now - futureWarnings.last).inSeconds > pause else { return }
+        futureWarnings = (futureWarnings.count + 1, now)
+        let seconds = CephNumber.fixed(lead.inSeconds, precision: 6)
+        member.clusterLog(
+            .warn, "the clock of mon.\(peer) is at least \(seconds)s ahead; synchronize the monitors' clocks")
+    }
+
+    private func startRound() {
+        guard member.isLeader, member.quorum.count > 1 else { return }
+        // Abandon the previous round if some peons have not replied.
+        if round % 2 == 1 { round += 1 }
+        round += 1
+        roundStarted = environment.monotonicTime
+        waiting = [:]
+        skews[Int32(clamping: member.rank)] = 0
+        latencies[Int32(clamping: member.rank)] = 0
+        for peer in member.quorumPeers {
+            waiting[peer] = (environment.now, environment.monotonicTime)
+            member.send(
+                MTimeCheck2(op: .ping, epoch: UInt64(member.electionEpoch), round: round), toRank: peer)
+        }
+        schedule(member.tunables.timeCheckInterval)
+    }
+
+    private func schedule(_ delay: Duration) {
+        timer.start(after: delay) { [self] in startRound() }
+    }
+
+    func handle(_ message: MTimeCheck2, from peer: Int) {
+        guard message.epoch == UInt64(member.electionEpoch), member.isInQuorum else { return }
+        member.paxos.silence.heard(from: peer)
+        switch message.op {
+        case .ping where member.isPeon && peer == member.leader:
+            member.send(
+                MTimeCheck2(
+                    op: .pong, epoch: message.epoch, round: message.round, timestamp: environment.now),
+                toRank: peer)
+        case .pong where member.isLeader: handlePong(message, from: peer)
+        case .report where member.isPeon && peer == member.leader:
+            (round, skews, latencies) = (message.round, message.skews, message.latencies)
+        default: break
+        }
+    }
+
+    private func handlePong(_ message: MTimeCheck2, from peer: Int) {
+        guard message.round == round, let asked = waiting.removeValue(forKey: peer) else { return }
+        let (wall, monotonic) = (environment.now, environment.monotonicTime)
+        // If this monitor's wall clock was stepped since the ping, the measurement is invalid.
+        let elapsed = (monotonic - asked.monotonic).inSeconds
+        guard abs(wall.since(asked.wall).inSeconds - elapsed) < 0.5 else { return startRound() }
+        let rank = Int32(clamping: peer)
+        latencies[rank] = latencies[rank].map { $0 * 0.8 + elapsed * 0.2 } ?? elapsed
+        // Network delay is indistinguishable from skew, so only the part beyond the round trip counts.
+        let difference = message.timestamp.since(wall).inSeconds
+        let bound = max(abs(difference) - elapsed, 0)
+        skews[rank] = difference < 0 && bound > 0 ? -bound : bound
+        if let warning = warning(about: bound) { member.clusterLog(.warn, "\(peer) \(warning)") }
+        if waiting.isEmpty { finishRound() }
+    }
+
+    private func finishRound() {
+        round += 1
+        let report = MTimeCheck2(
+            op: .report, epoch: UInt64(member.electionEpoch), round: round, skews: skews,
+            latencies: latencies)
+        for peer in member.quorumPeers { member.send(report, toRank: peer) }
+        if skews.contains(where: { isSkewed($0.value) }) {
+            roundsWithSkew += 1
+            let interval = member.tunables.timeCheckSkewInterval * roundsWithSkew
+            schedule(min(interval, member.tunables.timeCheckInterval))
+        } else {
+            roundsWithSkew = 0
+        }
+    }
+}

@@ -1,0 +1,72 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+extension Monitor: ConsensusDelegate {
+    package var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }
+    package var encodedFeatureMap: ByteBuffer { encoded(sessionTable.featureMap) }
+
+    /// Records the request marks of a value, and returns the value's store changes without them.
+    package func changes(in value: consuming StoreTransaction) -> StoreTransaction {
+        forwarder.noteMarks(in: value)
+        return RequestMark.removing(from: value)
+    }
+
+    package func didCommit(_ changes: CommittedChanges) -> RefreshResult { serviceSet.refresh(changes) }
+
+    package func handle(_ event: ConsensusEvent) {
+        switch event {
+        case .stateChanged(let wasInQuorum): sessionTable.quorumChanged(wasInQuorum: wasInQuorum)
+        case .monmapChanged(let old): mapChanged(from: old)
+        case .quorumFormed(let metadata): activate(with: metadata)
+        case .restarted(let hadQuorum):
+            if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
+            for service in services { service.restart() }
+        case .fullSyncStarted: forwarder.fullSyncStarted()
+        case .storeSynced: reload()
+        case .moving(let old, let new): formerAddressKeeper.keep(old, insteadOf: new)
+        case .steppedAside: sessionTable.sendClientsAway()
+        case .peerSteppedAside(let peer): service(HealthService.self).noteSlowPeer(peer)
+        case .ownMessage(let body): receiveOwn(body)
+        case .clusterLog(let priority, let text): clusterLog(priority, text)
+        case .shutDown: stopWork()
+        }
+    }
+
+    /// Starts the work of a leader or peon in its new quorum (`finish_election`).
+    private func activate(with metadata: [Int: DaemonMetadata]) {
+        forwarder.quorumFormed()
+        if isLeader { MonitorMetadataStore(monitor: self).propose(metadata) }
+        // The monmap service is activated first, because a new cluster's first Paxos value must be its
+        // monmap.
+        let monMapService = service(MonMapService.self)
+        monMapService.activate()
+        for service in services where service !== monMapService { service.activate() }
+        gate.wakeQuorumWaiters(.ready)
+        paxos.waitForActive { [self] reason in
+            if reason == .ready { forwarder.resendRouted() }
+        }
+    }
+
+    /// Handles a message that this monitor has addressed to its own rank.
+    private func receiveOwn(_ body: any CephMessage) {
+        let request = Request(
+            MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), session: ownSession,
+            received: environment.monotonicTime, epoch: electionEpoch, localReply: { _ in })
+        operations.begin(request)
+        redispatch(request)
+    }
+
+    private var ownSession: Session {
+        let session = Session(
+            connection: ConnectionID(.max), name: EntityName(.mon, Int64(rank)),
+            authName: AuthEntityName(.mon, name),
+            addresses: monmap.monitors[name]?.publicAddresses ?? EntityAddressVector())
+        session.caps = .allowAll
+        session.isAuthenticated = true
+        return session
+    }
+
+}

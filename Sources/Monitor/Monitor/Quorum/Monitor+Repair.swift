@@ -1,0 +1,24 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+
+extension Monitor {
+    /// The contents of the empty store into which a monitor copies a peer's. It looks like an interrupted sync.
+    public static func storeToRebuild(_ monmap: MonMap) -> StoreTransaction {
+        var transaction = MonitorMkfs(monmap: monmap, keyring: nil).transaction
+        transaction.erase(MonitorKeys.mkfs, "monmap")
+        // A monitor that was removed from the monmap meanwhile must not ask to be added again.
+        transaction.put(MonitorKeys.prefix, "joined", version: 1)
+        transaction.put(MonitorKeys.sync, "in_sync", version: 1)
+        transaction.put(MonitorKeys.sync, "latest_monmap", CephEncoder.encode(monmap, level: monmap.level))
+        return transaction
+    }
+
+    /// Makes this monitor do nothing but copy a peer's store, and then exit with ``StoreChange/rebuilt``. Call this
+    /// before ``start()``, on a store made by ``storeToRebuild(_:)``.
+    /// - Parameter advice: what the operator can do if the other monitors have no quorum.
+    public func rebuildStore(advice: String) { member.rebuildStore(advice: advice) }
+
+    /// The outcome of the last scrub.
+    public var lastScrub: ScrubRecord { member.scrub.record }
+}

@@ -1,0 +1,22 @@
+import Testing
+
+@testable import Consensus
+
+@Suite struct StoreSyncTests {
+    @Test(arguments: [(15, 0), (40, 1)])
+    func `a returning member copies the whole store only if the log has been trimmed`(
+        missed: Int, fullSyncs: Int
+    ) throws {
+        let network = try TestNetwork(options: ["paxos_min": "20", "paxos_trim_min": "2"])
+        network.isolated = [2]
+        network.run(10)
+        for number in 1...missed {
+            network[0].propose("\(number)")
+            network.run(0.1)
+        }
+        network.isolated = []
+        network.run(10)
+        #expect(network[2].fullSyncs == fullSyncs && network[2].member.isPeon)
+        #expect(network.values[2] == "\(missed)")
+    }
+}

@@ -1,0 +1,97 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+import Testing
+
+@testable import Consensus
+
+/// A quorum member without a monitor: its environment, and a delegate that only records commits.
+final class TestMember: ConsensusEnvironment, ConsensusDelegate {
+    private unowned let network: TestNetwork
+    private let index: Int
+    let memory = MemoryStore()
+    private(set) lazy var member = QuorumMember(
+        name: network.monmap.ranks[index], monmap: network.monmap, environment: self,
+        tunables: ConsensusTunables(MonitorOptions(network.options)), delegate: self)
+    /// The prefixes that each commit has changed.
+    private(set) var refreshed: [Set<String>] = []
+    private(set) var fullSyncs = 0
+
+    init(_ index: Int, of network: TestNetwork) { (self.index, self.network) = (index, network) }
+
+    var paxos: Paxos { member.paxos }
+
+    func start() throws {
+        member.servicePrefixes = ["test"]
+        if try member.load() { try member.loadCommitted {} }
+        member.start {}
+    }
+
+    func propose(_ text: String, finisher: @escaping (WakeReason) -> Void = { _ in }) {
+        var transaction = StoreTransaction()
+        transaction.put("test", "key", ByteBuffer(string: text))
+        paxos.queue(transaction, finisher: finisher)
+        paxos.triggerPropose()
+    }
+
+    // MARK: Delegate
+
+    let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
+    let encodedCommandDescriptions = ByteBuffer()
+    let encodedFeatureMap = ByteBuffer()
+
+    func turn(_ body: () -> Void) { body() }
+    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) { network.schedule(action) }
+    func changes(in value: consuming StoreTransaction) -> StoreTransaction { value }
+
+    func didCommit(_ changes: CommittedChanges) -> RefreshResult {
+        refreshed.append(changes.prefixes)
+        return .done
+    }
+
+    func handle(_ event: ConsensusEvent) {
+        if case .fullSyncStarted = event { fullSyncs += 1 }
+        if case .storeSynced = event { #expect(throws: Never.self) { try member.loadCommitted {} } }
+    }
+
+    // MARK: Environment
+
+    var now: UTime { UTime(seconds: 1_700_000_000).advanced(by: network.time) }
+    var monotonicTime: Duration { network.time }
+    var store: any KeyValueReader { memory }
+
+    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
+        network.schedule(after: delay, action)
+    }
+    func cancel(_ timer: TimerID) { network.cancel(timer) }
+    func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
+    func dataStatistics() -> DataStats { DataStats() }
+    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
+    func shutDown(_ reason: String) { Issue.record("member \(index) failed: \(reason)") }
+
+    func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
+        network.schedule { [memory] in
+            #expect(throws: Never.self) { try memory.apply(transaction) }
+            completion(nil)
+        }
+    }
+
+    func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
+        network.schedule { completion(nil) }
+    }
+
+    func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
+        if let rank = member.rank(of: addresses) { network.send(message.body, from: index, to: rank) }
+    }
+
+    func send(_ message: MessageEnvelope, on connection: ConnectionID) {
+        network.send(message.body, from: index, to: Int(connection.rawValue))
+    }
+
+    func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void) {
+        let isRefused = member.rank(of: addresses).map(network.rejected.contains) ?? false
+        network.schedule { completion(isRefused ? .refused : .unknown) }
+    }
+}

@@ -1,0 +1,84 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+import Testing
+
+@testable import Consensus
+
+/// Quorum members in virtual time. A new network has a full quorum that has committed the value "one".
+final class TestNetwork {
+    private(set) var monmap = MonMap()
+    let options: [String: String]
+    private(set) var members: [TestMember] = []
+    private(set) var time = Duration.seconds(100)
+    /// Messages from and to these ranks are lost.
+    var isolated: Set<Int> = []
+    /// Connections to these ranks are refused.
+    private(set) var rejected: Set<Int> = []
+    private var events: [(id: UInt64, due: Duration, action: () -> Void)] = []
+    private var lastEvent: UInt64 = 0
+
+    init(count: Int = 3, options: [String: String] = [:], _ edit: (inout MonMap) -> Void = { _ in }) throws {
+        self.options = options
+        for (index, name) in "abcde".prefix(count).enumerated() {
+            monmap.add(
+                MonInfo(
+                    name: String(name),
+                    publicAddresses: try #require(EntityAddressVector("v2:127.0.0.\(index + 1):3300/0"))))
+        }
+        monmap.epoch = 1
+        edit(&monmap)
+        members = (0..<count).map { TestMember($0, of: self) }
+        for member in members { try member.start() }
+        run(10)
+        members.first { $0.member.isLeader }?.propose("one")
+        run(0.1)
+        try #require(values == Array(repeating: "one", count: count))
+    }
+
+    subscript(rank: Int) -> TestMember { members[rank] }
+
+    /// The committed value in each store.
+    var values: [String] {
+        members.map { $0.memory.value(of: StoreKey("test", "key")).map { String(buffer: $0) } ?? "" }
+    }
+
+    var readable: [Bool] { members.map { $0.paxos.isReadable() } }
+
+    /// Isolates a member, and resets the connections of the others to it.
+    func reject(_ rank: Int) {
+        isolated.insert(rank)
+        rejected.insert(rank)
+        for other in members { other.member.peerReset(other.member.addressesByRank[rank]) }
+    }
+
+    func run(_ seconds: Double) {
+        let end = time + .seconds(seconds)
+        while let next = events.indices.min(by: { events[$0].due < events[$1].due }), events[next].due <= end
+        {
+            time = events[next].due
+            events.remove(at: next).action()
+        }
+        time = end
+    }
+
+    @discardableResult
+    func schedule(after delay: Duration = .zero, _ action: @escaping () -> Void) -> TimerID {
+        lastEvent += 1
+        events.append((lastEvent, time + delay, action))
+        return TimerID(lastEvent)
+    }
+
+    func cancel(_ timer: TimerID) { events.removeAll { $0.id == timer.rawValue } }
+
+    func send(_ body: any CephMessage, from sender: Int, to rank: Int) {
+        guard isolated.isDisjoint(with: [sender, rank]) else { return }
+        let member = members[rank].member
+        let peer = MonitorPeer(
+            connection: ConnectionID(UInt64(sender)), number: sender,
+            addresses: member.addressesByRank[sender], features: .own)
+        schedule(after: .milliseconds(1)) { member.turn { _ = member.receive(body, from: peer) } }
+    }
+}
