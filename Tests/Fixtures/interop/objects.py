@@ -129,9 +129,9 @@ def open_pool(cluster, name):
 class Writer(threading.Thread):
     """Writes a few objects of a pool, one operation after the other, and takes snapshots of them."""
 
-    def __init__(self, pool, number, count, changes, snapshots, seed):
+    def __init__(self, pool, number, count, changes, snapshots, seed, pause):
         super().__init__(daemon=True)
-        self.pool, self.changes, self.snapshots = pool, changes, snapshots
+        self.pool, self.changes, self.snapshots, self.pause = pool, changes, snapshots, pause
         self.random = random.Random(f"{seed}/{pool}/{number}")
         self.objects = [Object(pool, f"w{number}.{n}") for n in range(count)]
         self.cluster = connect()
@@ -148,7 +148,7 @@ class Writer(threading.Thread):
                 self.done += 1
                 if self.snapshots and self.done % 40 == 0 and len(self.taken) < 5:
                     self.take_snapshot()
-                time.sleep(0.01)
+                time.sleep(self.pause)
         except Exception as error:  # whatever it is: a client must never see one
             violations.append(f"writing {self.doing} failed: {error!r}")
 
@@ -195,8 +195,9 @@ class Writer(threading.Thread):
 class Reader(threading.Thread):
     """Another client, which reads what is being written."""
 
-    def __init__(self, pool, writers, seed):
+    def __init__(self, pool, writers, seed, pause):
         super().__init__(daemon=True)
+        self.pause = pause
         self.random = random.Random(f"{seed}/{pool}/reader")
         self.objects = [o for writer in writers for o in writer.objects]
         self.cluster = connect()
@@ -211,7 +212,7 @@ class Reader(threading.Thread):
             except Exception as error:
                 violations.append(f"reading {target.pool}/{target.name} failed: {error!r}")
                 return
-            time.sleep(0.02)
+            time.sleep(self.pause)
 
 
 writers, readers = [], []
@@ -230,12 +231,12 @@ def command(request):
 
 def write(request):
     """Starts clients of a pool."""
-    seed = request.get("seed", 0)
+    seed, pause = request.get("seed", 0), request.get("pause", 0.01)
     new = [
-        Writer(request["pool"], n, request.get("objects", 8), request["changes"], request.get("snapshots", False), seed)
+        Writer(request["pool"], n, request.get("objects", 8), request["changes"], request.get("snapshots", False), seed, pause)
         for n in range(request.get("writers", 1))
     ]
-    reader = Reader(request["pool"], new, seed)
+    reader = Reader(request["pool"], new, seed, 2 * pause)
     writers.extend(new)
     readers.append(reader)
     for thread in new + [reader]:

@@ -128,15 +128,16 @@ public final class ObjectClients {
     // MARK: Objects
 
     /// Starts clients that write to a pool, and one that reads what they write.
+    /// - Parameter pause: the seconds between two writes of a client.
     public func write(
         to pool: String, _ changes: Changes = .all, writers: Int = 1, snapshots: Bool = false,
-        seed: UInt64 = 0
+        seed: UInt64 = 0, pause: Double = 0.01
     ) throws {
         try ask(
             "write",
             [
                 "pool": pool, "changes": changes.names, "writers": writers, "snapshots": snapshots,
-                "seed": "\(seed)",
+                "seed": "\(seed)", "pause": pause,
             ], limit: 60)
     }
 
