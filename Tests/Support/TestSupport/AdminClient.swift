@@ -6,15 +6,20 @@ public enum AdminClient {
         public let description: String
     }
 
-    /// - Parameter command: a command without arguments.
+    /// Runs a command.
     /// - Returns: the reply.
-    public static func ask(_ command: String, at path: String) throws -> Data {
+    public static func ask(_ command: String, _ arguments: [String: Any] = [:], at path: String) throws
+        -> Data
+    {
         let descriptor = try connect(path)
         defer { close(descriptor) }
         var limit = timeval(tv_sec: 10, tv_usec: 0)
         setsockopt(descriptor, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
-        let request = Array(#"{"prefix":"\#(command)","format":"json"}"#.utf8) + [0]
-        guard write(descriptor, request, request.count) == request.count else { throw failure(path) }
+        let fields = arguments.merging(["prefix": command, "format": "json"]) { $1 }
+        let request = try [UInt8](JSONSerialization.data(withJSONObject: fields)) + [0]
+        guard send(descriptor, request, request.count, Int32(MSG_NOSIGNAL)) == request.count else {
+            throw failure(path)
+        }
         let length = try receive(4, from: descriptor, path).reduce(0) { $0 << 8 | Int($1) }
         return Data(try receive(length, from: descriptor, path))
     }

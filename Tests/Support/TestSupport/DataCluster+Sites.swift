@@ -33,26 +33,60 @@ extension DataCluster {
     }
 
     private func ceph(_ arguments: String...) throws {
-        let done = try monitors.ceph(arguments)
+        let done = try monitors.ceph(arguments, limit: 120)
         guard done.status == 0 else { throw Failure(description: "\(arguments): \(done.errorText)") }
     }
 
     // MARK: Sites
 
-    /// Creates two sites of two hosts each, with the monitors `a` and `b`. `c` is the tiebreaker.
+    /// A data center of a stretch cluster.
+    public struct Site {
+        public let name: String
+        public let monitors: [String]
+        public let osds: [Int]
+    }
+
+    /// The two sites that ``stretch()`` creates. Each has two hosts and half of the monitors.
+    public var sites: [Site] {
+        let half = monitors.names.count / 2
+        return ["east", "west"].enumerated().map { index, name in
+            Site(
+                name: name, monitors: Array(monitors.names.dropFirst(index * half).prefix(half)),
+                osds: hosts[index * 2] + hosts[index * 2 + 1])
+        }
+    }
+
+    /// The last monitor, which belongs to neither site.
+    public var tiebreaker: String { monitors.names.last ?? "" }
+
+    /// Enables stretch mode in a cluster with four hosts and an odd number of monitors.
     public func stretch() throws {
-        for (host, site) in [("h0", "east"), ("h1", "east"), ("h2", "west"), ("h3", "west")] {
-            if host == "h0" || host == "h2" {
-                try ceph("osd", "crush", "add-bucket", site, "datacenter", "root=default")
+        for (index, site) in sites.enumerated() {
+            let location = ["datacenter=\(site.name)"]
+            try clients.run(
+                "osd crush add-bucket", ["name": site.name, "type": "datacenter", "args": ["root=default"]])
+            for host in [index * 2, index * 2 + 1] {
+                try clients.run("osd crush move", ["name": "h\(host)", "args": location])
             }
-            try ceph("osd", "crush", "move", host, "datacenter=\(site)")
+            for name in site.monitors {
+                try clients.run("mon set_location", ["name": name, "args": location])
+            }
         }
+        try clients.run("mon set_location", ["name": tiebreaker, "args": ["datacenter=between"]])
         try addSiteRule()
-        try ceph("mon", "set", "election_strategy", "connectivity")
-        for (monitor, site) in [("a", "east"), ("b", "west"), ("c", "between")] {
-            try ceph("mon", "set_location", monitor, "datacenter=\(site)")
+        try clients.run("mon set election_strategy", ["strategy": "connectivity"])
+        // The command causes an election, after which ceph-mon may execute it again and report an error.
+        let reply = try clients.command(
+            "mon enable_stretch_mode",
+            ["tiebreaker_mon": tiebreaker, "new_crush_rule": "sites", "dividing_bucket": "datacenter"])
+        try waitUntil("stretch mode is enabled (\(reply.status))") {
+            try stretchMode()["stretch_mode_enabled"] as? Bool == true
         }
-        try ceph("mon", "enable_stretch_mode", "c", "sites", "datacenter")
+    }
+
+    /// The `stretch_mode` section of `osd dump`.
+    public func stretchMode() throws -> [String: Any] {
+        try clients.run("osd dump").object["stretch_mode"] as? [String: Any] ?? [:]
     }
 
     /// Adds the stretch rule by editing the CRUSH map, because no command creates a rule with two choose
@@ -65,10 +99,13 @@ extension DataCluster {
             guard done.status == 0 else { throw Failure(description: "crushtool: \(done.errorText)") }
         }
         try compile("-d", map, "-o", text)
+        // Only the compiler of 16.2 requires a range of pool sizes.
+        let sizes = root == nil ? "min_size 1 max_size 10" : ""
         let rule = """
             rule sites {
                 id 7
                 type replicated
+                \(sizes)
                 step take default
                 step choose firstn 0 type datacenter
                 step chooseleaf firstn 2 type host

@@ -24,9 +24,11 @@ public final class DataCluster {
     ///   - originals: the monitors that run ceph-mon.
     ///   - hosts: the number of OSDs on each host.
     ///   - options: lines for `[global]`.
+    ///   - objectStore: the OSDs' backend. With `memstore`, their data does not survive a kill.
+    ///   - setup: selects the monitors' store backend, and the kinds of addresses and keys.
     public init(
         _ names: [String], originals: Set<String> = [], root: CephRoot?, hosts counts: [Int],
-        options: String = ""
+        options: String = "", objectStore: String = "bluestore", setup: ClusterSetup? = nil
     ) throws {
         var next = 0
         hosts = counts.map { count in
@@ -37,9 +39,11 @@ public final class DataCluster {
         let places = hosts.enumerated().flatMap { host, osds in
             osds.map { "[osd.\($0)]\ncrush_location = root=default host=h\(host)" }
         }
+        let engine = setup?.engine ?? (root == nil ? .leveldb : .rocksdb)
+        let lines = ["osd_objectstore = \(objectStore)", options, Self.options] + places
         monitors = try OwnCluster(
-            names, originals: originals, root: root, engine: root == nil ? "leveldb" : "rocksdb",
-            options: ([options, Self.options] + places).joined(separator: "\n"))
+            names, originals: originals, root: root, engine: "\(engine)",
+            options: lines.joined(separator: "\n"), setup: setup)
         clients = try ObjectClients(monitors.configuration, in: monitors.folder, root: root)
         try make("mgr", "x", ["mon", "allow profile mgr", "osd", "allow *", "mds", "allow *"])
         try start("mgr.x")
@@ -79,7 +83,6 @@ public final class DataCluster {
         [osd]
         osd_data = $run_dir/$name
         keyring = $run_dir/$name/keyring
-        osd_objectstore = bluestore
         bluestore_block_size = 4294967296
         bluestore_cache_autotune = false
         bluestore_cache_size = 33554432
@@ -159,6 +162,9 @@ public final class DataCluster {
 
     public func isRunning(_ name: String) -> Bool { daemons[name]?.isRunning ?? false }
 
+    /// The last error output of each manager, OSD and MDS that has exited by itself.
+    var daemonExits: [String] { daemons.filter { !$0.value.isRunning }.keys.sorted().map(errors) }
+
     // MARK: Waiting
 
     /// Polls until the closure returns a value.
@@ -177,12 +183,11 @@ public final class DataCluster {
 
     /// Describes the cluster's state, for failure reports.
     private func situation() throws -> String {
-        let ended = daemons.filter { !$0.value.isRunning }.keys.sorted().map(errors)
         let stat = try clients.command("pg stat", ["format": "plain"]).output
         let groups = try clients.command("pg dump_stuck", ["format": "plain"]).output.prefix(2000)
         let osds = try clients.command("osd dump", ["format": "plain"]).output.split(separator: "\n")
             .filter { $0.hasPrefix("osd.") }.joined(separator: "\n")
-        return ([stat, String(groups), osds] + ended).joined(separator: "\n")
+        return ([stat, String(groups), osds] + daemonExits).joined(separator: "\n")
     }
 
     public func osdDump() throws -> [[String: Any]] {
@@ -243,9 +248,7 @@ public final class DataCluster {
         let lost = try lostOSDs().map { "osd.\($0) is marked lost" }
         return lost
             + osds.flatMap { osd in
-                let log =
-                    (try? String(contentsOfFile: "\(folder.path)/osd.\(osd).log", encoding: .utf8)) ?? ""
-                return log.split(separator: "\n").filter { $0.contains("with expected crc") }
+                LogReader(path: "\(folder.path)/osd.\(osd).log").lines(with: "with expected crc")
                     .map { "osd.\(osd): \($0)" }
             }
     }

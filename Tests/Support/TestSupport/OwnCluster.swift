@@ -8,6 +8,10 @@ public final class OwnCluster {
         public init(description: String) { self.description = description }
     }
 
+    /// The path of swift-ceph-mon: `MONITOR_PROGRAM`, or else the program of this build.
+    public static let executable =
+        ProcessInfo.processInfo.environment["MONITOR_PROGRAM"] ?? Program.built("swift-ceph-mon")
+
     public let configuration: String
     public private(set) var names: [String]
     /// Each monitor's addresses, as `[v2:…,v1:…]`.
@@ -28,11 +32,12 @@ public final class OwnCluster {
     ///   - engine: the store backend, `leveldb` or `rocksdb`.
     ///   - options: lines for `[global]`.
     ///   - network: a lab with one host per monitor, named like the monitor.
+    ///   - setup: selects the kinds of addresses and keys.
     public init(
         _ names: [String] = ["a"], originals: Set<String> = [], originalRoot: CephRoot? = nil,
         root: CephRoot? = nil, engine: String = "leveldb", options: String = "",
         environment: [String: String] = [:], network: NetworkLab? = nil,
-        fsid: String = UUID().uuidString.lowercased()
+        fsid: String = UUID().uuidString.lowercased(), setup: ClusterSetup? = nil
     ) throws {
         folder = try TemporaryDirectory()
         self.names = names
@@ -41,6 +46,7 @@ public final class OwnCluster {
         self.originalRoot = originalRoot ?? root
         self.environment = environment
         self.network = network
+        self.setup = setup
         configuration = "\(folder.path)/ceph.conf"
         // Ranks are ordered by address.
         var ports: Set<UInt16> = []
@@ -48,16 +54,18 @@ public final class OwnCluster {
         let sorted = ports.sorted()
         addresses = names.indices.map { index in
             let host = network?.address(names[index]) ?? "127.0.0.1"
-            return "[v2:\(host):\(sorted[index * 2]),v1:\(host):\(sorted[index * 2 + 1])]"
+            let (v2, v1) = (sorted[index * 2], sorted[index * 2 + 1])
+            return setup?.addresses(v2: v2, v1: v1) ?? "[v2:\(host):\(v2),v1:\(host):\(v1)]"
         }
+        let authentication = setup?.authentication == .noAuth ? "none" : "cephx"
         try """
         [global]
         fsid = \(fsid)
         mon_host = \(addresses.joined(separator: ","))
         mon_initial_members = \(names.joined(separator: ","))
-        auth_cluster_required = cephx
-        auth_service_required = cephx
-        auth_client_required = cephx
+        auth_cluster_required = \(authentication)
+        auth_service_required = \(authentication)
+        auth_client_required = \(authentication)
         mon_keyvaluedb = \(engine)
         mon_allow_pool_delete = true
         keyring = \(folder.path)/keyring
@@ -88,6 +96,7 @@ public final class OwnCluster {
     private let network: NetworkLab?
     private let originalRoot: CephRoot?
     private let root: CephRoot?
+    private let setup: ClusterSetup?
     private var monMap: String { "\(folder.path)/monmap" }
 
     /// Runs one of Ceph's programs.
@@ -97,7 +106,7 @@ public final class OwnCluster {
 
     /// The command that runs a monitor's program.
     private func program(_ name: String) -> [String] {
-        guard originals.contains(name) else { return [Program.built("swift-ceph-mon")] }
+        guard originals.contains(name) else { return [Self.executable] }
         return originalRoot?.command(["ceph-mon"]) ?? [Program.installed("ceph-mon") ?? "ceph-mon"]
     }
 
@@ -106,18 +115,21 @@ public final class OwnCluster {
             try String(contentsOfFile: configuration, encoding: .utf8)
             .split(separator: "\n").first { $0.hasPrefix("fsid") }?.split(separator: " ").last ?? ""
         let members = zip(names, addresses).flatMap { ["--addv", $0, $1] }
+        let ciphers = setup?.monmaptoolArguments ?? []
         let made = try run(
-            ["monmaptool", "--create", "--clobber"] + members + ["--fsid", String(fsid), monMap])
+            ["monmaptool", "--create", "--clobber"] + members + ciphers + ["--fsid", String(fsid), monMap])
         guard made.status == 0 else { throw Failure(description: made.errorText) }
     }
 
     /// Runs `--mkfs` with the program that the monitor uses.
     public func makeStore(_ name: String) throws {
+        // A new cluster starts at the release of the Ceph programs that will join it. With a setup, a monitor that
+        // joins later gets the same arguments as ceph-mon.
+        let needsRelease = !originals.contains(name) && (setup == nil || processes.isEmpty)
         let words =
             program(name) + ["-c", configuration, "-i", name, "--mkfs", "--monmap", monMap]
             + ["--keyring", "\(folder.path)/keyring"]
-            // Start at the release of the Ceph programs that will join the cluster.
-            + (originals.contains(name) ? [] : ["--release", root?.release ?? "pacific"])
+            + (needsRelease ? ["--release", root?.release ?? "pacific"] : [])
         let made = try Program.run(words[0], Array(words.dropFirst()))
         guard made.status == 0 else { throw Failure(description: made.errorText) }
     }
@@ -136,7 +148,7 @@ public final class OwnCluster {
             [path, "--gen-key", "-n", "client.admin"] + all
                 + ["--cap", "osd", "allow *", "--cap", "mds", "allow *", "--cap", "mgr", "allow *"],
         ] {
-            let made = try run(["ceph-authtool"] + arguments)
+            let made = try run(["ceph-authtool"] + arguments + (setup?.authtoolArguments ?? []))
             guard made.status == 0 else { throw Failure(description: made.errorText) }
         }
     }
@@ -153,8 +165,9 @@ public final class OwnCluster {
     }
 
     /// Starts a new monitor, which joins the cluster at the last rank.
-    public func join(_ name: String) throws {
-        let map = try ceph("mon", "getmap", "-o", monMap)
+    /// - Parameter location: the CRUSH location, which a stretch cluster requires.
+    public func join(_ name: String, location: String? = nil) throws {
+        let map = try ceph("mon", "getmap", "-o", monMap, limit: 120)
         guard map.status == 0 else { throw Failure(description: map.errorText) }
         try makeStore(name)
         let last = addresses.compactMap { $0.split(whereSeparator: { ":,]".contains($0) }).last }.compactMap {
@@ -162,9 +175,21 @@ public final class OwnCluster {
         }
         var port = try CephMonitor.freePort()
         for _ in 0..<1000 where port < last.max() ?? 0 { port = try CephMonitor.freePort() }
+        var legacyPort = port
+        while legacyPort == port { legacyPort = try CephMonitor.freePort() }
+        let address = setup?.addresses(v2: port, v1: legacyPort) ?? "[v2:127.0.0.1:\(port)]"
         names.append(name)
-        addresses.append("[v2:127.0.0.1:\(port)]")
-        try start(name, "--public-addrv", "[v2:127.0.0.1:\(port)]")
+        addresses.append(address)
+        try start(
+            name,
+            arguments: ["--public-addrv", address] + (location.map { ["--set-crush-location", $0] } ?? []))
+    }
+
+    /// Drops a stopped monitor from ``names`` and ``addresses``. The monmap does not change.
+    public func forget(_ name: String) {
+        guard let index = names.firstIndex(of: name) else { return }
+        names.remove(at: index)
+        addresses.remove(at: index)
     }
 
     /// Waits for a monitor to exit by itself, and returns its exit status.
@@ -177,7 +202,9 @@ public final class OwnCluster {
         return nil
     }
 
-    public func start(_ name: String = "a", _ more: String...) throws {
+    public func start(_ name: String = "a", _ more: String...) throws { try start(name, arguments: more) }
+
+    private func start(_ name: String, arguments more: [String]) throws {
         let process = Process()
         var words = program(name) + ["-c", configuration, "-i", name, "-f"] + more
         if let network, let ip = Program.installed("ip") {
@@ -285,6 +312,18 @@ public final class OwnCluster {
     /// Stops a monitor cleanly, and kills it if it has not exited within ten seconds.
     public func stop(_ name: String = "a") {
         processes.removeValue(forKey: name)?.end()
+    }
+
+    /// Stops a monitor with SIGTERM, and fails unless it was running and exits with status 0.
+    public func shutDown(_ name: String) throws {
+        guard let process = processes[name], process.isRunning else {
+            throw Failure(description: "cannot stop mon.\(name): it is not running")
+        }
+        process.terminate()
+        guard process.waitForEnd(seconds: 120) == 0 else {
+            throw Failure(description: "mon.\(name) did not exit cleanly after SIGTERM")
+        }
+        processes[name] = nil
     }
 
     /// Kills a monitor with SIGKILL.
