@@ -50,9 +50,10 @@ extension WireV1 {
             throw WireError("the authorizer reply is too large: \(reply.authorizerLength) bytes")
         }
         self.reply = reply
-        if reply.authorizerLength > 0 {
+        // The method `none` has an empty reply, which still completes the authentication.
+        if reply.authorizerLength > 0 || authorizer?.method == AuthMethod.none {
             state = .replyAuthorizer
-            return nil
+            return try readReplyAuthorizer()
         }
         guard (authorizer?.payload.readableBytes ?? 0) == 0 || !isAgreement else {
             throw WireError("cannot verify the peer's authorizer reply")
