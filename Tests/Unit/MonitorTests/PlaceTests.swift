@@ -5,6 +5,7 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// A monitor's name, rank and addresses, as the monmap has them.
@@ -53,9 +54,9 @@ import Testing
     @Test func `a member that connects over msgr v1 is recognized by that one address`() throws {
         let (monitor, _) = try Self.start(["a", "b"])
         let legacy = try #require(EntityAddressVector("v1:10.0.0.2:6789/0"))
-        #expect(monitor.rank(of: legacy) == 1)
+        #expect(monitor.member.rank(of: legacy) == 1)
         for other in ["v1:10.0.0.2:3300/0", "v1:10.0.0.3:6789/0", "[v2:10.0.0.9:3300/0,v1:10.0.0.2:6789/0]"] {
-            #expect(monitor.rank(of: try #require(EntityAddressVector(other))) == nil, "\(other)")
+            #expect(monitor.member.rank(of: try #require(EntityAddressVector(other))) == nil, "\(other)")
         }
         monitor.record(.noQuorum, at: legacy)
         #expect(monitor.probeResult(of: "b") == .noQuorum)

@@ -135,7 +135,7 @@ import Testing
 
     @Test func `A command that waits is refused if its key is removed meanwhile`() throws {
         let session = try client("leaves", caps: "allow *")
-        monitor.turn { monitor.joinElection() }
+        monitor.turn { monitor.member.joinElection() }
         let set = [#"{"prefix":"config-key set","key":"late","val":"x"}"#]
         monitor.receive(
             MessageEnvelope(MMonCommand(fsid: monitor.monmap.fsid, command: set), tid: 5),
@@ -204,13 +204,13 @@ import Testing
         let text = try ping()
         #expect(text.hasPrefix("{\n    \"health\": {\n        \"status\": \"HEALTH_"))
         #expect(text.contains("\"state\": \"leader\""))
-        monitor.turn { monitor.joinElection() }
+        monitor.turn { monitor.member.joinElection() }
         #expect(try ping().contains("\"state\": \"electing\""))
     }
 
     @Test func `Without a quorum, clients may wait for one and receive no cluster state`() throws {
         let session = try client("asks", caps: "allow r")
-        monitor.turn { monitor.joinElection() }
+        monitor.turn { monitor.member.joinElection() }
         var id: UInt64?
         monitor.service(AuthService.self).allocateGlobalID { id = $0 }
         #expect(id != nil)

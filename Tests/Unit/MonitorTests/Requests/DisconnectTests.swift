@@ -42,7 +42,7 @@ import Testing
     {
         let (monitor, environment) = try TestEnvironment.newCluster()
         let session = open(type, on: monitor)
-        monitor.turn { monitor.joinElection() }
+        monitor.turn { monitor.member.joinElection() }
         setKey(from: session, on: monitor)
         if closes { monitor.sessionClosed(session.connection) }
         monitor.turn { monitor.member.startElection() }

@@ -4,6 +4,7 @@ import MonitorHarness
 import NIOCore
 import Testing
 
+@testable import Consensus
 @testable import Monitor
 
 /// A short run of `monfuzz clients`, and regression tests from longer runs.
