@@ -33,6 +33,11 @@ package struct SyncedWrites {
         return "\(sequence - stored) synced changes are missing from the end of the write-ahead log"
     }
 
+    /// Whether every synced write comes before a hole.
+    package func precede(_ hole: LogHole) -> Bool {
+        hole.lastSequence.map { $0 >= sequence } ?? (log ?? 0 < hole.number)
+    }
+
     private func isLogNeeded(by files: DatabaseSnapshot) -> Bool {
         log.map { $0 >= files.oldestLogNumber } ?? false
     }

@@ -1,0 +1,48 @@
+/// A run of zeros in a write-ahead log that data follows. A power loss leaves one if the pages of an unsynced write reach
+/// the disk out of order. A disk that has lost a synced sector leaves the same, so only the caller can know which it is.
+package struct LogHole {
+    private static let sectorSize = 512
+
+    package let name: String
+    package let number: UInt64
+    /// The end of the last intact record before the hole.
+    package let intactSize: Int
+    /// The sequence number of the last change before the hole; nil if this log has none.
+    package let lastSequence: UInt64?
+
+    /// Examines a database's newest log that is not empty.
+    /// - Returns: nil if the log is intact, or is corrupt in another way.
+    package static func find(in database: String) throws -> LogHole? {
+        let directory = try OpenDirectory(path: database)
+        let logs = try directory.names().compactMap { name in FileNames.logNumber(name).map { ($0, name) } }
+        for (number, name) in logs.sorted(by: >) {
+            guard let file = try directory.openIfPresent(name), case let size = try file.currentSize(),
+                size > 0
+            else { continue }
+            var replay = WriteBatchReplay(table: MemTable(), file: file.displayName)
+            let log = LogFile(file, number: number, limit: size)
+            do {
+                try log.forEachRecord { try replay.apply($0, at: $1) }
+                return nil
+            } catch let error as DatabaseReaderError where error.kind == .corruption {
+                guard let offset = error.offset, try hasZeroSector(file, from: offset, size: size) else {
+                    return nil
+                }
+                return LogHole(
+                    name: name, number: number, intactSize: log.consumed, lastSequence: replay.lastSequence)
+            }
+        }
+        return nil
+    }
+
+    /// Whether the bytes from `offset` to the end of its block include a sector of zeros, or begin with the end of one.
+    private static func hasZeroSector(_ file: ReadOnlyFile, from offset: Int, size: Int) throws -> Bool {
+        let end = min(offset - offset % LogFile.blockSize + LogFile.blockSize, size)
+        guard offset < end else { return false }
+        var bytes = [UInt8](repeating: 0, count: end - offset)
+        try file.read(into: &bytes, count: end - offset, at: offset)
+        return stride(from: sectorSize - offset % sectorSize, through: bytes.count, by: sectorSize).contains {
+            bytes[max($0 - sectorSize, 0)..<$0].allSatisfy { $0 == 0 }
+        }
+    }
+}
