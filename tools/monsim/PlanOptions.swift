@@ -28,7 +28,16 @@ struct PlanOptions: ParsableArguments {
     @Flag(help: "Use the connectivity election strategy.")
     var connectivity = false
 
+    @Flag(
+        help:
+            "Inject lasting, correlated faults, and compare outages with a run without failover and self-repair."
+    )
+    var correlated = false
+
     func validate() throws {
+        if correlated, faults != "all" || seconds != 120 {
+            throw ValidationError("--correlated chooses its own faults and time")
+        }
         guard (0...9).contains(monitors) else { throw ValidationError("--monitors takes 0 to 9") }
         guard seconds > 0, seconds < 1_000_000 else { throw ValidationError("--seconds takes 1 to 999999") }
         guard (0...100).contains(clients) else { throw ValidationError("--clients takes 0 to 100") }
@@ -70,6 +79,7 @@ struct PlanOptions: ParsableArguments {
         if clients != defaults.clients { words += " --clients \(clients)" }
         if faults != defaults.faults { words += " --faults \(faults)" }
         if connectivity { words += " --connectivity" }
+        if correlated { words += " --correlated" }
         if let plant { words += " --plant \(plant)" }
         return words
     }
@@ -78,6 +88,7 @@ struct PlanOptions: ParsableArguments {
         let count = monitors > 0 ? monitors : seed % 2 == 0 ? 5 : 3
         var plan = SimulationPlan(
             seed: seed, monitors: count, seconds: seconds, clients: clients, kinds: try kinds())
+        if correlated { plan = SimulationPlan(correlatedSeed: seed, monitors: count, clients: clients) }
         plan.faults = try injectedFaults()
         plan.electsByConnectivity = connectivity
         return plan

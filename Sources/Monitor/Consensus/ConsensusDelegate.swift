@@ -12,6 +12,8 @@ package protocol ConsensusDelegate: AnyObject {
     var encodedCommandDescriptions: ByteBuffer { get }
     /// The features of the connected clients, which a peon reports with its lease acknowledgements.
     var encodedFeatureMap: ByteBuffer { get }
+    /// The ranks at each site of a stretch cluster, except the tiebreaker's site; empty in other clusters.
+    var sites: [Set<Int>] { get }
 
     /// Handles one input to completion.
     func turn(_ body: () -> Void)

@@ -36,6 +36,12 @@ public enum InjectedFault: String, CaseIterable, Sendable {
     case copyFromAnyPeer = "copy-from-any-peer"
     /// A starting monitor takes the highest used global id from its own store.
     case trustOwnGlobalIDs = "trust-own-global-ids"
+    /// A refused connection counts as proof that a monitor and its lease are gone.
+    case trustRefusal = "trust-refusal"
+    /// A leader begins the next round although the previous round has used up the leases.
+    case starveLeases = "starve-leases"
+    /// A monitor leaves whether or not the quorum can spare it.
+    case leaveWithoutPermit = "leave-without-permit"
 
     // The remaining faults, and some of those above, test the monitor's own invariant checks
     // (`QuorumMember.require`).

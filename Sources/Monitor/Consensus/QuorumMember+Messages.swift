@@ -41,6 +41,11 @@ extension QuorumMember {
             toMonitor: addresses)
     }
 
+    /// Sends a notice to all other monitors of the monmap.
+    func broadcast(_ notice: PeerNotice) {
+        for peer in monmap.ranks.indices where peer != rank { send(notice.message, toRank: peer) }
+    }
+
     /// Replies on the connection on which a message arrived.
     func push(_ body: any CephMessage, to peer: MonitorPeer) {
         environment.send(MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), on: peer.connection)
@@ -63,8 +68,8 @@ extension QuorumMember {
         case let message as MMonGetVersionReply: rebuild?.take(message, from: peer)
         case let message as MTimeCheck2:
             guard let sender = rank(of: peer) else { break }
-            if let report = DiskReport(message) {
-                slowDisk.handle(report, from: sender)
+            if let notice = PeerNotice(message) {
+                receive(notice, from: sender)
             } else {
                 timeCheck.handle(message, from: sender)
             }
@@ -74,6 +79,18 @@ extension QuorumMember {
         default: return false
         }
         return true
+    }
+
+    private func receive(_ notice: PeerNotice, from sender: Int) {
+        switch notice.kind {
+        case .query, .away: if !slowDisk.isAway { slowPeers.handle(notice, from: sender) }
+        case .syncTime: slowDisk.note(syncTime: notice.time, of: sender)
+        case .covered: slowDisk.noteCovered(leaderSyncTime: notice.time)
+        case .slowDiskRequest, .repairRequest: permits.handleRequest(notice, from: sender)
+        case .permit: permits.handlePermit(notice)
+        case .resigned: paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: notice.epoch)
+        case .catchingUp: paxos.slowDownForSync()
+        }
     }
 
     private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {

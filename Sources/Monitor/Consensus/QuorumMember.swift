@@ -52,6 +52,8 @@ package final class QuorumMember {
     private(set) lazy var failureDetector = PeerFailureDetector(member: self)
     private(set) lazy var slowDisk = SlowDiskFailover(member: self)
     private(set) lazy var slowPeers = SlowPeers(member: self)
+    private(set) lazy var permits = Permits(member: self)
+    private(set) lazy var repair = PlannedRepair(member: self)
     /// Set while this monitor only copies a peer's store, to replace its corrupt one.
     private(set) var rebuild: StoreRebuild?
 
@@ -88,6 +90,7 @@ package final class QuorumMember {
     /// Begins to look for a quorum, after `ready` has run. Must be called within a turn.
     package func start(ready: @escaping () -> Void) {
         slowDisk.start()
+        rebuild?.start()
         do {
             InitialMembers(member: self).restrictToConfigured()
             let wasIncomplete = try sync.needsFullSync()
@@ -102,7 +105,12 @@ package final class QuorumMember {
     }
 
     /// Makes this member do nothing but copy a peer's store. Must be called before it starts.
-    package func rebuildStore(advice: String) { rebuild = StoreRebuild(member: self, advice: advice) }
+    package func rebuildStore(advice: String, canGoBack: Bool) {
+        rebuild = StoreRebuild(member: self, advice: advice, canGoBack: canGoBack)
+    }
+
+    /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.
+    package func postponeRepair() { repair.postpone() }
 
     /// Acts as the leader of a store that cannot change, to answer reads.
     package func leadOffline() {
@@ -115,7 +123,18 @@ package final class QuorumMember {
         paxos.state = .active
     }
 
-    package func tick() { sync.serving.trim(at: environment.monotonicTime) }
+    package func tick() {
+        sync.serving.trim(at: environment.monotonicTime)
+        repair.tick()
+    }
+
+    /// Shuts down, and tells the other monitors that they need not wait for this monitor's lease.
+    package func resign() {
+        guard state != .shutdown else { return }
+        // Nothing is served between this notice and the shutdown.
+        if let epoch = paxos.leasePromise.quorumEpoch { broadcast(PeerNotice(.resigned, epoch: epoch)) }
+        shutDown()
+    }
 
     /// Cancels all timers and waiting requests. The environment is not called afterwards.
     package func shutDown() {
@@ -152,13 +171,9 @@ package final class QuorumMember {
         environment.shutDownAsRemoved(reason)
     }
 
-    func storeHasDiverged() {
-        if tunables.options.bool("mon_self_repair") { exit(for: .diverged) }
-    }
-
     func exit(for change: StoreChange) {
         guard state != .shutdown else { return }
-        shutDown()
+        resign()
         environment.restart(for: change)
     }
 

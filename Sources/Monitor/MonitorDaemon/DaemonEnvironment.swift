@@ -68,6 +68,7 @@ public final class DaemonEnvironment: Environment {
     var onRestart: ((StoreChange) -> Void)?
     /// Once this is true, nothing is sent or written: the monitor may have acted on a failed read.
     var isStoreCorrupt: () -> Bool = { false }
+    var unguardedStore: (() -> any KeyValueReader)?
     private let started = SystemClock.monotonic
     private let authLines = LogLimiter(linesPerSecond: 50)
     private let slowWrites = LogLimiter(linesPerSecond: 1)
@@ -183,6 +184,8 @@ public final class DaemonEnvironment: Environment {
     // MARK: Store
 
     public var store: any KeyValueReader { database }
+    public var storeForCopies: any KeyValueReader { unguardedStore?() ?? database }
+    public var repairObstacle: String? { SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) }
 
     public func submit(
         _ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void

@@ -23,6 +23,9 @@ public final class MonitorDaemon: @unchecked Sendable {
     private var store: GuardedStore { daemonStore.database }
     /// Set on the loop if the monitor has stopped to start again on another store.
     var storeChange: StoreChange?
+    /// How often this process has returned to a store that it had taken for corrupt.
+    let returns: Int
+    var runningVerification: EventLoopFuture<Bool>?
     var environment: DaemonEnvironment?
     private let descriptors: DescriptorLimit
     var monitor: Monitor?
@@ -34,7 +37,11 @@ public final class MonitorDaemon: @unchecked Sendable {
     private var metrics: WebServer?
     let ended: EventLoopPromise<String?>
 
-    init(_ configuration: DaemonConfiguration, _ log: FileLog, after handover: DaemonStore.Handover) throws {
+    init(
+        _ configuration: DaemonConfiguration, _ log: FileLog, after handover: DaemonStore.Handover,
+        returns: Int
+    ) throws {
+        self.returns = returns
         var configuration = configuration
         self.log = log
         group = MultiThreadedEventLoopGroup(numberOfThreads: Self.loops(configuration.options))
@@ -44,7 +51,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
         DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 4 * DiskWatch.least)
         try StoreTasks.requireConsentToSync(configuration)
-        daemonStore = try DaemonStore(configuration, after: handover)
+        daemonStore = try DaemonStore(configuration, after: handover, log: log)
         // Report the engine of the existing store, not the default for new stores.
         try configuration.options.set(
             "mon_keyvaluedb", to: daemonStore.database.counters.engine.rawValue, at: .default)
@@ -57,6 +64,11 @@ public final class MonitorDaemon: @unchecked Sendable {
     func start() async throws {
         if configuration.commandLine.forceSync, case .none = daemonStore.handover { try markForSync() }
         let snapshot = KeySnapshot(keyring: configuration.monitorKeyring)
+        if !configuration.commandLine.prefersKeyring,
+            let key = RepairFiles(directory: configuration.dataDirectory).savedKey
+        {
+            snapshot.preferUntilLoaded(key)
+        }
         let (network, addresses, rank) = try await loop.submit { try self.makeMonitor(snapshot) }.get()
         // From here on, the options include those in the cluster's database.
         let options = try await loop.submit { self.monitor?.options ?? self.configuration.options }.get()
@@ -325,15 +337,16 @@ public final class MonitorDaemon: @unchecked Sendable {
         return options.namesSet.contains(name) ? options.int(name) : min(System.coreCount, 2)
     }
 
-    /// Shuts everything down in order. The monitor first gives up its lease and leadership, because the
-    /// others may form a new quorum as soon as they see one of its sockets close. Then messaging stops,
+    /// Shuts everything down in order. The monitor first gives up its lease and leadership, so that the
+    /// others need not wait for the lease to expire. Then messaging stops,
     /// queued writes are completed, and the store is closed.
     func stop() async throws {
         messenger?.refuseNewPeers()
-        try await loop.submit { self.monitor?.shutDown() }.get()
+        try await loop.submit { self.monitor?.member.resign() }.get()
         await messenger?.shutdown()
         try await unauthenticatedGroup.shutdownGracefully()
         await managerLink?.shutdown()
+        _ = try? await loop.submit { self.runningVerification }.get()?.get()
         try await adminSocket?.close()
         try await metrics?.close()
         try await loop.submit {

@@ -23,6 +23,7 @@ public enum MonitorDataDirectory {
         }
         try makeDirectory(directory)
         try makeDirectory(database)
+        RepairFiles(directory: directory).keyCopy.remove()
         try write("\(engine.rawValue)\n", to: "\(directory)/kv_backend")
         var mkfs = mkfs
         if let keyring = mkfs.keyring {

@@ -19,6 +19,8 @@ public enum Invariant: String, Sendable {
     case onceOnly = "a request is executed at most once"
     case equalStores = "stores are equal after all faults end"
     case progress = "writes resume after all faults end"
+    case readsServed = "every quorum member answers reads"
+    case neverWorse = "failover and self-repair cause no outage"
     case stability = "no monitor aborts"
     case monitorInvariants = "a monitor's own invariants hold"
     case siteLost = "writes continue after a site fails"
@@ -189,7 +191,8 @@ final class InvariantChecker {
                 let parts = line.split(separator: "=", maxSplits: 1).map(String.init)
                 guard parts.count == 2 else { continue }
                 lines.append((parts[0], parts[1]))
-                if let before = written[parts[1]] {
+                // A request from within the process has no mark, so an election may repeat it.
+                if let before = written[parts[1]], parts[0] != AvailabilityChecker.register {
                     report(.onceOnly, "\(line) was executed in version \(before) and in \(version)")
                 }
                 written[parts[1]] = version
@@ -204,7 +207,9 @@ final class InvariantChecker {
         let monitor: Monitor = process.monitor
         guard monitor.state == .leader else { return }
         checkRelease(of: monitor)
-        if monitor.paxos.isActive { checkLeadersStore(of: process.host, holds: monitor.paxos.lastCommitted) }
+        if monitor.paxos.isActive || monitor.quorum.count == 1 && monitor.paxos.isReadable() {
+            checkLeadersStore(of: process.host, holds: monitor.paxos.lastCommitted)
+        }
         let epoch = monitor.electionEpoch
         if let known = leaders[epoch] {
             if known != process.serial {

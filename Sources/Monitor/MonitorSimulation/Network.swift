@@ -20,6 +20,10 @@ final class Network {
     var duplication = 0
     var reordering = 0
     var delay: ClosedRange<Int64> = 100_000...1_000_000
+    /// The additional delay between the hosts in a bit set and the other hosts.
+    var distance: (group: Int, delay: Int64)?
+    /// The hosts whose firewalls refuse connections.
+    private var rejecting: Set<Int> = []
     /// The arrival time of the last in-order message in each direction.
     private var lastArrival: [Direction: Int64] = [:]
     private var nextConnection: UInt64 = 1
@@ -49,10 +53,21 @@ final class Network {
         !blocked.isEmpty && blocked.contains(Direction(from, to))
     }
 
+    /// Cuts a host off with a firewall that resets connections, so that its monitor looks dead.
+    func reject(_ host: SimulatedHost) {
+        rejecting.insert(host.index)
+        for other in simulation.hosts where other !== host {
+            block(host.index, other.index)
+            block(other.index, host.index)
+            guard let process = other.process else { continue }
+            process.wake(at: simulation.now + 1000) { process.monitor.peerReset(host.addresses) }
+        }
+    }
+
     var isOpen: Bool { blocked.isEmpty }
 
     func openAll() {
-        blocked = []
+        (blocked, rejecting) = ([], [])
         let waiting = stuck.sorted { $0.key < $1.key }.flatMap(\.value)
         stuck = [:]
         for action in waiting { action() }
@@ -66,7 +81,10 @@ final class Network {
     }
 
     private func arrival(_ from: Int, _ to: Int, inOrder: Bool = false) -> Int64 {
-        let time = simulation.now + Int64.random(in: delay, using: &random)
+        var time = simulation.now + Int64.random(in: delay, using: &random)
+        if let (group, more) = distance, max(from, to) < 100, group >> from & 1 != group >> to & 1 {
+            time += more
+        }
         if !inOrder, chance(reordering) { return time }
         let direction = Direction(from, to)
         let arrival = max(time, (lastArrival[direction] ?? 0) + 1)
@@ -192,6 +210,7 @@ final class Network {
         let (from, to) = (process.host.index, host.index)
         let there = simulation.now + Int64.random(in: delay, using: &random)
         simulation.schedule(at: there) { [self] in
+            if rejecting.contains(to) { return process.wake(at: simulation.now) { completion(.refused) } }
             guard !isBlocked(from, to), !isBlocked(to, from) else {
                 return process.wake(at: simulation.now + 3_000_000_000) { completion(.unknown) }
             }

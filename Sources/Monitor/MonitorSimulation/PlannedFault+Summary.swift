@@ -2,6 +2,9 @@ extension PlannedFault {
     /// For `slowSyncs`: the factor by which a sync of 0.2 ms is slowed down, to between 0.1 and 2 s.
     var syncSlowness: Int64 { amount % 9500 + 500 }
 
+    /// For `latency`: the one-way delay in nanoseconds.
+    var latency: Int64 { (amount % 400 + 1) * 1_000_000 }
+
     /// Describes the fault, for example `mon.b hears nothing from mon.a for 3.2 s`.
     /// - Parameter names: the names of the monitors.
     func summary(_ names: [String]) -> String {
@@ -19,6 +22,13 @@ extension PlannedFault {
         case .slowDisk: "the disk of \(one) is slow \(long)"
         case .slowSyncs: "each sync of \(one) takes \(Self.seconds(syncSlowness * 200_000)) \(long)"
         case .stalledDisk: "the disk of \(one) stalls \(long)"
+        case .sharedSlowSyncs:
+            "each sync of \(members(names, of: 1)) takes \(Self.seconds(syncSlowness * 200_000)) \(long)"
+        case .passingReadErrors: "reads fail on \(members(names, of: 1)) \(long)"
+        case .latentCorruption: "a block that \(one) does not need is corrupt"
+        case .reject: "a firewall rejects the peers of \(one) \(long)"
+        case .latency: "messages take \(Self.seconds(latency)) longer with \(sides(names)), \(long)"
+        case .restart: "\(one) is stopped \(long)"
         case .diskFull: "the disk of \(one) is full \(long)"
         case .wipe: "\(one) loses its disk"
         case .oldStore: "\(one) is given an old copy of its disk"

@@ -24,6 +24,9 @@ final class ScenarioRunner {
         case "monitors": try create(rest)
         case "start": for host in try hosts(rest) { try start(host) }
         case "crash": for host in try hosts(rest) { try cluster().takeDown(host) }
+        case "stop": for host in try hosts(rest) { try cluster().stop(host) }
+        case "reject": for host in try hosts(rest) { try cluster().network.reject(host) }
+        case "latent": for host in try hosts(rest) { host.hasLatentCorruption = true }
         case "die": try die(rest)
         case "wipe": for host in try hosts(rest) { try cluster().replaceDisk(of: host) }
         case "cut": try cut(rest)

@@ -22,6 +22,16 @@ final class SimulatedHost {
     /// Whether `disk` is the incomplete copy that is to replace a corrupt store.
     var isRebuilding = false
     var hasLostStore: Bool { corruption != nil || isRebuilding }
+    /// Whether a copy of the store would meet a corrupt block.
+    var hasLatentCorruption = false
+    /// Whether the monitor could run on the store that it is replacing.
+    var canGoBack = false
+    /// Whether the monitor has gone back to such a store.
+    var hasPostponedRepair = false
+    /// Whether the read errors will pass.
+    var isStoreIntact = false
+    /// Whether `mon rm` was sent for this monitor, and may still take effect.
+    var isBeingRemoved = false
     /// The last corrupt store, and the monmap that the daemon keeps outside the store.
     var keptStore: SimulatedDisk.Copy?
     var savedMonMap: MonMap?

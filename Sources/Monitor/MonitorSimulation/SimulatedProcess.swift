@@ -50,7 +50,8 @@ final class SimulatedProcess: Environment {
         #if FAULT_INJECTION
             monitor.member.faults = simulation.plan.faults
         #endif
-        if host.isRebuilding { monitor.rebuildStore(advice: "repair a store") }
+        if host.isRebuilding { monitor.rebuildStore(advice: "repair a store", canGoBack: host.canGoBack) }
+        if host.hasPostponedRepair { monitor.member.postponeRepair() }
         try monitor.load()
         monitor.start()
     }
@@ -120,6 +121,11 @@ final class SimulatedProcess: Environment {
         return CorruptStore(host.disk, corruption) { [self] in noticeCorruption() }
     }
 
+    var storeForCopies: any KeyValueReader {
+        guard host.corruption == nil, host.hasLatentCorruption else { return store }
+        return CorruptStore(host.disk, .flippedBit(StoreKey("", ""))) {}
+    }
+
     /// As in the daemon, the monitor finishes its turn, but nothing that it does has any effect.
     func noticeCorruption() {
         guard !hasDiskFailed else { return }
@@ -133,7 +139,15 @@ final class SimulatedProcess: Environment {
     func restart(for change: StoreChange) {
         switch change {
         case .diverged: simulation.corrupt(host, .unreadable)
-        case .rebuilt: host.isRebuilding = false
+        case .partlyUnreadable:
+            host.canGoBack = host.corruption == nil
+            simulation.corrupt(host, .unreadable)
+        case .abandoned:
+            host.hasPostponedRepair = true
+            simulation.returnToKeptStore(of: host)
+        case .rebuilt:
+            (host.isRebuilding, host.isStoreIntact, host.canGoBack) = (false, false, false)
+            (host.hasLatentCorruption, host.hasPostponedRepair) = (false, false)
         }
         simulation.restart(self)
     }

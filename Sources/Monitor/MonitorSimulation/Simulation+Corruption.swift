@@ -44,6 +44,15 @@ extension Simulation {
         host.corruption = corruption
     }
 
+    /// Puts the kept store back, as the daemon does if it is intact after all, or if no copy can be made.
+    func returnToKeptStore(of host: SimulatedHost) {
+        if host.isRebuilding, let kept = host.keptStore {
+            if let process = host.process { restart(process) }
+            host.disk.restore(kept)
+        }
+        (host.corruption, host.isRebuilding, host.isStoreIntact, host.canGoBack) = (nil, false, false, false)
+    }
+
     /// Prepares a start as the daemon does: a corrupt store is set aside, and the monitor gets an empty one
     /// for the copy.
     func prepareRepair(of host: SimulatedHost) {

@@ -35,6 +35,11 @@ extension Simulation {
             host.diskSlowness = fault.kind == .slowDisk ? fault.amount % 2000 + 2 : fault.syncSlowness
             later(fault.span) { _ in host.diskSlowness = 1 }
         case .stalledDisk: host.diskStalledUntil = max(host.diskStalledUntil, now + fault.span)
+        case .sharedSlowSyncs, .passingReadErrors, .latentCorruption, .reject, .latency:
+            injectCorrelated(fault)
+        case .restart:
+            stop(host)
+            later(fault.span) { $0.start(host) }
         case .diskFull:
             host.isDiskFull = true
             later(fault.span) { simulation in
@@ -61,7 +66,7 @@ extension Simulation {
         }
     }
 
-    private func later(_ span: Int64, _ action: @escaping (Simulation) -> Void) {
+    func later(_ span: Int64, _ action: @escaping (Simulation) -> Void) {
         schedule(at: now + span) { [unowned self] in
             guard !haveFaultsEnded else { return }
             action(self)
@@ -113,9 +118,13 @@ extension Simulation {
 
     /// Removes a monitor from the monmap, and later lets it rejoin with a new disk.
     private func changeMembers(_ host: SimulatedHost, _ fault: PlannedFault) {
-        let staying = hosts.filter { !$0.isRetired }
-        guard staying.count > 3, !host.isRetired else { return }
+        // Removals may wait for a quorum and then take effect together. Fewer than three monitors survive no corruption.
+        let staying = hosts.filter {
+            !$0.isRetired && !$0.isBeingRemoved && newestMap?.contains($0.name) == true
+        }
+        guard staying.count > 3, staying.contains(where: { $0 === host }) else { return }
         guard let leader = hosts.compactMap(\.process).first(where: { $0.monitor.isLeader }) else { return }
+        host.isBeingRemoved = true
         let session = Session(connection: ConnectionID(.max), name: EntityName(.client, 0))
         session.authName = AuthEntityName(.client, "admin")
         session.caps = .allowAll
@@ -146,6 +155,9 @@ extension Simulation {
         // The monitor may still be running because it has not noticed its removal.
         takeDown(host)
         (host.isRetired, host.isRebuilding, host.corruption) = (false, false, nil)
+        (host.isBeingRemoved, host.isStoreIntact, host.hasLatentCorruption, host.canGoBack) = (
+            false, false, false, false
+        )
         host.program = .own
         checker.forgetNumbers(of: host)
         host.disk.wipe()
@@ -193,10 +205,12 @@ extension Simulation {
         network.openAll()
         (network.loss, network.duplication, network.reordering) = (0, 0, 0)
         network.delay = 100_000...1_000_000
+        network.distance = nil
         (deathAtWrite, pauseAtWrite) = ([:], [:])
         for host in hosts {
             (host.diskSlowness, host.diskStalledUntil) = (1, 0)
             (host.isDiskFull, host.failsNextSync) = (false, false)
+            endReadErrors(on: host)
             if let process = host.process, host.corruption != nil { process.noticeCorruption() }
             host.pausedUntil = min(host.pausedUntil, now)
             start(host)

@@ -28,6 +28,7 @@ public final class Simulation {
     private(set) var clients: [SimulatedClient] = []
     private(set) var network: Network!
     private(set) var checker: InvariantChecker!
+    private(set) lazy var availability = AvailabilityChecker(self)
     let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: 0xfedc_ba98_7654_3210)
     private var hash = TraceHash()
     private var lastStates: [MonitorState?] = []
@@ -66,7 +67,11 @@ public final class Simulation {
         for host in hosts { host.disk.apply(try mkfs(on: host), sync: true) }
         chooseFirstPrograms()
         for number in 0..<plan.clients { clients.append(SimulatedClient(self, number)) }
-        for event in plan.events { schedule(at: event.time) { [unowned self] in inject(event) } }
+        if !plan.isStretched { scheduleFaults() }
+    }
+
+    func scheduleFaults() {
+        for event in plan.events { schedule(at: now + event.time) { [unowned self] in inject(event) } }
     }
 
     /// Returns the contents of a new monitor's store.
@@ -114,8 +119,8 @@ public final class Simulation {
 
     /// Runs the whole plan: the faults, then a quiet period, then the final checks.
     public func runPlan() -> Violation? {
-        startAll()
-        run(seconds: Double(plan.span) / 1e9)
+        runFaults()
+        if plan.comparesAvailability, violation == nil { compareAvailability() }
         return violation ?? finishAndCheck()
     }
 
@@ -156,6 +161,7 @@ public final class Simulation {
     func startAll() {
         for host in hosts { start(host) }
         for client in clients { client.start() }
+        availability.start()
     }
 
     var stateText: String {
@@ -184,7 +190,9 @@ public final class Simulation {
     func process(_ serial: Int) -> SimulatedProcess? { processes[serial] }
 
     func start(_ host: SimulatedHost) {
-        guard host.process == nil, !host.isRetired else { return }
+        guard host.process == nil, !host.isRetired, plan.tunables.selfRepair || host.corruption == nil else {
+            return
+        }
         prepareRepair(of: host)
         serial += 1
         let process = SimulatedProcess(self, host, serial: serial)
@@ -212,6 +220,15 @@ public final class Simulation {
         guard let process = host.process else { return }
         note(.crashed(host.index))
         process.die(&random)
+        finish(process)
+    }
+
+    /// Stops a monitor as SIGTERM does.
+    func stop(_ host: SimulatedHost) {
+        guard let process = host.process else { return }
+        note(.crashed(host.index))
+        process.monitor.member.resign()
+        process.end()
         finish(process)
     }
 

@@ -34,6 +34,18 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case slowSyncs = "slow-syncs"
         /// No write completes, while the process keeps running.
         case stalledDisk = "stalled-disk"
+        /// The syncs of several hosts, or of all, are equally slow.
+        case sharedSlowSyncs = "shared-slow-syncs"
+        /// Reads fail on several hosts for a while, and no data is lost.
+        case passingReadErrors = "passing-read-errors"
+        /// A block that only a copy of the store reads is corrupt.
+        case latentCorruption = "latent-corruption"
+        /// A firewall refuses the connections between a running monitor and its peers.
+        case reject
+        /// The links between one group of hosts and the others take up to 0.4 s.
+        case latency
+        /// A monitor is stopped cleanly, and started again.
+        case restart
     }
 
     public var kind: Kind
@@ -65,7 +77,7 @@ public struct SimulationPlan {
     /// A client's longest pause between requests, in nanoseconds.
     public var thinkTime: Int64 = 400_000_000
     /// The settings of all monitors. Copies of a plan share this object.
-    public let tunables = MonitorTunables()
+    public internal(set) var tunables = MonitorTunables()
     public var events: [PlannedFault] = []
     /// The rates of message loss, duplication and reordering, in parts per million.
     public var loss = 0
@@ -81,6 +93,11 @@ public struct SimulationPlan {
     /// Whether a monitor's own invariant checks fail the run. Otherwise an injected bug is allowed to take
     /// effect.
     public var enforcesMonitorInvariants = true
+
+    /// Whether the five monitors are made a stretch cluster before the faults begin.
+    public internal(set) var isStretched = false
+    /// Whether the run must serve wherever a run without failover and self-repair does.
+    public internal(set) var comparesAvailability = false
 
     /// A run without faults.
     public init(seed: UInt64, monitors: Int = 3, seconds: Int = 120, clients: Int = 3) {

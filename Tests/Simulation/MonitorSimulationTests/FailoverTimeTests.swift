@@ -2,12 +2,11 @@ import MonitorSimulation
 import Testing
 
 @Suite struct FailoverTimeTests {
-    @Test func `a lost leader is replaced within two seconds`() throws {
+    @Test func `a lost leader is replaced within one and a half seconds`() throws {
         let gaps = try (UInt64(1)...20).map {
             try Simulation.failover(seed: $0, monitors: 3, by: .death)
         }.sorted()
-        #expect(gaps[10] <= 1)
-        #expect(gaps[19] <= 2)
+        #expect(gaps[19] <= 1.5)
     }
 
     @Test(arguments: [MonitorLoss.cut, .hang], [false, true])

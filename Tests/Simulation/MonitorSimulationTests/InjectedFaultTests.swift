@@ -18,6 +18,9 @@ import Testing
         case .reuseProposalNumber, .electOnEvenEpoch: ([.crash], [.monotonicCounters])
         case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
         case .forgetPromise: ([], [.linearizable])
+        case .trustRefusal: ([.reject], [.linearizable])
+        case .starveLeases: ([], [.readsServed])
+        case .leaveWithoutPermit: ([], [.neverWorse])
         case .readWhileWriting: ([], [.leadersStore])
         case .skipCommitSync: ([], [.leadersStore, .nothingLost])
         case .copyFromAnyPeer: ([], [.oneValue, .linearizable, .nothingLost])
@@ -43,6 +46,8 @@ import Testing
             if bug == .resumeHalfSync { plan.cutCopyShort(atWrite: Int(seed)) }
             if bug == .copyFromAnyPeer { plan.corruptLastHolder() }
             if bug == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
+            if bug == .starveLeases { plan.slowSyncs(of: 0b111) }
+            if bug == .leaveWithoutPermit { plan = .slowSite(seed: seed) }
             plan.faults = [bug]
             plan.enforcesMonitorInvariants = enforcingInvariants
             if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(bug) {
@@ -101,6 +106,13 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
+    @Test func `slow syncs on all monitors, or at one site, cause no outage`() throws {
+        var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 40)
+        plan.slowSyncs(of: 0b111)
+        #expect(try Simulation(plan).runPlan() == nil)
+        #expect(try Simulation(.slowSite(seed: 1)).runPlan() == nil)
+    }
+
     @Test func `the same runs break nothing without an injected bug`() throws {
         for seed in UInt64(1)...8 {
             let plan = SimulationPlan(
@@ -112,6 +124,23 @@ import Testing
 }
 
 extension SimulationPlan {
+    /// Each sync takes 0.8 s on the hosts in a bit set, while enough clients write to keep Paxos busy.
+    fileprivate mutating func slowSyncs(of hosts: Int) {
+        clients = 8
+        events = [
+            PlannedFault(
+                kind: .sharedSlowSyncs, time: 6_000_000_000, span: span, host: 0, other: hosts, amount: 3500)
+        ]
+        comparesAvailability = true
+    }
+
+    fileprivate static func slowSite(seed: UInt64) -> SimulationPlan {
+        var plan = SimulationPlan(correlatedSeed: seed, monitors: 5)
+        plan.slowSyncs(of: 0b1100)
+        (plan.isStretched, plan.clients) = (true, 1)
+        return plan
+    }
+
     /// A monitor restarts and issues ids from a new range. Then its store goes back to before that range was committed.
     fileprivate mutating func forgetRangeOfGlobalIDs() {
         let second: Int64 = 1_000_000_000

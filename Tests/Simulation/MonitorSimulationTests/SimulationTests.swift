@@ -32,6 +32,12 @@ import Testing
         }
     }
 
+    @Test(arguments: UInt64(1)...6)
+    func `failover and self-repair cause no outage under correlated faults`(seed: UInt64) throws {
+        let plan = SimulationPlan(correlatedSeed: seed, monitors: seed % 2 == 0 ? 5 : 3, clients: 1)
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
     @Test func `the same seed gives the same trace`() throws {
         for seed: UInt64 in 1...4 {
             let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 30, kinds: Self.allKinds)

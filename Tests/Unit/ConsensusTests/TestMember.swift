@@ -18,6 +18,11 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     /// The prefixes that each commit has changed.
     private(set) var refreshed: [Set<String>] = []
     private(set) var fullSyncs = 0
+    /// Why the member has asked to be restarted.
+    private(set) var storeChange: StoreChange?
+    var repairObstacle: String?
+    /// How long each write takes.
+    var writeTime = Duration.zero
 
     init(_ index: Int, of network: TestNetwork) { (self.index, self.network) = (index, network) }
 
@@ -38,6 +43,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
 
     // MARK: Delegate
 
+    var sites: [Set<Int>] { network.sites }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
     let encodedCommandDescriptions = ByteBuffer()
     let encodedFeatureMap = ByteBuffer()
@@ -69,10 +75,11 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
     func dataStatistics() -> DataStats { DataStats() }
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
+    func restart(for change: StoreChange) { storeChange = change }
     func shutDown(_ reason: String) { Issue.record("member \(index) failed: \(reason)") }
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
-        network.schedule { [memory] in
+        network.schedule(after: writeTime) { [memory] in
             #expect(throws: Never.self) { try memory.apply(transaction) }
             completion(nil)
         }

@@ -15,6 +15,7 @@ final class TestNetwork {
     private(set) var time = Duration.seconds(100)
     /// Messages from and to these ranks are lost.
     var isolated: Set<Int> = []
+    var sites: [Set<Int>] = []
     /// Connections to these ranks are refused.
     private(set) var rejected: Set<Int> = []
     private var events: [(id: UInt64, due: Duration, action: () -> Void)] = []

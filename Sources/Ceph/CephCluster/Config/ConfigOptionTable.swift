@@ -72,8 +72,8 @@ public final class ConfigOptionTable: Sendable {
         """
         mon_fast_failover bool advanced !runtime @mon =true
          call an election immediately when a lost monitor's host refuses connections
-          A refused connection shows that the monitor's process is gone, so there is no need to wait for its \
-        lease to expire. Set this to false if a firewall can reject connections to monitors that are running.
+          The monitor's process is probably gone. Because a firewall can refuse connections too, the new \
+        leader still waits for the old lease to expire.
         mon_short_lease float advanced !runtime @mon &mon_lease <0 =1
          lease duration in seconds when every quorum member runs swift-ceph-mon
           A member that is silent for this long is dropped from the quorum. If it returns soon, the duration \

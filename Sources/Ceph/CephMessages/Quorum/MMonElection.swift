@@ -31,7 +31,7 @@ public struct MMonElection: CephMessage, Equatable {
     public var epoch: UInt32
     /// The sender's monmap, encoded with all features.
     public var monMap: ByteBuffer
-    /// In ``Op/victory``: the ranks of the quorum.
+    /// In ``Op/victory``: the ranks of the quorum. In a vote of swift-ceph-mon: the ranks to which it has promised no lease.
     public var quorum: CephSet<Int32>
     /// The sender's feature bits or, in ``Op/victory``, the bits that all quorum members have.
     public var quorumFeatures: UInt64

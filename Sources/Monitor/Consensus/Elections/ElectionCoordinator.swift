@@ -38,6 +38,8 @@ package final class ElectionCoordinator: MemberComponent {
         member.enter(outcome)
         member.failureDetector.quorumFormed()
         member.prober.quorumFormed()
+        member.permits.quorumFormed()
+        member.sync.quorumFormed()
         if member.isLeader { lead(outcome) } else { follow(outcome) }
     }
 

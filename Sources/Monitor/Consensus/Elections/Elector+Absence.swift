@@ -2,10 +2,16 @@ import CephTypes
 
 /// Shortens elections in which some monitors do not reply, usually because they are not running.
 extension Elector {
-    /// Whether every monitor has either voted or refused a connection since the latest vote arrived. If so,
-    /// no monitor outside the new quorum can still hold a lease from an earlier one.
+    /// Whether every monitor has either voted or refused a connection since the latest vote arrived.
     var isEveryoneAccountedFor: Bool {
         member.monmap.ranks.indices.allSatisfy { voters[$0] != nil || absentees[$0] == voters.count }
+    }
+
+    /// The monotonic time by which the leases of all monitors that have not voted have expired.
+    var leasesEnd: Duration {
+        if member.hasFault(.trustRefusal), isEveryoneAccountedFor { return .zero }
+        let missing = member.monmap.ranks.indices.filter { voters[$0] == nil }
+        return voters.values.filter { !$0.released.isSuperset(of: missing) }.map(\.leasesEnd).max() ?? .zero
     }
 
     /// Whether a majority has voted, and every other monitor abstains. An abstainer may still hold a lease.
@@ -39,6 +45,11 @@ extension Elector {
             return
         }
         guard isCandidate, voters.count >= member.monmap.majority else { return }
+        // The OSDs of a site can use no other monitors, so a site that is merely slow gets the full timeout.
+        let isSiteExpected = member.delegate.sites.contains {
+            $0.isDisjoint(with: voters.keys) && !$0.isSubset(of: member.suspectedRanks)
+        }
+        guard !isSiteExpected else { return }
         // A monitor that has already been silent for a whole lease is unlikely to vote now.
         let expectsVotes = !member.suspectedRanks.union(voters.keys).isSuperset(
             of: member.monmap.ranks.indices)

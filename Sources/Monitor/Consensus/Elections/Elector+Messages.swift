@@ -7,10 +7,24 @@ import CephTypes
 extension Elector {
     /// The vote that this monitor casts for itself.
     var ownVote: Voter {
-        Voter(
+        let promise = paxos.remainingPromise
+        return Voter(
             features: member.program.features, monFeatures: member.program.monFeatures,
             release: member.program.newest,
-            metadata: member.delegate.ownMetadata.values, shortLeaseOffer: shortLeaseOffer)
+            metadata: member.delegate.ownMetadata.values, shortLeaseOffer: shortLeaseOffer,
+            leasesEnd: environment.monotonicTime + promise.time, released: promise.released)
+    }
+
+    func voter(of ack: MMonElection, _ features: CephFeatures) -> Voter {
+        var voter = Voter(
+            features: features, monFeatures: ack.monFeatures, release: ack.monRelease, metadata: ack.metadata,
+            shortLeaseOffer: ack.shortLeaseLevel)
+        let longest = paxos.leasePromise.longestLease(monLease: member.tunables.lease)
+        let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: ack.leaseLeft)) : longest
+        voter.leasesEnd = environment.monotonicTime + min(left, .seconds(600))
+        // Ranks mean the same only in the same monmap.
+        if ack.monMap == member.encodedMonMap { voter.released = Set(ack.quorum.map(Int.init)) }
+        return voter
     }
 
     /// Whether this monitor offers short leases to a quorum.

@@ -15,8 +15,8 @@ import NIOCore
 /// - A message of an odd epoch is sent only once that epoch is on disk, and a monitor votes at most once per
 ///   epoch, so an epoch has at most one leader. Because a vote cannot be changed without a new epoch, a
 ///   monitor delays it briefly while a better candidate may still propose.
-/// - A candidate does not wait for monitors whose addresses refuse connections: their processes are gone, and
-///   so are their leases. The refusal counts only if it was seen after the latest vote arrived.
+/// - A candidate does not wait for monitors whose addresses refuse connections. A firewall may refuse
+///   them too, so the new leader still waits for their leases to expire before it commits.
 package final class Elector {
     unowned let member: QuorumMember
     /// Provides the lease state that votes report.
@@ -40,8 +40,6 @@ package final class Elector {
     private(set) var lastVotedFor: Int?
 
     private(set) var voters: [Int: Voter] = [:]
-    /// The monotonic time by which all leases of earlier quorums have expired, according to the votes.
-    private var leasesEnd = Duration.zero
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -149,7 +147,6 @@ package final class Elector {
         advance(to: oddEpoch)
         guard member.state != .shutdown else { return }
         voters = [rank: ownVote]
-        leasesEnd = environment.monotonicTime + paxos.remainingPromise
         leaderTracker = nil
         stableTracker = tracker
         isCandidate = true
@@ -201,7 +198,9 @@ package final class Elector {
         var reply = message(.ack)
         reply.metadata = member.delegate.ownMetadata.values
         reply.shortLeaseLevel = shortLeaseOffer
-        reply.leaseLeft = UInt64(clamping: paxos.remainingPromise.nanosecondCount)
+        let promise = paxos.remainingPromise
+        reply.leaseLeft = UInt64(clamping: promise.time.nanosecondCount)
+        reply.quorum = CephSet(promise.released.map(Int32.init(clamping:)))
         send(reply, to: candidate)
     }
 
@@ -301,13 +300,7 @@ package final class Elector {
             return environment.log(
                 5, .mon, "ignoring vote from rank \(sender), which lacks required features")
         }
-        let voter = Voter(
-            features: features, monFeatures: message.monFeatures, release: message.monRelease,
-            metadata: message.metadata, shortLeaseOffer: message.shortLeaseLevel)
-        voters[sender] = voter
-        let longest = paxos.leasePromise.longestLease(monLease: member.tunables.lease)
-        let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: message.leaseLeft)) : longest
-        leasesEnd = max(leasesEnd, environment.monotonicTime + min(left, .seconds(600)))
+        voters[sender] = voter(of: message, features)
         absentees[sender] = nil
         if hasAllExpectedVotes {
             declareVictory()
@@ -355,7 +348,6 @@ package final class Elector {
         (lastWinner, lastVotedFor, favorite) = (rank, rank, nil)
         leaderTracker = nil
         stableTracker = tracker
-        let everyoneAccounted = isEveryoneAccountedFor
         let leasesEnd = leasesEnd
         cancelTimers()
         advance(to: epoch &+ 1)
@@ -376,6 +368,6 @@ package final class Elector {
             ElectionOutcome(
                 leader: rank, quorum: ranks, terms: terms,
                 metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
-                noCommitBefore: everyoneAccounted ? .zero : leasesEnd))
+                noCommitBefore: leasesEnd))
     }
 }

@@ -4,9 +4,8 @@ import CephTypes
 
 /// Detects dead monitors from their connections, sooner than timeouts would.
 ///
-/// A broken connection alone proves nothing. But if a new connection is refused, no process is listening: the
-/// peer is dead and can no longer use its lease. A firewall that rejects connections to a running monitor
-/// breaks this assumption; `mon_fast_failover = false` turns the detection off. Dropped packets and hung
+/// A broken connection alone proves nothing. If a new connection is refused, the peer is probably dead,
+/// which is reason enough for an election, but not for ignoring its lease. Dropped packets and hung
 /// processes are detected only by their silence (`Paxos+Heartbeats.swift`).
 final class PeerFailureDetector: MemberComponent {
     unowned let member: QuorumMember

@@ -10,6 +10,10 @@ struct Voter {
     /// How often the voter has doubled its short lease, plus one; 0 if it does not use short leases. It is sent in
     /// `MMonElection.shortLeaseLevel`.
     var shortLeaseOffer: UInt64 = 0
+    /// The monotonic time at which all leases that depend on the voter have expired.
+    var leasesEnd = Duration.zero
+    /// The ranks that hold no such lease.
+    var released: Set<Int> = []
 
     /// Whether the voter runs swift-ceph-mon, which supports every release and so does not determine the
     /// cluster's.

@@ -22,6 +22,10 @@ public protocol ConsensusEnvironment: AnyObject {
     /// The store's contents: all transactions whose completion was called, and perhaps some that are still in
     /// progress.
     var store: any KeyValueReader { get }
+    /// The same contents, for a peer's copy. A failed read of ``store`` stops the monitor, and a failed read here does not.
+    var storeForCopies: any KeyValueReader { get }
+    /// Why this monitor could not replace its store with a copy, such as a lack of space; nil if it could.
+    var repairObstacle: String? { get }
     /// Submits a transaction. They are applied in the order of these calls. `completion` gets the error if
     /// one occurred; it is never called from within this call.
     /// - Parameter sync: whether completion means durable. Otherwise it means visible: a power failure may
@@ -81,6 +85,8 @@ extension ConsensusEnvironment {
 
     public func shouldContinue(afterViolating invariant: String) -> Bool { false }
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
+    public var storeForCopies: any KeyValueReader { store }
+    public var repairObstacle: String? { nil }
     public var diskActivity: DiskActivity { DiskActivity() }
 
     public func restart(for change: StoreChange) {
@@ -92,8 +98,7 @@ extension ConsensusEnvironment {
 public enum PeerReachability: Sendable {
     /// A process listens at one of the addresses or more.
     case connected
-    /// The host answered that no process listens at any of the addresses. Only `ECONNREFUSED` may be reported
-    /// as this: elections rely on it.
+    /// The host answered that no process listens at any of the addresses. A firewall may give the same answer.
     case refused
     /// The result is inconclusive: a timeout, no route, or any other error.
     case unknown

@@ -69,6 +69,8 @@ open class ConsensusTunables {
     public final lazy var fastFailover = options.bool("mon_fast_failover")
     /// `mon_slow_disk_failover` (not in Ceph): leaves the quorum while the disk is stalled or slow.
     public final lazy var slowDiskFailover = options.bool("mon_slow_disk_failover")
+    /// `mon_self_repair` (not in Ceph)
+    public final lazy var selfRepair = options.bool("mon_self_repair")
     /// How long a vote waits for a better candidate.
     public var voteDelay = Duration.milliseconds(50)
     /// How long a candidate with a majority waits before it checks whether the silent monitors are running.

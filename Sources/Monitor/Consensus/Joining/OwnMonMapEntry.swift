@@ -9,6 +9,10 @@ package final class OwnMonMapEntry: MemberComponent {
     package var listeningAddresses = EntityAddressVector()
     /// Whether the monmap has new addresses for this monitor at which it does not listen yet.
     private var mustMove = false
+    /// When a removed monitor stops waiting for the last remaining monitor to learn of the removal.
+    private var handoverEnd: Duration?
+
+    var isHandingOver: Bool { handoverEnd != nil }
 
     init(member: QuorumMember) { self.member = member }
 
@@ -48,17 +52,36 @@ package final class OwnMonMapEntry: MemberComponent {
         moveIfDue()
         let newRank = rankInMonMap
         if newRank < 0, member.rank >= 0 || member.hasEverJoined {
-            environment.log(0, .mon, "this monitor is no longer in the monmap")
-            if let removalReason {
+            if !isHandingOver { environment.log(0, .mon, "this monitor is no longer in the monmap") }
+            if let removalReason, !mustHandOver() {
                 member.end(asRemoved: removalReason)
                 return false
             }
         }
+        // A new rank would close the connection that may still carry the commit.
+        if isHandingOver { return true }
         if newRank != member.rank {
             member.changeRank(to: newRank)
         }
         _ = member.elector.tracker.rankChanged(to: Int32(clamping: newRank))
         return true
+    }
+
+    /// Whether this removed monitor must keep answering probes. If the last remaining monitor has missed the commit, it
+    /// is no majority of its old monmap, and no other monitor can give it the new map.
+    private func mustHandOver() -> Bool {
+        guard monmap.count == 1, member.rebuild == nil else { return false }
+        let end = handoverEnd ?? environment.monotonicTime + .seconds(60)
+        handoverEnd = end
+        return environment.monotonicTime < end
+    }
+
+    /// Ends the handover once the remaining monitor has a quorum of its own.
+    func noteReply(_ reply: MMonProbe) {
+        guard let removalReason, !reply.quorum.isEmpty,
+            let map = try? CephDecoder.decode(MonMap.self, from: reply.monMap), map.epoch >= monmap.epoch
+        else { return }
+        member.end(asRemoved: removalReason)
     }
 
     // MARK: Addresses

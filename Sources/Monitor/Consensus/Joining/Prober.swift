@@ -41,11 +41,18 @@ package final class Prober: MemberComponent {
         member.beginProbing()
         logProbing(from: earlier)
         guard member.ownEntry.updateRank() else { return }
+        if member.ownEntry.isHandingOver { return probeSuccessor() }
         if member.tunables.compactOnBootstrap {
             compactBeforeQuorum()
         } else {
             findQuorum()
         }
+    }
+
+    /// Probes the only monitor that remains after this monitor's removal.
+    private func probeSuccessor() {
+        timer.start(after: member.tunables.probeTimeout / 4) { [self] in bootstrap() }
+        for addresses in member.addressesByRank { member.send(makeProbe(.probe), to: addresses) }
     }
 
     private func compactBeforeQuorum() {
@@ -213,6 +220,7 @@ package final class Prober: MemberComponent {
             initialMembers.learn(from: message, at: session.addresses)
             return
         }
+        if member.ownEntry.isHandingOver { return member.ownEntry.noteReply(message) }
         guard adoptMonMap(of: message, session), !initialMembers.learn(from: message, at: session.addresses),
             member.state == .probing
         else { return }
@@ -225,7 +233,7 @@ package final class Prober: MemberComponent {
                 guard !member.slowDisk.isAway else { return }
                 return member.sync.start(from: session.addresses, full: true)
             }
-            if paxos.lastCommitted &+ member.tunables.maxJoinDrift < message.paxosLastVersion {
+            if paxos.lastCommitted &+ member.sync.joinDrift < message.paxosLastVersion {
                 guard member.slowDisk.claimCatchUp() else { return }
                 return member.sync.start(from: session.addresses, full: false)
             }

@@ -31,6 +31,13 @@ final class StoreSync {
     private(set) var lastCommittedFloor: UInt64 = 0
     /// Whether a sync of recent versions has written versions that the services have not read yet.
     private var hasUnreadVersions = false
+    /// The syncs since this monitor was last in a quorum.
+    private var attempts = 0
+    private var lastFinished: Duration?
+    /// When the provider last sent something.
+    private(set) var lastProgress = Duration.zero
+    /// When each provider last gave up a copy.
+    private var refusals: [EntityAddressVector: Duration] = [:]
 
     init(member: QuorumMember, paxos: Paxos) {
         (self.member, self.paxos) = (member, paxos)
@@ -74,9 +81,11 @@ final class StoreSync {
 
     /// Whether the store needs a full sync, because one was interrupted or forced.
     func needsFullSync() throws -> Bool {
-        try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil
-            || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
+        try isIncomplete() || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
     }
+
+    /// Whether the store holds only a part of a copy.
+    func isIncomplete() throws -> Bool { try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil }
 
     private func erasure() throws -> StoreTransaction {
         var transaction = StoreTransaction()
@@ -98,14 +107,38 @@ final class StoreSync {
 
     // MARK: Requesting a sync
 
+    func quorumFormed() { (attempts, lastFinished, refusals) = (0, nil, [:]) }
+
+    /// Whether a peer has just given up a copy, so that the other peers should be tried first.
+    func hasRefused(_ peer: EntityAddressVector) -> Bool {
+        refusals[peer].map { environment.monotonicTime - $0 < member.tunables.probeTimeout * 2 } ?? false
+    }
+
+    /// The number of versions that this monitor may lack when it joins; Paxos recovery supplies them. Right after a sync
+    /// the limit is higher, because a busy quorum would be just as far ahead after the next.
+    var joinDrift: UInt64 {
+        let tunables = member.tunables
+        guard let lastFinished, environment.monotonicTime - lastFinished < tunables.probeTimeout else {
+            return tunables.maxJoinDrift
+        }
+        return max(tunables.maxJoinDrift, tunables.paxosMin / 2)
+    }
+
+    /// Asks the leader for fewer versions per second, unless this monitor does not intend to join.
+    private func askForSlowerRounds() {
+        if !member.slowDisk.isAway { member.broadcast(PeerNotice(.catchingUp, epoch: member.electionEpoch)) }
+    }
+
     /// Begins a copy from a peer.
     func start(from peer: EntityAddressVector, full: Bool) {
-        guard member.state == .probing else { return }
+        guard member.state == .probing, !hasRefused(peer) else { return }
         environment.log(10, .mon, "sync_start \(peer)\(full ? " full" : " recent")")
         member.beginSync(isFull: full)
         serving.removeAll()
         generation += 1
         (isFull, provider, cookie) = (full, peer, 0)
+        attempts += 1
+        if attempts > 1 { askForSlowerRounds() }
         resetTimer()
         let started = generation
         guard full else {
@@ -143,6 +176,7 @@ final class StoreSync {
     }
 
     private func resetTimer() {
+        lastProgress = environment.monotonicTime
         timer.start(after: member.tunables.syncTimeout) { [self] in
             environment.log(
                 0, .mon, "the sync provider has not replied within mon_sync_timeout; restarting the sync")
@@ -179,7 +213,9 @@ final class StoreSync {
             requestChunk()
         case .chunk where message.cookie == cookie && isProvider(session): take(message, isLast: false)
         case .lastChunk where message.cookie == cookie && isProvider(session): take(message, isLast: true)
-        case .noCookie where isProvider(session): member.bootstrap()
+        case .noCookie where isProvider(session):
+            refusals[session.addresses] = environment.monotonicTime
+            member.bootstrap()
         case .cookie, .chunk, .lastChunk, .noCookie: break
         }
     }
@@ -197,6 +233,8 @@ final class StoreSync {
 
     private func take(_ message: MMonSync, isLast: Bool) {
         resetTimer()
+        // A chunk without a last key was filled by Paxos versions alone.
+        if attempts > 1 || !isLast && message.lastKey.first.isEmpty { askForSlowerRounds() }
         do {
             var transaction = try chunkTransaction(message)
             if !isFull {
@@ -261,6 +299,7 @@ final class StoreSync {
             submit(transaction, sync: true) { [self] in
                 lastCommittedFloor = 0
                 resetRequester()
+                lastFinished = environment.monotonicTime
                 hasUnreadVersions = false
                 member.notify(.storeSynced)
                 if member.rebuild == nil { member.bootstrap() } else { member.exit(for: .rebuilt) }

@@ -25,6 +25,8 @@ final class SyncProvider {
     /// The copies in progress, by cookie.
     private var copies: [UInt64: Copy] = [:]
     private var cookieCount: UInt64 = 0
+    /// After a failed read, peers are sent to other providers until this time.
+    private var refusesUntil = Duration.zero
 
     init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
 
@@ -33,9 +35,8 @@ final class SyncProvider {
     func removeAll() { copies = [:] }
 
     func sendCookie(_ message: MMonSync, _ session: MonitorPeer) {
-        // A store that holds an incomplete sync must not be copied.
         guard member.isInQuorum || member.state == .probing || member.state == .electing,
-            (try? environment.store.value(of: StoreKey(MonitorKeys.sync, "in_sync"))) == nil
+            message.op != .getCookieFull || environment.monotonicTime >= refusesUntil
         else {
             return send(MMonSync(op: .noCookie), session)
         }
@@ -46,14 +47,16 @@ final class SyncProvider {
             peer: session.addresses, cursor: nil, start: paxos.lastCommitted,
             lastCommitted: message.lastCommitted, deadline: .zero)
         do {
+            // A store that holds an incomplete sync must not be copied.
+            guard try !member.sync.isIncomplete() else { return send(MMonSync(op: .noCookie), session) }
             if message.op == .getCookieFull {
-                let cursor = try environment.store.makeCursor()
+                let cursor = try environment.storeForCopies.makeCursor()
                 try cursor.seekToFirst()
                 copy.cursor = cursor
                 copy.lastCommitted = paxos.lastCommitted
             }
         } catch {
-            return member.fail("\(error)")
+            return abort(cookie, session, after: error)
         }
         copy.deadline = environment.monotonicTime + member.tunables.syncTimeout * 2
         copies[cookie] = copy
@@ -76,12 +79,22 @@ final class SyncProvider {
         do {
             let chunk = try newerVersions(for: &copy)
             let hasAllVersions = copy.lastCommitted >= paxos.lastCommitted
-            addKeys(to: chunk, from: copy, message.cookie) { [self] chunk in
+            addKeys(to: chunk, from: copy, message.cookie, session) { [self] chunk in
                 send(chunk, isLast: hasAllVersions && copy.cursor?.isValid != true, message.cookie, session)
             }
         } catch {
-            member.fail("\(error)")
+            abort(message.cookie, session, after: error)
         }
+    }
+
+    /// Ends a copy that has met an unreadable part of the store. The quorum may depend on this monitor, which so far has
+    /// not needed that part, so it keeps running until it can be spared.
+    private func abort(_ cookie: UInt64, _ peer: MonitorPeer, after error: any Error) {
+        copies[cookie] = nil
+        refusesUntil = environment.monotonicTime + .seconds(30)
+        send(MMonSync(op: .noCookie, cookie: cookie), peer)
+        member.clusterLog(.error, "mon.\(member.name) cannot read its store for a peer's copy: \(error)")
+        member.repair.plan(.partlyUnreadable)
     }
 
     /// Begins a chunk with the Paxos versions that the peer lacks.
@@ -91,7 +104,7 @@ final class SyncProvider {
         while copy.lastCommitted < paxos.lastCommitted, chunk.hasRoom {
             copy.lastCommitted += 1
             let key = StoreKey(Paxos.prefix, String(copy.lastCommitted))
-            guard let value = try environment.store.value(of: key) else {
+            guard let value = try environment.storeForCopies.value(of: key) else {
                 if member.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("\(key) is not in the store")
             }
@@ -102,7 +115,8 @@ final class SyncProvider {
 
     /// Fills the rest of a chunk from the copy's snapshot, on another thread. `done` does not run if the copy is dropped.
     private func addKeys(
-        to chunk: SyncChunk, from copy: Copy, _ cookie: UInt64, done: @escaping (SyncChunk) -> Void
+        to chunk: SyncChunk, from copy: Copy, _ cookie: UInt64, _ peer: MonitorPeer,
+        done: @escaping (SyncChunk) -> Void
     ) {
         copies[cookie] = copy
         guard let cursor = copy.cursor else { return done(chunk) }
@@ -118,7 +132,7 @@ final class SyncProvider {
             member.turn {
                 switch result {
                 case .success(let chunk): done(chunk)
-                case .failure(let error): member.fail("\(error)")
+                case .failure(let error): abort(cookie, peer, after: error)
                 }
             }
         }
@@ -132,6 +146,7 @@ final class SyncProvider {
         reply.chunk = CephEncoder.encode(chunk.transaction)
         copy.deadline = environment.monotonicTime + member.tunables.syncTimeout * 2
         copies[cookie] = isLast ? nil : copy
+        if isLast, copy.cursor != nil { member.repair.storeWasRead() }
         send(reply, session)
     }
 

@@ -19,19 +19,22 @@ import NIOCore
 /// - No monitor therefore serves reads for longer than one lease duration after any member's last
 ///   acknowledgement. Each member records that deadline (``LeasePromise``), stops acknowledging once it votes, and
 ///   reports the remaining time in its vote. Majorities overlap, so the voters include a member of every
-///   earlier quorum. The new leader commits nothing until all of its voters' promises have expired. (If every
-///   monitor has voted or is dead, none holds a lease.)
+///   earlier quorum. The new leader commits nothing until all of its voters' promises have expired. It need not wait
+///   for a monitor that has voted or resigned.
 ///
 /// If all members support short leases (`ShortLease`), the leader states the lease duration in its messages,
 /// and leaves a fifth of it unused to allow for clock drift. Otherwise no duration is stated and leases last
-/// `mon_lease`: a peon uses 0.9 of it, counted from its token, and gets the token back only if all peons
-/// acknowledged within the other 0.1. A vote that reports no remaining time counts as a full `mon_lease`.
+/// `mon_lease`: a peon uses 0.9 of it, counted from its token, or a stated length if the peons did not all
+/// acknowledge within the other 0.1. A vote that reports no remaining time counts as a full `mon_lease`.
 ///
 /// Tokens are sent in `uncommittedPN`, which Ceph uses only in `last` messages. ceph-mon sends 0 there, and
 /// its leases follow the wall clock as usual.
 extension Paxos {
     /// The placeholder that tells a peon that the leader supports tokens but has none to return yet.
     static let noToken: UInt64 = 1
+    /// Marks a returned token that comes with a length, although no lease duration is stated. Earlier versions, which
+    /// would assume the default length, reject such a token as too new.
+    static let hasLengthBit: UInt64 = 1 << 63
 
     /// How long the leader may serve reads after it sent a lease round.
     var leaseSpan: Duration { statedLease.map { $0 * 8 / 10 } ?? member.tunables.lease }
@@ -53,10 +56,17 @@ extension Paxos {
         leasePromise.extend(by: length, at: environment.monotonicTime, monLease: member.tunables.lease)
     }
 
-    /// How much longer leases that depend on this monitor's acknowledgements may remain valid.
-    var remainingPromise: Duration {
-        if member.hasFault(.forgetPromise) { return .zero }
-        return leasePromise.remaining(at: environment.monotonicTime, monLease: member.tunables.lease)
+    /// How much longer leases that depend on this monitor's acknowledgements may remain valid, and the ranks that
+    /// hold no such lease.
+    var remainingPromise: (time: Duration, released: Set<Int>) {
+        if member.hasFault(.forgetPromise) { return (.zero, []) }
+        let times = member.monmap.ranks.map {
+            $0 == member.name
+                ? .zero
+                : leasePromise.remaining(
+                    for: $0, at: environment.monotonicTime, monLease: member.tunables.lease)
+        }
+        return (times.max() ?? .zero, Set(times.indices.filter { times[$0] == .zero }))
     }
 
     /// The token for the current time.
@@ -69,17 +79,20 @@ extension Paxos {
         (leaderLeases, peonLease, silence) = (LeaderLeases(), PeonLease(), SilenceDetector())
         peonLease.rejectTokens(before: token())
         featureMaps.forgetPeons()
+        pace.quorumChanged()
     }
 
     // MARK: The leader
 
     /// Gives all members a new lease, which they have to acknowledge (`extend_lease`).
     func extendLease() {
+        // Commits wait for one lease round at most.
+        endWaitForLeases()
         if statedLease != nil { statedLease = member.shortLeaseLength }
         let peons = member.quorumPeers
         leaderLeases.startRound(
             expiring: environment.now.advanced(by: statedLease ?? member.tunables.lease),
-            end: environment.monotonicTime + leaseSpan, leader: member.rank, peons: peons)
+            at: environment.monotonicTime, span: leaseSpan, leader: member.rank, peons: peons)
         promiseLease(statedLease)
         for peon in peons { sendLease(to: peon) }
         if !timers.leaseAck.isRunning {
@@ -96,7 +109,17 @@ extension Paxos {
     /// Accepting a value also acknowledges a lease, so it is enough to return the tokens that came with the
     /// acceptances. A new lease round is due after one heartbeat interval, or at once if the lease duration
     /// has changed, because the peons already use the new duration to detect a silent leader.
-    func resumeLeases() {
+    ///
+    /// A slow round has used up those leases. The next round then waits for a lease round, which needs no disk. Otherwise
+    /// back-to-back rounds on slow disks would keep all members from serving.
+    func resumeLeases(afterRoundOf time: Duration) {
+        var isSlow = time > leaseSpan / 3
+        if member.hasFault(.starveLeases) { isSlow = false }
+        if isSlow {
+            extendLease()
+            pace.isWaitingForLeases = true
+            return
+        }
         let peons = member.quorumPeers
         guard let statedLease, statedLease == member.shortLeaseLength,
             leaderLeases.isAcknowledged(by: member.quorum),
@@ -106,13 +129,24 @@ extension Paxos {
         for peon in peons { sendLease(to: peon) }
     }
 
+    private func endWaitForLeases() {
+        guard pace.isWaitingForLeases else { return }
+        pace.isWaitingForLeases = false
+        triggerPropose()
+    }
+
     private func sendLease(to peon: Int) {
         var lease = message(.lease)
         lease.leaseTimestamp = leaderLeases.expires
         // A peon that has accepted a value must not serve reads until the value is committed.
         let grant = isUpdating || isWriting ? nil : leaderLeases.grant(for: peon)
         lease.uncommittedPN = grant?.token ?? Self.noToken
-        if statedLease != nil, let grant { lease.pn = UInt64(clamping: grant.length.nanosecondCount) }
+        if let grant,
+            statedLease != nil || grant.length != PeonLease.defaultLength(monLease: member.tunables.lease)
+        {
+            lease.pn = UInt64(clamping: grant.length.nanosecondCount)
+            if statedLease == nil { lease.uncommittedPN |= Self.hasLengthBit }
+        }
         leaderLeases.noteReturned(grant?.token, to: peon)
         member.send(lease, toRank: peon)
     }
@@ -122,7 +156,11 @@ extension Paxos {
     func grantPeonLeases(until end: Duration) {
         guard statedLease == nil else { return leaderLeases.grantLeases(until: end) }
         let length = PeonLease.defaultLength(monLease: member.tunables.lease)
-        if environment.monotonicTime + length <= end { leaderLeases.grantLeases(of: length) }
+        if environment.monotonicTime + length <= end {
+            leaderLeases.grantLeases(of: length)
+        } else {
+            leaderLeases.grantLeases(until: end - member.tunables.lease / 10)
+        }
     }
 
     func handleLeaseAck(_ message: MMonPaxos, from rank: Int) {
@@ -136,6 +174,18 @@ extension Paxos {
         if !isUpdating { grantPeonLeases(until: leaderLeases.roundEnd) }
         returnNewTokens()
         if isReadable() { wakeReadableWaiters() }
+        endWaitForLeases()
+        lengthenLeaseIfShort()
+    }
+
+    /// A peon's lease is over when it arrives unless the lease lasts for 2.5 round trips.
+    private func lengthenLeaseIfShort() {
+        let now = environment.monotonicTime
+        let roundTrip = leaderLeases.finishRound(at: now)
+        guard statedLease != nil, member.shortLeaseLength < min(roundTrip * 4, member.tunables.lease) else {
+            return
+        }
+        member.shortLease.double(at: now)
     }
 
     /// Returns new tokens to the peons at once. The lease that they acknowledged was sent before these tokens
@@ -144,7 +194,7 @@ extension Paxos {
         guard isActive else { return }
         // A slightly newer token is not worth a message. Short leases are renewed so often that most tokens
         // can wait for the next renewal.
-        let step = statedLease.map { $0 / 2 } ?? member.tunables.lease / 10
+        let step = pace.isWaitingForLeases ? .zero : statedLease.map { $0 / 2 } ?? member.tunables.lease / 10
         for peon in leaderLeases.peonsWithNewTokens(step: UInt64(clamping: step.nanosecondCount)) {
             sendLease(to: peon)
         }

@@ -150,6 +150,7 @@ extension Paxos {
         counters.stored.add(transaction)
         let started = environment.monotonicTime
         // The leader's store alone must hold every commit, including the values that it learns in recovery.
+        hasUnsyncedCommit = !member.isLeader
         writer.write(transaction, sync: member.isLeader) { [self, committing] in
             counters.storeLatency.add(environment.monotonicTime - started)
             noteCommitted(newLast, committing)

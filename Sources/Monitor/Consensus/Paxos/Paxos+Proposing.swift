@@ -21,7 +21,19 @@ extension Paxos {
 
     private var mayBeginRound: Bool {
         if member.hasFault(.overlapRounds), isUpdating || isWriting { return true }
-        return isActive
+        return isActive && !pace.isWaitingForLeases && !timers.pace.isRunning
+    }
+
+    /// Lets a peer's store sync catch up.
+    func slowDownForSync() { if member.isLeader { pace.slowDown(at: environment.monotonicTime) } }
+
+    /// On the leader: how long the quorum itself may have kept a request waiting, by slow rounds or an expired lease.
+    /// Timeouts for the beacons of daemons must allow for this.
+    package var requestDelay: Duration {
+        let now = environment.monotonicTime
+        let current = isUpdating || isWriting ? RoundPace.delay(ofRound: now - round.started) : .zero
+        let lapse = isLeaseValid ? .zero : now - max(leaderLeases.end, member.quorumState.since)
+        return max(pace.delay(at: now), current, lapse)
     }
 
     private func proposePending() {
@@ -32,6 +44,9 @@ extension Paxos {
                 isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
         else {
             return
+        }
+        if let pause = pace.pause(at: environment.monotonicTime) {
+            return timers.pace.start(after: pause) { [self] in triggerPropose() }
         }
         let changes = proposals.takeForRound()
         var encoder = CephEncoder(capacity: Int(clamping: changes.byteCount))
@@ -184,8 +199,9 @@ extension Paxos {
     private func committed(_ version: UInt64) {
         state = .refresh
         announceCommit(version)
-        if member.quorum.count > 1 { resumeLeases() }
-        let started = round.started
+        let (started, now) = (round.started, environment.monotonicTime)
+        pace.noteRound(from: started, to: now)
+        if member.quorum.count > 1 { resumeLeases(afterRoundOf: now - started) }
         round = PaxosRound()
         let result = refreshServices()
         guard result != .failed else { return }

@@ -21,8 +21,13 @@ extension Paxos {
     private func recoverAlone() {
         do {
             guard let uncommitted = try uncommittedFromStore() else {
-                state = .active
-                return
+                guard hasUnsyncedCommit else {
+                    state = .active
+                    return
+                }
+                // This store is the only one now, so its last commits as a peon must be durable before they are served.
+                hasUnsyncedCommit = false
+                return writer.write(StoreTransaction(), sync: true) { [self] in finishRound() }
             }
             repropose(uncommitted.value)
         } catch {

@@ -54,6 +54,9 @@ public final class Paxos {
     var proposals = ProposalQueue()
     package var hasQueuedChanges: Bool { !proposals.isEmpty }
     var isTrimming = false
+    var pace = RoundPace()
+    /// Whether a power loss could undo the newest commit in this store, as on a peon.
+    var hasUnsyncedCommit = false
     var deferred = DeferredMessages()
     let writer: PaxosWriter
     let timers: Timers
@@ -80,6 +83,8 @@ public final class Paxos {
         let collect, accept, leaseAck: OneShotTimer
         /// On the leader: delays a commit until `noCommitBefore`.
         let commit: OneShotTimer
+        /// On the leader: delays the next round while a peer catches up.
+        let pace: OneShotTimer
         /// The next heartbeat or, without short leases, the leader's next lease renewal.
         let heartbeat: OneShotTimer
         /// On a peon: the timeout for the leader's next message.
@@ -87,11 +92,12 @@ public final class Paxos {
 
         init(_ member: QuorumMember) {
             (collect, accept, leaseAck) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+            pace = OneShotTimer(member)
             (commit, heartbeat, lease) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
         }
 
         func cancelAll() {
-            for timer in [collect, accept, leaseAck, commit, heartbeat, lease] { timer.cancel() }
+            for timer in [collect, accept, leaseAck, commit, pace, heartbeat, lease] { timer.cancel() }
         }
     }
 
@@ -107,7 +113,7 @@ public final class Paxos {
     /// Reads the state from the store.
     func load() throws {
         unreadChanges = CommittedChanges()
-        leasePromise.storeLoaded(at: environment.monotonicTime)
+        leasePromise.storeLoaded(at: environment.monotonicTime, epoch: member.electionEpoch)
         lastPN = try store.version(Self.prefix, "last_pn") ?? 0
         acceptedPN = try store.version(Self.prefix, "accepted_pn") ?? 0
         if member.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
@@ -269,6 +275,8 @@ public final class Paxos {
         timers.cancelAll()
         resetLeases()
         statedLease = lease
+        leasePromise.join(member.quorumNames, epoch: member.electionEpoch)
+        promiseLease(lease)
         scheduleHeartbeat()
         round = PaxosRound()
         state = .recovering

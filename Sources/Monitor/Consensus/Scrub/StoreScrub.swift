@@ -134,7 +134,7 @@ package final class StoreScrub {
         case .scrub where isFromLeader:
             heldRequest = message
             versionCommitted()
-        case .result where isFromLeader: member.storeHasDiverged()
+        case .result where isFromLeader: member.repair.plan(.diverged)
         case .result where member.isLeader:
             run?.take(message, from: peer)
             compare()
@@ -228,7 +228,7 @@ package final class StoreScrub {
             for peer in outliers.sorted() where peer != member.rank {
                 member.send(MMonScrub(op: .result, version: member.paxos.lastCommitted), toRank: peer)
             }
-            if outliers.contains(member.rank) { member.storeHasDiverged() }
+            if outliers.contains(member.rank) { member.repair.plan(.diverged) }
         }
     }
 }

@@ -7,8 +7,8 @@ import MonitorStore
 /// Safety does not depend on this type. To Paxos and to the leases, a monitor that leaves is one that has
 /// failed: the others hold an ordinary election, and commit nothing until its lease has expired.
 ///
-/// Neither can a wrong decision cost the majority for long. The monitor stays away only while a leader keeps
-/// confirming that its quorum works (``SlowPeers``).
+/// Neither can a wrong decision cost the majority for long. The monitor leaves only with a permit, and stays away
+/// only while a leader keeps confirming that its quorum can spare it (``SlowPeers``).
 final class SlowDiskFailover: MemberComponent {
     private struct Absence {
         var lastCovered: Duration
@@ -55,15 +55,14 @@ final class SlowDiskFailover: MemberComponent {
         }
     }
 
-    func handle(_ report: DiskReport, from rank: Int) {
-        let now = environment.monotonicTime
-        switch report.kind {
-        case .syncTime: comparison.note(report.time, of: rank, at: now)
-        case .covered:
-            absence?.lastCovered = now
-            absence?.leaderSyncTime = report.time
-        case .query, .away: if !isAway { member.slowPeers.handle(report, from: rank) }
-        }
+    func note(syncTime: Duration, of rank: Int) {
+        comparison.note(syncTime, of: rank, at: environment.monotonicTime)
+    }
+
+    /// Handles the leader's renewal of the permit to stay away.
+    func noteCovered(leaderSyncTime: Duration) {
+        absence?.lastCovered = environment.monotonicTime
+        absence?.leaderSyncTime = leaderSyncTime
     }
 
     // MARK: Leaving
@@ -78,8 +77,10 @@ final class SlowDiskFailover: MemberComponent {
         guard comparison.observe(disk, at: now) else { return false }
         let isStalled = disk.currentWrite >= member.shortLeaseLength * 3 / 4
         if let time = isStalled ? disk.currentWrite : comparison.lastingSyncTime, isOutpaced(time, at: now) {
-            leave(syncTime: time, at: now)
-            return false
+            member.permits.request(.slowDiskRequest) { [unowned self] in
+                if !isAway { leave(syncTime: time, at: environment.monotonicTime) }
+            }
+            if isAway { return false }
         }
         if now >= nextQuery {
             nextQuery = now + Self.interval
@@ -90,10 +91,10 @@ final class SlowDiskFailover: MemberComponent {
         return true
     }
 
-    /// Whether peers with far shorter syncs can form a quorum among themselves.
+    /// Whether peers with far shorter syncs can do all the work among themselves.
     private func isOutpaced(_ time: Duration, at now: Duration) -> Bool {
         let faster = comparison.peers(fasterThan: time, at: now)
-        return faster.count >= monmap.majority && !faster.isSubset(of: member.elector.disallowed)
+        return faster.count >= monmap.majority && member.permits.canSpare(member.rank, of: faster)
     }
 
     private func leave(syncTime: Duration, at now: Duration) {
@@ -119,7 +120,7 @@ final class SlowDiskFailover: MemberComponent {
         }
         // The others need one lease to commit again, and an election.
         guard now - known.lastCovered < member.shortLeaseLength + .seconds(1) else {
-            return rejoin(because: "the other monitors have no working quorum", isNeeded: true)
+            return rejoin(because: "the other monitors cannot spare this monitor", isNeeded: true)
         }
         let isSlow = DiskComparison.isSlow(disk.syncTime, comparedWith: known.leaderSyncTime)
         absence?.fastSince = isSlow ? nil : known.fastSince ?? now
@@ -155,9 +156,8 @@ final class SlowDiskFailover: MemberComponent {
         member.syncDisk { [self] in isTesting = false }
     }
 
-    private func broadcast(_ kind: DiskReport.Kind, _ disk: DiskActivity) {
-        let message = DiskReport(kind, time: disk.syncTime, epoch: member.electionEpoch).message
-        for peer in monmap.ranks.indices where peer != member.rank { member.send(message, toRank: peer) }
+    private func broadcast(_ kind: PeerNotice.Kind, _ disk: DiskActivity) {
+        member.broadcast(PeerNotice(kind, time: disk.syncTime, epoch: member.electionEpoch))
     }
 }
 
@@ -177,7 +177,9 @@ extension QuorumMember {
     package var isAwayForSlowDisk: Bool { slowDisk.isAway }
 
     /// Whether the other members would continue without this monitor if its disk stalled.
-    package var isDispensable: Bool { isInQuorum && slowDisk.isEnabled }
+    package var isDispensable: Bool {
+        isInQuorum && slowDisk.isEnabled && (!monmap.stretchModeEnabled || permits.canSpare(rank, of: quorum))
+    }
 }
 
 extension Duration {

@@ -25,7 +25,7 @@ final class SlowPeers: MemberComponent {
         if let name = monmap.name(ofRank: rank) { reports[name] = nil }
     }
 
-    func handle(_ report: DiskReport, from rank: Int) {
+    func handle(_ report: PeerNotice, from rank: Int) {
         // During an election, the lease is that of the previous quorum.
         guard paxos.statedLease != nil, member.isInQuorum || member.state == .electing else { return }
         if report.kind == .query { measure(for: rank) } else { noteAbsence(report, of: rank) }
@@ -46,7 +46,7 @@ final class SlowPeers: MemberComponent {
         }
     }
 
-    private func noteAbsence(_ report: DiskReport, of rank: Int) {
+    private func noteAbsence(_ report: PeerNotice, of rank: Int) {
         guard let name = monmap.name(ofRank: rank) else { return }
         let isMember = member.quorum.contains(rank)
         // A member has voted in the previous epoch, so a report from before that is outdated.
@@ -60,12 +60,14 @@ final class SlowPeers: MemberComponent {
             return member.startElection()
         }
         // The lease lapses if another member stalls or goes silent, and the peer is then needed.
-        guard member.isLeader, paxos.isLeaseValid else { return }
+        guard member.isLeader, paxos.isLeaseValid, member.permits.canSpare(rank, of: member.quorum) else {
+            return
+        }
         send(.covered, environment.diskActivity.latestSync, to: rank)
         member.notify(.peerSteppedAside(name))
     }
 
-    private func send(_ kind: DiskReport.Kind, _ time: Duration, to rank: Int) {
-        member.send(DiskReport(kind, time: time, epoch: member.electionEpoch).message, toRank: rank)
+    private func send(_ kind: PeerNotice.Kind, _ time: Duration, to rank: Int) {
+        member.send(PeerNotice(kind, time: time, epoch: member.electionEpoch).message, toRank: rank)
     }
 }

@@ -16,8 +16,12 @@ extension Monitor {
 
     /// Makes this monitor do nothing but copy a peer's store, and then exit with ``StoreChange/rebuilt``. Call this
     /// before ``start()``, on a store made by ``storeToRebuild(_:)``.
-    /// - Parameter advice: what the operator can do if the other monitors have no quorum.
-    public func rebuildStore(advice: String) { member.rebuildStore(advice: advice) }
+    /// - Parameters:
+    ///   - advice: what the operator can do if the other monitors have no quorum.
+    ///   - canGoBack: whether the monitor can still run on its old store.
+    public func rebuildStore(advice: String, canGoBack: Bool) {
+        member.rebuildStore(advice: advice, canGoBack: canGoBack)
+    }
 
     /// The outcome of the last scrub.
     public var lastScrub: ScrubRecord { member.scrub.record }

@@ -24,6 +24,15 @@ final class KeySnapshot: Sendable {
 
     func adopt(_ new: AuthPolicy) { policy.withLockedValue { $0 = new } }
 
+    /// Uses a saved `mon.` key before that of the keyring, as long as the store has no keys.
+    func preferUntilLoaded(_ key: CryptoKey) {
+        keys.withLockedValue { server in
+            server?.data.secrets[AuthEntityName(.mon)] = EntityAuth(key: key, capTexts: [("mon", "allow *")])
+            // Only a server with cipher settings prefers its database.
+            server?.ciphers = CipherSettings()
+        }
+    }
+
     func update(_ server: KeyServer?) {
         guard let server else { return }
         keys.withLockedValue { $0 = server }

@@ -8,6 +8,12 @@ final class DaemonStore {
         case none
         /// The store turned out to be corrupt, for this reason.
         case corrupt(String)
+        /// A part of the store that the monitor has not needed is unreadable.
+        case partlyUnreadable
+        /// The repair of a partly unreadable store made no progress, so the monitor runs on that store.
+        case postponed
+        /// The store was read completely after all, so the error has passed.
+        case intact
         /// The store was replaced; this line goes to the cluster log.
         case repaired(String)
     }
@@ -19,21 +25,30 @@ final class DaemonStore {
     private let files: RepairFiles
     private let name: String
 
-    init(_ configuration: DaemonConfiguration, after handover: Handover) throws {
+    init(_ configuration: DaemonConfiguration, after handover: Handover, log: FileLog) throws {
         (files, name) = (RepairFiles(directory: configuration.dataDirectory), configuration.id)
         self.handover = handover
         do {
             if case .corrupt(let cause) = handover { throw StoreError(.corruption, cause) }
-            (database, repair) = (try Self.open(configuration, files), nil)
+            if case .partlyUnreadable = handover {
+                throw StoreVerification.BadTable(description: "it could not be read for a peer's copy")
+            }
+            let tableTime =
+                if case .postponed = handover { Duration.zero } else { StoreVerification.tableTime }
+            (database, repair) = (try Self.open(configuration, files, tableTime: tableTime, log), nil)
+        } catch let error as StoreVerification.BadTable {
+            let repair = try SelfRepair(
+                of: configuration, cause: error.description, canGoBack: !configuration.commandLine.forceSync)
+            (database, self.repair) = (repair.store, repair)
         } catch let error as StoreError where error.kind == .corruption {
-            let repair = try SelfRepair(of: configuration, cause: error.description)
+            let repair = try SelfRepair(of: configuration, cause: error.description, canGoBack: false)
             (database, self.repair) = (repair.store, repair)
         }
     }
 
-    private static func open(_ configuration: DaemonConfiguration, _ files: RepairFiles) throws
-        -> GuardedStore
-    {
+    private static func open(
+        _ configuration: DaemonConfiguration, _ files: RepairFiles, tableTime: Duration, _ log: FileLog
+    ) throws -> GuardedStore {
         try files.finishReplacement()
         var sequence: UInt64?
         // Opening gives the better message for a store that is missing or in use.
@@ -41,7 +56,14 @@ final class DaemonStore {
             (try? StoreHolder.find(of: directory.database)) == nil
         {
             if files.hasDiverged { throw divergence(files) }
-            sequence = try StoreVerification.run(on: directory, in: files.directory)
+            do {
+                sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
+            } catch let error as StoreError where error.kind == .corruption {
+                guard let line = try StoreVerification.trimUnsyncedTail(of: directory, in: files.directory)
+                else { throw error }
+                log.note(line)
+                sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
+            }
         }
         let database = try StoreTasks.open(configuration)
         try files.restoreBackendFile()
@@ -69,9 +91,12 @@ final class DaemonStore {
             throw UsageError(
                 "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
         }
+        if change == .partlyUnreadable, corruption == nil { return .partlyUnreadable }
         guard let repair else { return .corrupt((corruption ?? Self.divergence(files)).description) }
         if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }
         repair.abandon()
+        if repair.hasFoundStoreIntact { return .intact }
+        if change == .abandoned { return .postponed }
         guard let corruption else { return nil }
         throw UsageError("self-repair failed: the new copy is corrupt too: \(corruption); replace the disk")
     }

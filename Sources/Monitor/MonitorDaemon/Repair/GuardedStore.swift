@@ -26,6 +26,9 @@ final class GuardedStore: DatabaseStore, Sendable {
     /// The first error that showed corruption.
     var corruption: StoreError? { state.withLockedValue { $0.value.corruption } }
 
+    /// The database for reads whose failure the caller handles.
+    var unguarded: any KeyValueReader { (try? database) ?? self }
+
     /// - Parameter action: called once, on the thread that meets the corruption.
     func onCorruption(_ action: @escaping @Sendable () -> Void) {
         state.withLockedValue { $0.value.onCorruption = action }

@@ -1,3 +1,4 @@
+import CephAuth
 import CephEncoding
 import CephTypes
 import Monitor
@@ -15,11 +16,38 @@ extension MonitorDaemon {
             self?.storeChange = change
             self?.requestEnd()
         }
+        environment.unguardedStore = { store.unguarded }
+        if case .postponed = daemonStore.handover {
+            log.note(
+                "self-repair found no quorum with an intact store; running on the old store for now",
+                level: -1)
+            monitor.member.postponeRepair()
+        }
+        if case .intact = daemonStore.handover { log.note("the store is readable again, and intact") }
         guard let repair = daemonStore.repair else { return }
         log.note(
             "the store is corrupt: \(repair.cause). Self-repair copies a new one as soon as the other monitors have "
                 + "a quorum. If they cannot form one, \(repair.advice)", level: -1)
-        monitor.rebuildStore(advice: repair.advice)
+        monitor.rebuildStore(advice: repair.advice, canGoBack: repair.canGoBack)
+        // If only the engine finds the corruption, the growing delay lets a copy begin sooner or later.
+        verifyAgain(repair.verification, after: .seconds(1 << min(returns, 5)))
+    }
+
+    /// Verifies the old store at growing intervals, while no copy is in progress, and ends this run if it is intact.
+    private func verifyAgain(_ verification: @escaping @Sendable () -> Bool, after delay: TimeAmount) {
+        loop.scheduleTask(in: delay) { [weak self, loop] in
+            guard let self, let monitor, monitor.state != .shutdown else { return }
+            guard monitor.state == .probing else { return verifyAgain(verification, after: delay) }
+            let result = NIOThreadPool.singleton.runIfActive(eventLoop: loop, verification)
+            runningVerification = result
+            result.whenSuccess { [weak self] isIntact in
+                if isIntact {
+                    self?.requestEnd()
+                } else {
+                    self?.verifyAgain(verification, after: min(delay * 2, .seconds(30)))
+                }
+            }
+        }
     }
 
     /// Must be called on the loop, once the monitor has started. Keeps the files current that a repair will need.
@@ -47,8 +75,10 @@ extension MonitorDaemon {
         else {
             return nil
         }
+        let keys = monitor.service(AuthService.self).keyServer
         return RepairFiles.Settings(
             monMap: CephEncoder.encode(monitor.monmap, level: monitor.level),
-            isEnabled: monitor.options.bool("mon_self_repair"))
+            isEnabled: monitor.tunables.selfRepair,
+            key: keys?.monitorsKey == keys?.keyring.keys[AuthEntityName(.mon)]?.key ? nil : keys?.monitorsKey)
     }
 }

@@ -10,6 +10,7 @@ import SystemSupport
 /// | name | contents |
 /// | --- | --- |
 /// | `monmap_copy` | the monmap, for finding peers without the store |
+/// | `mon_key_copy` | the `mon.` key of the auth database, which a rotation makes newer than `keyring` |
 /// | `self_repair_off` | exists while the cluster's configuration turns `mon_self_repair` off |
 /// | `store_diverged` | exists while `store.db` is the store that a scrub found wrong |
 /// | `store.db.incoming` | the copy of a peer's store, until it is complete |
@@ -23,6 +24,7 @@ struct RepairFiles: Sendable {
     var incoming: String { "\(database).incoming" }
     var divergedNote: CheckedFile { CheckedFile(path: "\(directory)/store_diverged") }
     private var monMapCopy: CheckedFile { CheckedFile(path: "\(directory)/monmap_copy") }
+    var keyCopy: CheckedFile { CheckedFile(path: "\(directory)/mon_key_copy") }
     private var offNote: CheckedFile { CheckedFile(path: "\(directory)/self_repair_off") }
 
     // MARK: What a repair needs from the store
@@ -31,12 +33,18 @@ struct RepairFiles: Sendable {
     struct Settings: Equatable, Sendable {
         let monMap: ByteBuffer
         let isEnabled: Bool
+        var key: CryptoKey?
     }
 
     func save(_ settings: Settings) throws {
         if monMapCopy.read() != settings.monMap { try monMapCopy.write(settings.monMap) }
+        if settings.key != savedKey {
+            if let key = settings.key { try keyCopy.write(CephEncoder.encode(key)) } else { keyCopy.remove() }
+        }
         if settings.isEnabled { offNote.remove() } else if !isTurnedOff { try offNote.write(ByteBuffer()) }
     }
+
+    var savedKey: CryptoKey? { keyCopy.read().flatMap { try? CephDecoder.decode(CryptoKey.self, from: $0) } }
 
     var isTurnedOff: Bool { FileSystem.exists(offNote.path) }
 
@@ -81,6 +89,13 @@ struct RepairFiles: Sendable {
     }
 
     // MARK: Replacing the store
+
+    /// The bytes of a copy that an earlier process has left, which the next copy replaces.
+    var incomingSize: UInt64 {
+        ((try? FileSystem.names(in: incoming)) ?? []).reduce(0) {
+            $0 &+ UInt64((try? FileStatus(of: "\(incoming)/\($1)").size) ?? 0)
+        }
+    }
 
     /// The paths of the replaced stores, oldest first.
     var keptStores: [String] { keptNumbers.sorted().map(keptPath) }

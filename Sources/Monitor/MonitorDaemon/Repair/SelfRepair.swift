@@ -1,7 +1,9 @@
+import CephEncoding
 import CephTypes
 import LevelDBWriter
 import Monitor
 import MonitorStore
+import NIOConcurrencyHelpers
 
 /// One attempt to replace a corrupt store. The corrupt store stays unchanged, and locked, until the copy is complete.
 final class SelfRepair {
@@ -10,13 +12,17 @@ final class SelfRepair {
 
     /// A description of the corruption.
     let cause: String
+    /// Whether the monitor could run on the corrupt store.
+    let canGoBack: Bool
+    private let isIntact = NIOLockedValueBox(false)
     /// The empty store that receives the copy.
     let store: GuardedStore
     private let files: RepairFiles
     private let lock: DatabaseLock
 
     /// - Throws: ``UsageError`` with the cause and the operator's next step, if this monitor cannot repair itself.
-    init(of configuration: DaemonConfiguration, cause: String) throws {
+    init(of configuration: DaemonConfiguration, cause: String, canGoBack: Bool) throws {
+        self.canGoBack = canGoBack
         let files = RepairFiles(directory: configuration.dataDirectory)
         let monmap = try Self.monMap(for: configuration, files) { obstacle in
             UsageError(
@@ -44,16 +50,47 @@ final class SelfRepair {
         guard isEnabled || configuration.commandLine.forceSync else {
             throw refusal("mon_self_repair is off")
         }
-        guard files.keptStores.count < mostKeptStores else {
-            throw refusal(
-                "the store was replaced \(mostKeptStores) times already; check the disk, then remove "
-                    + files.keptStores.joined(separator: ", "))
-        }
+        if let obstacle = obstacle(in: files) { throw refusal(obstacle) }
         guard let monmap = files.monMap() else { throw refusal("no monmap can be read") }
         guard monmap.count > monmap.majority else {
             throw refusal("it needs a quorum of other monitors, and the monmap has only \(monmap.count)")
         }
         return monmap
+    }
+
+    /// Why the disk cannot take another copy; nil if it can.
+    static func obstacle(in files: RepairFiles) -> String? {
+        guard files.keptStores.count < mostKeptStores else {
+            return "the store was replaced \(mostKeptStores) times already; check the disk, then remove "
+                + files.keptStores.joined(separator: ", ")
+        }
+        var stats = DataStats(dataDirectory: files.directory, at: .zero)
+        stats.bytesAvailable &+= files.incomingSize
+        return lackOfSpace(stats, in: files.directory)
+    }
+
+    /// A copy needs space for its compactions too, and must leave the 5 % without which a monitor does not start.
+    static func lackOfSpace(_ stats: DataStats, in directory: String) -> String? {
+        let size = stats.storeStats.bytesTotal
+        let needed = size &+ size / 2 &+ max(stats.bytesTotal / 20, DiskWatch.least)
+        guard stats.bytesTotal > 0, stats.bytesAvailable < needed else { return nil }
+        return
+            "a copy needs \(CephUnits.bytes(needed)) of free space in \(directory), which has \(CephUnits.bytes(stats.bytesAvailable))"
+    }
+
+    var hasFoundStoreIntact: Bool { isIntact.withLockedValue { $0 } }
+
+    /// Reads the whole old store again, on any thread, and returns whether it is intact. Read errors may pass, and they may
+    /// have hit so many monitors that none can copy a store.
+    var verification: @Sendable () -> Bool {
+        { [files, isIntact] in
+            guard !files.hasDiverged, let directory = try? MonitorDirectory(path: files.directory),
+                (try? StoreVerification.run(
+                    on: directory, in: files.directory, tableTime: .seconds(Int32.max))) != nil
+            else { return false }
+            isIntact.withLockedValue { $0 = true }
+            return true
+        }
     }
 
     private static func advice(_ files: RepairFiles) -> String {

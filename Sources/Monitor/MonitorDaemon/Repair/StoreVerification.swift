@@ -1,13 +1,34 @@
+import DatabaseReader
 import MonitorStore
+import SystemSupport
 
 /// Verifies a store at start, before its engine opens and changes it.
 enum StoreVerification {
     /// How long a start may spend on tables. Reads, compactions and scrubs verify the rest of a large store.
-    private static let tableTime = Duration.seconds(5)
+    static let tableTime = Duration.seconds(5)
+
+    /// Corruption in a table. Every read verifies its block, so a monitor can run until it needs that block.
+    struct BadTable: Error, CustomStringConvertible { let description: String }
+
+    /// Cuts off the end of the log if a power loss has left a hole in writes that were never synced, and so never
+    /// acknowledged. The bytes are kept in the data directory.
+    /// - Returns: a line for the log; nil if nothing was changed.
+    static func trimUnsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) throws -> String? {
+        guard let synced = SyncedWrites(in: dataDirectory, database: directory.database),
+            let hole = try? LogHole.find(in: directory.database), synced.precede(hole)
+        else { return nil }
+        let (path, kept) = ("\(directory.database)/\(hole.name)", "\(dataDirectory)/unsynced_tail")
+        try MonitorDataDirectory.write(FileSystem.contents(of: path).dropFirst(hole.intactSize), to: kept)
+        try FileSystem.truncate(path, to: hole.intactSize)
+        return
+            "\(path) has an incomplete, unsynced write at byte \(hole.intactSize); moved the rest of the log to \(kept)"
+    }
 
     /// - Returns: the store's last sequence number; nil if only the engine can read this store.
-    /// - Throws: ``StoreError`` of the kind `corruption`, or another kind if the store cannot be examined.
-    static func run(on directory: MonitorDirectory, in dataDirectory: String) throws -> UInt64? {
+    /// - Throws: ``BadTable``, ``StoreError`` of the kind `corruption`, or another kind if the store cannot be examined.
+    static func run(on directory: MonitorDirectory, in dataDirectory: String, tableTime: Duration = tableTime)
+        throws -> UInt64?
+    {
         do {
             guard let logs = try LogReplayCheck.run(on: directory.database) else {
                 let missing = StoreError(.notAStore, "\(directory.database)/CURRENT is missing")
@@ -24,13 +45,20 @@ enum StoreVerification {
                     .corruption,
                     "\(loss) (to accept the loss, remove \(dataDirectory)/\(SyncedWrites.fileName))")
             }
-            let deadline = ContinuousClock.now + tableTime
-            try logs.snapshot.forEach { _, _, _ in ContinuousClock.now < deadline }
+            if tableTime > .zero { try readTables(of: logs.snapshot, until: .now + tableTime) }
             return files.lastSequence
         } catch let error as StoreError where error.meansLostData {
             throw StoreError(.corruption, error.description)
         } catch let error as StoreError where error.kind == .unsupported {
             return nil
+        }
+    }
+
+    private static func readTables(of store: SnapshotStore, until deadline: ContinuousClock.Instant) throws {
+        do {
+            try store.forEach { _, _, _ in ContinuousClock.now < deadline }
+        } catch let error as StoreError where error.meansLostData {
+            throw BadTable(description: error.description)
         }
     }
 }

@@ -4,7 +4,7 @@ import SystemSupport
 
 /// Writes `store_synced` (``SyncedWrites``) after each sync of the database.
 ///
-/// The file is never synced itself, so its sequence number may be too low after a power loss, but never too high.
+/// The file is synced only when it is created, so its sequence number may be too low after a power loss, but never too high.
 final class SyncWitness {
     private let file: OpenFile
     private let generation: StoreGeneration
@@ -21,6 +21,9 @@ final class SyncWitness {
         (self.generation, self.sequence) = (generation, sequence)
         log = CurrentLog(of: database)
         record()
+        // Without this file, a start after a power loss could not tell an unsynced write from corruption.
+        try? self.file.sync()
+        try? FileSystem.syncDirectory(dataDirectory)
     }
 
     /// Both engines give each operation one sequence number.

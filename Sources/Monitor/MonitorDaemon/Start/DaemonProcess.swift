@@ -46,9 +46,10 @@ final class DaemonProcess: Sendable {
             if state.withLockedValue({ $0.isAnnounced }), !pidFile.isEmpty { try? FileSystem.remove(pidFile) }
         }
         var handover = DaemonStore.Handover.none
+        var returns = 0
         do {
             while true {
-                let daemon = try MonitorDaemon(configuration, log, after: handover)
+                let daemon = try MonitorDaemon(configuration, log, after: handover, returns: returns)
                 state.withLockedValue { $0.daemon = daemon }
                 signals = signals ?? handleSignals()
                 let outcome = try await run(daemon)
@@ -56,6 +57,7 @@ final class DaemonProcess: Sendable {
                 guard let next else { return finish(try outcome.get()) }
                 if state.withLockedValue({ $0.isStopping }) { return finish(nil) }
                 handover = next
+                if case .intact = next { returns += 1 }
             }
         } catch {
             // Log the error too, because operators check the log first.

@@ -13,6 +13,8 @@ struct LeaderLeases {
     private(set) var expires = UTime.zero
     /// When the latest round's lease expires.
     private(set) var roundEnd = Duration.zero
+    private var roundStart = Duration.zero
+    private var previousRoundTrip = Duration.zero
     /// The members that have acknowledged the latest round.
     private var acknowledgedBy: Set<Int> = []
     /// When the last round that each peon acknowledged expires.
@@ -32,14 +34,27 @@ struct LeaderLeases {
         quorum.allSatisfy { $0 == leader || now < acknowledgedUntil[$0] ?? .zero }
     }
 
+    /// When the leader's own lease ends.
+    var end: Duration { acknowledgedUntil.values.min() ?? .zero }
+
     func isAcknowledged(by quorum: Set<Int>) -> Bool { acknowledgedBy == quorum }
 
-    mutating func startRound(expiring time: UTime, end: Duration, leader: Int, peons: [Int]) {
+    mutating func startRound(
+        expiring time: UTime, at now: Duration, span: Duration, leader: Int, peons: [Int]
+    ) {
+        let end = now + span
         // The expiry time identifies the round, so it must differ from the previous round's.
         expires = time == expires ? time.advanced(by: .nanoseconds(1)) : time
-        roundEnd = end
+        (roundStart, roundEnd) = (now, end)
         acknowledgedBy = [leader]
         for peon in peons { unacknowledged[peon, default: []].append(end) }
+    }
+
+    /// Records that all peons have acknowledged the latest round.
+    /// - Returns: the shorter of the last two round trips, so that a single delay does not count.
+    mutating func finishRound(at now: Duration) -> Duration {
+        defer { previousRoundTrip = now - roundStart }
+        return min(previousRoundTrip, now - roundStart)
     }
 
     /// Records a `lease_ack`. Returns true if it is the peon's first for the latest round.

@@ -7,7 +7,7 @@ struct PeonLease {
     private(set) var end = Duration.zero
     /// The wall clock time at which the lease from a ceph-mon leader expires.
     private var wallClockEnd = UTime.zero
-    private var isFromCephMon = false
+    private(set) var isFromCephMon = false
     private var oldestValidToken: UInt64 = 0
     /// The expiry time that identifies the round that was acknowledged last.
     private var lastAcknowledged = UTime.zero
@@ -26,7 +26,7 @@ struct PeonLease {
     /// Extends the lease as a `lease` message allows. Returns false if the message has no valid token.
     /// - Parameter newestToken: the token for the current time.
     mutating func extend(by message: MMonPaxos, newestToken: UInt64, monLease: Duration) -> Bool {
-        let token = message.uncommittedPN
+        let token = message.uncommittedPN & ~Paxos.hasLengthBit
         isFromCephMon = token == 0
         if isFromCephMon {
             wallClockEnd = max(wallClockEnd, message.leaseTimestamp)
@@ -34,7 +34,7 @@ struct PeonLease {
         }
         guard token > Paxos.noToken, token >= oldestValidToken, token <= newestToken else { return false }
         let length =
-            message.leaseLength == 0
+            message.leaseLength == 0 && token == message.uncommittedPN
             ? Self.defaultLength(monLease: monLease) : .nanoseconds(Int64(clamping: message.pn))
         end = max(end, .nanoseconds(Int64(clamping: token)) + min(length, monLease))
         return true

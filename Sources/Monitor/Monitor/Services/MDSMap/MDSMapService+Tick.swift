@@ -71,7 +71,7 @@ extension MDSMapService {
         let grace =
             isMonitorDown || isNewQuorum
             ? max(settings.beaconGrace, settings.beaconMonitorDownGrace) : settings.beaconGrace
-        return lastBeacons.filter { now - $0.value.time >= grace }.keys
+        return lastBeacons.filter { now - $0.value.time >= grace + paxos.requestDelay }.keys
             .compactMap { pending.info(ofGID: $0) }
     }
 

@@ -23,7 +23,7 @@ extension MgrService {
         // A manager that has not sent a beacon to this leader gets its grace from now on.
         let managers = pending.standbys.keys + (pending.activeGID == 0 ? [] : [pending.activeGID])
         for gid in managers where lastBeacons[gid] == nil { lastBeacons[gid] = now }
-        let silent = managers.filter { (lastBeacons[$0] ?? now) < now - grace }
+        let silent = managers.filter { (lastBeacons[$0] ?? now) < now - grace - paxos.requestDelay }
 
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }

@@ -60,7 +60,7 @@ extension NVMeofService {
     /// Fails over the gateways that have sent no beacon for `mon_nvmeofgw_beacon_grace`.
     func dropSilentGateways() {
         let now = environment.monotonicTime
-        let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")
+        let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace") + paxos.requestDelay
         for (key, group) in pending.groups {
             for name in group.gateways.keys {
                 let gatewayID = GatewayID(group: key, name: name)

@@ -14,7 +14,7 @@ final class OSDTimeouts: OSDMapComponent {
 
     /// Marks down the OSDs whose beacons have timed out (`handle_osd_timeouts`).
     func markSilentOSDsDown() -> Bool {
-        let timeout = Double(settings.reportTimeout)
+        let timeout = Double(settings.reportTimeout) + service.paxos.requestDelay.inSeconds
         guard environment.now.since(monitor.leaderSince).inSeconds >= timeout else { return false }
         var changed = false
         let map = map

@@ -37,6 +37,13 @@ extension Monitor {
         siteType.map { StretchSites(monmap: monmap, quorum: quorum, divider: $0) }
     }
 
+    package var sites: [Set<Int>] {
+        guard let siteType else { return [] }
+        return StretchSites(monmap: monmap, quorum: [], divider: siteType).silent.values.map {
+            Set($0.compactMap(monmap.rank(of:)))
+        }
+    }
+
     /// Whether a session belongs to an OSD of another site (`session_stretch_allowed`). An OSD may use only its own
     /// site's monitors, so that a site fails as a unit. An OSD without a site may use any monitor.
     func isFromOtherSite(_ session: Session) -> Bool {

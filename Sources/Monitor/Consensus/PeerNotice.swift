@@ -1,11 +1,11 @@
 import CephMessages
 import CephTypes
 
-/// A message by which monitors compare their disks.
+/// A message between swift-ceph-mon daemons that Ceph's protocol lacks.
 ///
-/// It travels as a time check of election epoch 0. No quorum has that epoch, so ceph-mon and earlier versions
-/// of swift-ceph-mon discard it.
-struct DiskReport {
+/// It travels as a time check of election epoch 0. No quorum has that epoch, so ceph-mon discards it. Earlier
+/// versions of swift-ceph-mon discard the kinds that they do not know.
+struct PeerNotice {
     enum Kind: Int32 {
         /// Asks how long a sync takes.
         case query = 1
@@ -15,15 +15,25 @@ struct DiskReport {
         case away
         /// The leader's reply to ``away``: the quorum works without that monitor.
         case covered
+        /// Asks the leader for a permit to leave because of a slow disk. The time is the sender's clock.
+        case slowDiskRequest
+        /// Asks the leader for a permit to replace a store. The time is the sender's clock.
+        case repairRequest
+        /// Grants the request whose time it repeats.
+        case permit
+        /// The sender has stopped serving, and holds no lease. The epoch is that of its last quorum.
+        case resigned
+        /// The sender's store sync cannot keep up with the commits.
+        case catchingUp
     }
 
     let kind: Kind
-    /// How long a sync takes on the sender's disk.
+    /// How long a sync takes on the sender's disk, unless the kind says otherwise.
     let time: Duration
     /// The sender's election epoch.
     let epoch: UInt32
 
-    init(_ kind: Kind, time: Duration, epoch: UInt32) {
+    init(_ kind: Kind, time: Duration = .zero, epoch: UInt32) {
         (self.kind, self.time, self.epoch) = (kind, time, epoch)
     }
 

@@ -1,0 +1,82 @@
+import CephTypes
+
+/// Permits to leave the quorum voluntarily, because of a slow disk or to replace a store.
+///
+/// A monitor cannot know whether it is the only one with a fault. The leader sees all requests, and grants a permit
+/// only if the quorum can spare the monitor together with all other holders. Permits protect availability alone: to
+/// Paxos, a monitor that leaves is one that has failed.
+final class Permits: MemberComponent {
+    /// A permit expires this long after it was requested.
+    private static let lifetime = Duration.seconds(2)
+    /// The leader counts on a holder's absence for this long, by which time it has noticed if the holder has left.
+    private var reservation: Duration {
+        Self.lifetime + member.tunables.leaseAckTimeout + member.tunables.lease
+    }
+
+    unowned let member: QuorumMember
+    /// The action for the latest request, and since when requests of its kind were sent.
+    private var pending: (kind: PeerNotice.Kind, since: Duration, use: () -> Void)?
+    /// On the leader: until when each rank counts as absent, and until when its store counts as corrupt.
+    private var holders: [Int: Duration] = [:]
+    private var corrupt: [Int: Duration] = [:]
+
+    init(member: QuorumMember) { self.member = member }
+
+    /// Voids all permits, because they were granted for another quorum.
+    func quorumFormed() { (pending, holders, corrupt) = (nil, [:], [:]) }
+
+    func canSpare(_ rank: Int, of members: Set<Int>) -> Bool {
+        if member.hasFault(.leaveWithoutPermit) { return true }
+        return PermitPolicy(
+            majority: monmap.majority, disallowed: member.elector.disallowed, sites: member.delegate.sites
+        ).canSpare(rank, of: members)
+    }
+
+    /// Asks the leader once. `use` runs if the permit arrives in time.
+    func request(_ kind: PeerNotice.Kind, use: @escaping () -> Void) {
+        let now = environment.monotonicTime
+        if member.isLeader {
+            if grant(kind, to: member.rank) { use() }
+        } else if member.isPeon, paxos.peonLease.isFromCephMon {
+            // ceph-mon grants nothing. Each rank decides for itself in a time slot of its own, which is so far from the
+            // previous slot that the leader has noticed any departure.
+            let slot = Int((now - member.quorumState.since) / reservation) % (2 * monmap.count)
+            if slot == 2 * member.rank, paxos.isLeaseValid, grant(kind, to: member.rank) { use() }
+        } else {
+            pending = (kind, pending.flatMap { $0.kind == kind ? $0.since : nil } ?? now, use)
+            member.broadcast(PeerNotice(kind, time: now, epoch: member.electionEpoch))
+        }
+    }
+
+    func handleRequest(_ request: PeerNotice, from rank: Int) {
+        guard member.isLeader, grant(request.kind, to: rank) else { return }
+        member.send(
+            PeerNotice(.permit, time: request.time, epoch: member.electionEpoch).message, toRank: rank)
+    }
+
+    func handlePermit(_ permit: PeerNotice) {
+        // The margin allows for the rounding of times in a notice.
+        let (requested, now) = (permit.time + .milliseconds(1), environment.monotonicTime)
+        guard let request = pending, requested >= request.since, now - requested < Self.lifetime,
+            !member.isInQuorum || permit.epoch == member.electionEpoch
+        else { return }
+        pending = nil
+        request.use()
+    }
+
+    private func grant(_ kind: PeerNotice.Kind, to rank: Int) -> Bool {
+        let now = environment.monotonicTime
+        func isCurrent(_ end: Duration?) -> Bool { now < end ?? .zero }
+        let staying = member.quorum.filter { !isCurrent(holders[$0]) }
+        if kind == .repairRequest {
+            corrupt[rank] = now + reservation
+            // A stalled disk lets the lease lapse, so only a repair, which can wait, requires the lease.
+            guard paxos.isLeaseValid, staying.contains(where: { !isCurrent(corrupt[$0]) }) else {
+                return false
+            }
+        }
+        guard !member.isLeavingQuorum, canSpare(rank, of: staying) else { return false }
+        holders[rank] = now + reservation
+        return true
+    }
+}

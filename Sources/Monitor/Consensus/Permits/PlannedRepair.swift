@@ -1,0 +1,40 @@
+import CephTypes
+
+/// Replaces a store that the monitor can still run on, once the quorum permits it.
+final class PlannedRepair: MemberComponent {
+    /// The pause after a repair that found no intact provider.
+    private static let retryDelay = Duration.seconds(600)
+
+    unowned let member: QuorumMember
+    private var wanted: StoreChange?
+    private var notBefore = Duration.zero
+    private var hasReportedObstacle = false
+
+    init(member: QuorumMember) { self.member = member }
+
+    func plan(_ change: StoreChange) {
+        if wanted != .diverged { wanted = change }
+        tick()
+    }
+
+    func postpone() { (wanted, notBefore) = (.partlyUnreadable, environment.monotonicTime + Self.retryDelay) }
+
+    /// Drops the plan for an unreadable store, because all of it has just been read.
+    func storeWasRead() { if wanted == .partlyUnreadable { wanted = nil } }
+
+    func tick() {
+        guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore,
+            member.tunables.selfRepair
+        else { return }
+        if let obstacle = environment.repairObstacle {
+            if !hasReportedObstacle {
+                member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(obstacle)")
+            }
+            hasReportedObstacle = true
+            return
+        }
+        member.permits.request(.repairRequest) { [unowned self] in
+            if let wanted { member.exit(for: wanted) }
+        }
+    }
+}
