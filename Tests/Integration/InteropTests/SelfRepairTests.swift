@@ -217,4 +217,54 @@ struct SelfRepairTests {
         if kind == .truncation { #expect(check.text.contains("store_synced")) }
         #expect(try FileState.all(below: "\(cluster.dataDirectory("a"))/store.db") == before)
     }
+
+    @Test func `two monitors whose read errors pass return without a copy`() async throws {
+        let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
+        for name in ["b", "c"] { cluster.stop(name) }
+        for name in ["b", "c"] {
+            try corruptTables(of: name, cluster)
+            try cluster.start(name)
+        }
+        try #require(try waitForQuorum(of: cluster, orRepairsOf: ["b", "c"]))
+        // Flipping the same bits again restores the tables.
+        for name in ["b", "c"] { try corruptTables(of: name, cluster) }
+        try cluster.waitForQuorum()
+        try await ledger.verify(via: "c", of: cluster, "after the read errors")
+        #expect(["b", "c"].contains { cluster.log($0).contains("the store is readable again") })
+    }
+
+    @Test(arguments: CephRoot.all.filter { $0.release == "tentacle" })
+    func `a repair works after the monitors' key was rotated`(root: CephRoot) async throws {
+        let (cluster, ledger) = try await makeCluster(engine: "rocksdb", root: root)
+        let rotation = try cluster.ceph("auth", "rotate", "mon.")
+        try #require(rotation.status == 0, "\(rotation.errorText)")
+        try cluster.wait(["fsid"]) { _ in access("\(cluster.dataDirectory("c"))/mon_key_copy", F_OK) == 0 }
+        cluster.stop("c")
+        try corruptTables(of: "c", cluster)
+        try cluster.start("c")
+        try cluster.waitForQuorum()
+        #expect(try cluster.corruptStores("c").count == 1)
+        try await ledger.verify(via: "c", of: cluster, "after the rotation")
+    }
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `a hole in the log is accepted only after the last synced write`(engine: String) async throws {
+        let cluster = try OwnCluster(engine: engine)
+        try cluster.waitForQuorum()
+        try #require(try cluster.ceph("config-key", "set", "acknowledged", "kept").status == 0)
+        cluster.kill("a")
+        let path = URL(fileURLWithPath: try #require(try files(of: "a", cluster, endingIn: ".log").last))
+        let log = try Data(contentsOf: path)
+        func startWithHole(at offset: Int) throws {
+            try (log.prefix(offset) + Data(count: 8192 - offset % 4096) + Data(repeating: 7, count: 9000))
+                .write(to: path)
+            try cluster.start("a")
+        }
+        try startWithHole(at: log.count / 2)
+        #expect(cluster.exitStatus("a", limit: 60) == 1)
+        try startWithHole(at: log.count)
+        try cluster.waitForQuorum()
+        #expect(try cluster.ceph("config-key", "get", "acknowledged").text == "kept")
+        #expect(access("\(cluster.dataDirectory())/unsynced_tail", F_OK) == 0)
+    }
 }

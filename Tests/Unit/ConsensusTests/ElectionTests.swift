@@ -19,4 +19,37 @@ import Testing
         network.run(30)
         #expect(network.members.allSatisfy { !$0.member.isInQuorum })
     }
+
+    @Test func `nothing is committed while a leader behind a firewall may still serve reads`() throws {
+        let network = try TestNetwork()
+        network.reject(0)
+        network.run(0.2)
+        try #require(network[1].member.isLeader && network.readable[0])
+        network[1].propose("two")
+        for _ in 0..<130 {
+            network.run(0.01)
+            #expect(!network.readable[0] || !network.values.contains("two"))
+        }
+        #expect(network.values == ["one", "two", "two"])
+    }
+
+    @Test(arguments: [0, 2])
+    func `commits do not wait for the lease of a member that has resigned`(rank: Int) throws {
+        let network = try TestNetwork()
+        network[rank].member.resign()
+        network.run(0.002)
+        network.reject(rank)
+        network.run(0.15)
+        try #require(network.members.first { $0.member.isLeader }).propose("two")
+        network.run(0.04)
+        #expect(network.values[1] == "two")
+    }
+
+    @Test func `a resignation that arrives after its sender has returned ends no lease`() {
+        var promise = LeasePromise()
+        promise.join(["a", "b"], epoch: 6)
+        promise.extend(by: .seconds(1), at: .zero, monLease: .seconds(5))
+        promise.release("a", lastQuorum: 4)
+        #expect(promise.remaining(for: "a", at: .zero, monLease: .seconds(5)) == .seconds(1))
+    }
 }

@@ -19,4 +19,17 @@ import Testing
         #expect(network[2].fullSyncs == fullSyncs && network[2].member.isPeon)
         #expect(network.values[2] == "\(missed)")
     }
+
+    @Test func `a member with a slower disk joins a quorum that commits without a pause`() throws {
+        let network = try TestNetwork()
+        network.isolated = [2]
+        network.run(10)
+        network[2].writeTime = .milliseconds(80)
+        for step in 0..<2000 where !network[2].member.isPeon {
+            if step == 100 { network.isolated = [] }
+            if network[0].member.isLeader { network[0].propose("\(step)") }
+            network.run(0.005)
+        }
+        #expect(network[2].member.isPeon)
+    }
 }

@@ -1,3 +1,4 @@
+import CephTypes
 import Foundation
 import MonitorStore
 import TestSupport
@@ -39,5 +40,13 @@ import Testing
         try contents.write(toFile: path, atomically: false, encoding: .utf8)
         try files.restoreBackendFile()
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "\(engine.rawValue)\n")
+    }
+
+    @Test(arguments: [(9, false), (19, false), (21, true)])
+    func `a repair needs space for the copy, its compactions and a reserve`(free: Int, fits: Bool) {
+        var stats = DataStats()
+        (stats.bytesTotal, stats.storeStats.bytesTotal) = (100 << 30, 10 << 30)
+        stats.bytesAvailable = UInt64(free) << 30
+        #expect((SelfRepair.lackOfSpace(stats, in: "mon.a") == nil) == fits)
     }
 }

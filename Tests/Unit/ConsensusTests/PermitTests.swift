@@ -1,0 +1,52 @@
+import Testing
+
+@testable import Consensus
+
+@Suite struct PermitTests {
+    /// Lets the ranks ask at the same moment, and returns those that get a permit.
+    private func holders(among ranks: [Int], of network: TestNetwork) -> [Int] {
+        var holders: [Int] = []
+        for rank in ranks { network[rank].member.permits.request(.slowDiskRequest) { holders.append(rank) } }
+        network.run(0.1)
+        return holders
+    }
+
+    @Test(arguments: [(2, 0), (3, 1), (4, 1), (5, 2)])
+    func `a majority stays if all members ask to leave`(count: Int, permits: Int) throws {
+        #expect(holders(among: Array(0..<count), of: try TestNetwork(count: count)).count == permits)
+    }
+
+    @Test func `each site keeps a monitor`() throws {
+        let network = try TestNetwork(count: 5)
+        network.sites = [[0, 1], [2, 3]]
+        #expect(holders(among: [2, 3, 1], of: network) == [2, 1])
+    }
+
+    @Test func `the only monitor that may lead stays`() {
+        let policy = PermitPolicy(majority: 2, disallowed: [1, 2], sites: [])
+        #expect((0..<3).map { policy.canSpare($0, of: [0, 1, 2]) } == [false, true, true])
+    }
+
+    @Test func `an unused permit expires`() throws {
+        let network = try TestNetwork()
+        #expect(holders(among: [1, 2], of: network) == [1])
+        network.run(20)
+        #expect(holders(among: [2], of: network) == [2])
+    }
+
+    @Test func `a repair waits for a quorum that can spare the monitor, and for disk space`() throws {
+        let network = try TestNetwork()
+        func attempt() -> StoreChange? {
+            network.run(10)
+            network[1].member.repair.plan(.partlyUnreadable)
+            network.run(0.1)
+            return network[1].storeChange
+        }
+        network.isolated = [2]
+        #expect(attempt() == nil)
+        (network.isolated, network[1].repairObstacle) = ([], "no space")
+        #expect(attempt() == nil)
+        network[1].repairObstacle = nil
+        #expect(attempt() == .partlyUnreadable)
+    }
+}
