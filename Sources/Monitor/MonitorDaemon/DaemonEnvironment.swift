@@ -17,6 +17,7 @@ public protocol MessageTransport: AnyObject, Sendable {
     func didAuthenticate(_ connection: ConnectionID)
     /// How long ago the peer last sent a keepalive; nil for a connection that has ended.
     func silence(of connection: ConnectionID) -> Duration?
+    var unsentBytes: Int { get }
     /// Changes this monitor's rank. All connections are closed and reopened under the new rank.
     func rename(to rank: Int)
     func giveUpMonitors(except known: Set<EntityAddressVector>)
@@ -26,6 +27,7 @@ public protocol MessageTransport: AnyObject, Sendable {
 
 extension MessageTransport {
     public func silence(of connection: ConnectionID) -> Duration? { nil }
+    public var unsentBytes: Int { 0 }
     public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
 }
 
@@ -242,6 +244,8 @@ public final class DaemonEnvironment: Environment {
     public func didAuthenticate(_ connection: ConnectionID) { transport?.didAuthenticate(connection) }
 
     public func silence(of connection: ConnectionID) -> Duration? { transport?.silence(of: connection) }
+
+    public var unsentBytes: Int { transport?.unsentBytes ?? 0 }
 
     public func rankChanged(to rank: Int) {
         transport?.rename(to: rank)

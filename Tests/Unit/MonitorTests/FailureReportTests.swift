@@ -140,4 +140,14 @@ import Testing
         let last = cluster.quorum.sent.last { $0.connection == session.connection }?.message.body as? MOSDMap
         #expect(last?.incrementalMaps.keys == Array(2...cluster.map.epoch))
     }
+
+    @Test func `a peon sends its own copy of the maps to the OSDs that boot through it`() throws {
+        let cluster = try Cluster(osdsAt: 1)
+        let routes = cluster.quorum.peerMessages.compactMap { $0.message.body as? MRoute }
+        #expect(routes.count { $0.sendOSDMapFirst > 0 } == 4)
+        #expect(!routes.contains { $0.message?.message.body is MOSDMap })
+        for (session, info) in zip(cluster.osds, cluster.map.osdInfos) {
+            #expect(session.osdEpoch >= info.upFrom)
+        }
+    }
 }

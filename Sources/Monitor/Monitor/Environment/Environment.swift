@@ -18,6 +18,8 @@ public protocol Environment: ConsensusEnvironment {
     func didAuthenticate(_ connection: ConnectionID)
     /// The time since the last keepalive from a connection's peer; nil if unknown.
     func silence(of connection: ConnectionID) -> Duration?
+    /// The size of the messages that wait to be sent to clients and daemons.
+    var unsentBytes: Int { get }
 
     /// Connects to the active manager, for ``sendToManager(_:)`` from now on. Messages from there go to
     /// `Monitor.receiveFromManager`, and the connection's end is reported to
@@ -58,6 +60,7 @@ extension Environment {
     public func writeFile(_ name: String, _ text: String) {}
     public func didAuthenticate(_ connection: ConnectionID) {}
     public func silence(of connection: ConnectionID) -> Duration? { nil }
+    public var unsentBytes: Int { 0 }
 
     public func corruptStores() -> [String] { [] }
 

@@ -19,6 +19,9 @@ final class RequestForwarder: MonitorComponent {
         let epoch: UInt32
     }
 
+    /// In a request's number: the peon waits for the commit before it sends maps. Earlier versions could send outdated maps.
+    private static let sendsMapsBit: UInt64 = 1 << 61
+
     unowned let monitor: Monitor
     /// The forwarded requests that have no reply yet, by number.
     private var routed: [UInt64: RoutedRequest] = [:]
@@ -79,7 +82,8 @@ final class RequestForwarder: MonitorComponent {
             // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
             lastRequestNumber =
-                random << 24 | (monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit)
+                random << 24
+                | (monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit | Self.sendsMapsBit)
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)
@@ -105,11 +109,7 @@ final class RequestForwarder: MonitorComponent {
             routed[message.sessionMonTid]?.epoch == monitor.electionEpoch,
             let routed = routed.removeValue(forKey: message.sessionMonTid)
         else { return }
-        // A ceph-mon leader leaves it to the peon to send osdmaps.
-        if message.sendOSDMapFirst > 0 {
-            monitor.service(OSDMapService.self).pushMaps(
-                to: routed.request.session, from: message.sendOSDMapFirst)
-        }
+        if message.sendOSDMapFirst > 0 { sendMaps(to: routed.request.session, from: message.sendOSDMapFirst) }
         guard let answer = message.message else { return monitor.endWithoutReply(routed.request) }
         guard routed.request.takeAnswer() else { return }
         if let localReply = routed.request.localReply {
@@ -119,7 +119,26 @@ final class RequestForwarder: MonitorComponent {
         }
     }
 
+    /// Sends maps on the leader's behalf, once this monitor has stored the commit that the sender is waiting for.
+    private func sendMaps(to session: Session, from epoch: UInt32) {
+        let maps = monitor.service(OSDMapService.self)
+        if paxos.isReadable() { return maps.pushMaps(to: session, from: epoch) }
+        paxos.waitForReadable { [self] reason in
+            if reason != .cancelled, !session.isClosed { sendMaps(to: session, from: epoch) }
+        }
+    }
+
     // MARK: The leader's side
+
+    /// Replies to a forwarded request by asking the peon to send its own copy of the maps (`send_osdmap_first`).
+    /// - Returns: false if this monitor must send the maps.
+    func leaveMapsToPeon(for request: Request, from epoch: UInt32) -> Bool {
+        guard let proxy = request.session.proxy,
+            proxy.tid & RequestMark.readByPeonBit == 0 || proxy.tid & Self.sendsMapsBit != 0
+        else { return false }
+        if request.takeAnswer() { sendRoute(nil, for: request, to: proxy, mapsFrom: epoch) }
+        return true
+    }
 
     func receiveForward(_ message: MForward, _ request: Request) {
         guard monitor.isLeader, isOfThisEpoch(request.message) else { return }
@@ -151,8 +170,11 @@ final class RequestForwarder: MonitorComponent {
     }
 
     /// Replies through the peon that forwarded a request; nil means that there will be no reply (`no_reply`).
-    func sendRoute(_ answer: MessageEnvelope?, for request: Request, to proxy: Session.Proxy) {
+    func sendRoute(
+        _ answer: MessageEnvelope?, for request: Request, to proxy: Session.Proxy, mapsFrom epoch: UInt32 = 0
+    ) {
         var route = MRoute(sessionMonTid: proxy.tid)
+        route.sendOSDMapFirst = epoch
         route.message = answer.map { EmbeddedMessage($0) }
         environment.send(
             MessageEnvelope(route, tid: UInt64(request.epoch), source: EntityName(.mon, Int64(monitor.rank))),

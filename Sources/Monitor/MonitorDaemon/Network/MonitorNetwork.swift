@@ -60,6 +60,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         }
     }
 
+    var unsentBytes: Int { messenger?.waitingBytes ?? 0 }
+
     func rename(to rank: Int) { messenger?.rename(to: Int64(rank)) }
 
     func giveUpMonitors(except known: Set<EntityAddressVector>) { messenger?.giveUpMonitors(except: known) }
@@ -80,7 +82,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         }
     }
 
-    /// Only `ECONNREFUSED` proves that no process listens at the address.
+    /// Only `ECONNREFUSED` suggests that no process listens at the address.
     private static func reachability(_ error: any Error) -> PeerReachability {
         let isRefusal = (error as? IOError)?.errnoCode == Errno.connectionRefused.rawValue
         return isRefusal ? .refused : .unknown
@@ -183,13 +185,16 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
             item.reservation.handedOver()
             let now = NIODeadline.now()
             waiting.charge(now - began)
-            // Continue after a short delay. A task that is due at once would keep the loop from its sockets,
-            // where leases and their acknowledgements arrive.
             if now >= end || messenger?.waitingBytes ?? 0 > limit {
-                _ = loop.assumeIsolated().scheduleTask(in: .microseconds(20)) { [self] in deliver() }
-                return
+                return deliverAfterPolling()
             }
         }
+    }
+
+    /// NIO polls its sockets, where leases and their acknowledgements arrive, only while no task is due. The delay must therefore
+    /// begin after this task and the queued ones, which may take longer than the delay.
+    private func deliverAfterPolling() {
+        loop.execute { [self] in loop.scheduleTask(in: .microseconds(40)) { [self] in deliver() } }
     }
 
     private static let slice = TimeAmount.milliseconds(2)

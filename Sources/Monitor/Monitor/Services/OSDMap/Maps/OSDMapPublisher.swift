@@ -8,6 +8,7 @@ final class OSDMapPublisher: OSDMapComponent {
     unowned let service: OSDMapService
 
     private var cache = OSDMapMessageCache()
+    private var incrementals = IncrementalCache()
     /// The size of the newest incremental in bytes.
     private var incrementalSize = 0
     /// The last epoch that was sent to a random OSD.
@@ -108,20 +109,36 @@ final class OSDMapPublisher: OSDMapComponent {
     }
 
     /// A message with the incrementals of these epochs, and a full map where there is no incremental
-    /// (`build_incremental`). The message ends early, after the map that reaches `osd_map_message_max_bytes`.
+    /// (`build_incremental`). The message ends early, after the map that reaches `limit` or `osd_map_message_max_bytes`.
     /// It is encoded again for peers that need older encodings.
     /// - Throws: ``MonitorStartError`` if an epoch is missing that should be there.
-    private func buildMaps(from first: UInt32, to last: UInt32) throws -> MOSDMap {
-        guard first == last, last == map.epoch else { return try collectMaps(from: first, to: last) }
-        return try cached(\.incremental) { try collectMaps(from: first, to: last) }
+    private func buildMaps(from first: UInt32, to last: UInt32, limit: Int = .max) throws -> MOSDMap {
+        guard first == last, last == map.epoch else {
+            return try collectMaps(from: first, to: last, limit: limit)
+        }
+        return try cached(\.incremental) { try collectMaps(from: first, to: last, limit: limit) }
     }
 
-    private func collectMaps(from first: UInt32, to last: UInt32) throws -> MOSDMap {
+    private func incremental(_ epoch: UInt32) throws -> ByteBuffer? {
+        if let known = incrementals[epoch] { return known }
+        guard let value = try service.value(UInt64(epoch)) else { return nil }
+        incrementals.insert(value, at: epoch)
+        return value
+    }
+
+    /// A socket holds its own copy of the message that it is sending, and thousands of OSDs may catch up at once. An OSD asks
+    /// for the rest of a short message, so it gets maps only as fast as it stores them.
+    private func messageLimit(for session: Session) -> Int {
+        guard session.name.type == .osd else { return .max }
+        return environment.unsentBytes > 16 << 20 ? 16 << 10 : 512 << 10
+    }
+
+    private func collectMaps(from first: UInt32, to last: UInt32, limit: Int) throws -> MOSDMap {
         var message = emptyMapMessage()
         guard first <= last else { return message }
-        var bytesLeft = settings.mapMessageMaxBytes
+        var bytesLeft = min(settings.mapMessageMaxBytes, limit)
         for epoch in max(first, 1)...max(last, 1) {
-            if let incremental = try service.value(UInt64(epoch)) {
+            if let incremental = try incremental(epoch) {
                 message.incrementalMaps[epoch] = incremental
                 bytesLeft -= incremental.readableBytes
             } else if let full = try service.history.fullMap(UInt64(epoch)) {
@@ -168,7 +185,7 @@ final class OSDMapPublisher: OSDMapComponent {
             return message
         }
         let more = first == map.epoch ? 0 : min(map.epoch - first, max(1, settings.mapMessageMax) - 1)
-        let message = try buildMaps(from: first, to: first + more)
+        let message = try buildMaps(from: first, to: first + more, limit: messageLimit(for: session))
         session.osdEpoch = first + UInt32(message.incrementalMaps.count + message.maps.count - 1)
         return message
     }
@@ -185,6 +202,7 @@ final class OSDMapPublisher: OSDMapComponent {
         if start == 0 {
             return monitor.reply(to: request, try buildLatestFullMap())
         }
+        if monitor.forwarder.leaveMapsToPeon(for: request, from: start) { return }
         guard let message = try nextMaps(for: request.session, from: start) else { return }
         monitor.reply(to: request, message)
     }
@@ -236,5 +254,8 @@ final class OSDMapPublisher: OSDMapComponent {
 
     func noteIncremental(ofSize bytes: Int) { incrementalSize = bytes }
 
-    func dropCachedMessages() { cache.replace() }
+    func dropCachedMessages() {
+        cache.replace()
+        incrementals = IncrementalCache()
+    }
 }
