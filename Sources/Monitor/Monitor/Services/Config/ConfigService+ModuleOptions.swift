@@ -60,6 +60,4 @@ extension ConfigService {
         return found
     }
 
-    /// The cluster's CRUSH map, which masks refer to.
-    var crushMap: CrushMap? { monitor.service(OSDMapService.self).map.crush }
 }

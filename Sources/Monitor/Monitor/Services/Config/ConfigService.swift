@@ -88,13 +88,13 @@ public final class ConfigService: ServiceState, PaxosService {
     func entityValues(
         for name: AuthEntityName, host: String = "", item: String? = nil, deviceClass: String? = nil
     ) -> CephMap<String, ConfigMap.EntityValue> {
-        let crush = crushMap
-        var location = crush.map { $0.location(ofItemNamed: host) } ?? [:]
-        if let item, let crush { location.merge(crush.location(ofItemNamed: item)) { _, new in new } }
+        let crush = monitor.service(OSDMapService.self).facts
+        var location = crush.location(ofItemNamed: host)
+        if let item { location.merge(crush.location(ofItemNamed: item)) { _, new in new } }
         let number = item != nil ? Int32(name.id) : nil
-        let ownClass = number.flatMap { crush?.className(of: $0) }
+        let ownClass = number.flatMap { crush.className(of: $0) }
         return map.values(
-            for: name, location: location, crushTypes: crush?.typeNumbers ?? [:],
+            for: name, location: location, crushTypes: crush.typeNumbers,
             deviceClass: deviceClass ?? ownClass ?? "")
     }
 
@@ -206,19 +206,5 @@ public final class ConfigService: ServiceState, PaxosService {
         guard session.options != values else { return }
         session.options = values
         monitor.push(MConfig(config: values), to: session)
-    }
-}
-
-extension CrushMap {
-    /// The buckets above the item of that name, by type; empty if there is none.
-    fileprivate func location(ofItemNamed name: String) -> [String: String] {
-        guard !name.isEmpty, let item = itemNames.first(where: { $0.value == name })?.key else { return [:] }
-        return Dictionary(
-            location(of: item).map { ($0.type, $0.name) }, uniquingKeysWith: { _, last in last })
-    }
-
-    /// The numbers of bucket types. They grow with the distance from the devices.
-    fileprivate var typeNumbers: [String: Int] {
-        Dictionary(typeNames.map { ($0.value, Int($0.key)) }, uniquingKeysWith: { first, _ in first })
     }
 }

@@ -1,16 +1,30 @@
 import CephTypes
 
 /// Counts and CRUSH locations that require a full scan of the OSD map. They are cached per map, because every failure
-/// report needs them.
+/// report and every session's configuration needs them.
 final class MapFacts {
     let osds: Int
     let up: Int
     let inside: Int
     private let crush: CrushMap
     private(set) lazy var parents = CrushParents(crush)
+    private lazy var items = Dictionary(
+        crush.itemNames.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
+    /// The numbers of bucket types. They grow with the distance from the devices.
+    private(set) lazy var typeNumbers = Dictionary(
+        crush.typeNames.map { ($0.value, Int($0.key)) }, uniquingKeysWith: { first, _ in first })
 
     init(_ map: OSDMap) {
         (osds, up, inside) = (map.osdCount, map.upOSDCount, map.inOSDCount)
         crush = map.crush
     }
+
+    /// The buckets above the item of that name, by type; empty if there is none.
+    func location(ofItemNamed name: String) -> [String: String] {
+        guard !name.isEmpty, let item = items[name] else { return [:] }
+        return Dictionary(
+            parents.location(of: item).map { ($0.type, $0.name) }, uniquingKeysWith: { _, last in last })
+    }
+
+    func className(of osd: Int32) -> String? { crush.className(of: osd) }
 }
