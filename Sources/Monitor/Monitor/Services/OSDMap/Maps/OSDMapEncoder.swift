@@ -10,8 +10,8 @@ final class OSDMapEncoder: OSDMapComponent {
     /// The map of this leader's last proposal, kept so that it is not computed again after the commit.
     private var proposed: (epoch: UInt32, crc: UInt32?, map: OSDMap)?
     private var writer = OSDMapWriter()
-    /// The last epoch whose upmaps this leader has checked.
-    private var checkedUpmapsEpoch: UInt32?
+    /// The last epoch whose pg_temp entries and upmaps this leader has checked.
+    private var checkedEpoch: UInt32?
     /// The last epoch whose full map this leader has decoded.
     private var decodedEpoch: UInt32?
 
@@ -25,11 +25,7 @@ final class OSDMapEncoder: OSDMapComponent {
         try PGTempPrimer(service: service).primeTemporaries()
         finishStates()
         let next = try service.pendingMap()
-        pending.cleanTemporaries(old: map, next: next)
-        if checkedUpmapsEpoch != map.epoch || !pending.keepsUpmaps(of: map) {
-            pending.cleanUpmaps(next: next, withPrimaries: monitor.level >= .tentacle)
-        }
-        checkedUpmapsEpoch = pending.epoch
+        cleanOverrides(in: next)
         let nextCreating = service.pgCreation.creatingPGs(in: next)
         transaction.put(
             PGCreation.creatingPrefix, "creating", monitor.encoded(nextCreating))
@@ -46,6 +42,16 @@ final class OSDMapEncoder: OSDMapComponent {
         service.metadataStore.encodeMetadata(into: &transaction)
         try service.snapshots.encodePurgedSnaps(into: &transaction)
         if pending.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
+    }
+
+    /// Removes the pg_temp entries and upmaps that are invalid or useless in the next map.
+    private func cleanOverrides(in next: OSDMap) {
+        let scope = checkedEpoch == map.epoch ? OverrideScope(of: pending, on: map) : nil
+        pending.cleanTemporaries(old: map, next: scope?.temporaries(of: next) ?? next)
+        let before = pending
+        pending.cleanUpmaps(next: scope?.upmaps(of: next) ?? next, withPrimaries: monitor.level >= .tentacle)
+        // A corrected upmap can make a pg_temp useless, which the next epoch must find.
+        checkedEpoch = pending == before ? pending.epoch : nil
     }
 
     /// Removes empty state changes, which would be read as a change of `up`, and records when OSDs last went up, down, in or out.
@@ -142,7 +148,7 @@ final class OSDMapEncoder: OSDMapComponent {
     /// The checksum of a map's encoding.
     func crc(of map: OSDMap, features: CephFeatures) -> UInt32? { writer.write(map, features: features).crc }
 
-    func onRestart() { (checkedUpmapsEpoch, decodedEpoch) = (nil, nil) }
+    func onRestart() { (checkedEpoch, decodedEpoch) = (nil, nil) }
 
     func forgetState() {
         onRestart()

@@ -6,21 +6,19 @@ struct PGTempPrimer: OSDMapComponent {
     let service: OSDMapService
 
     /// The maximum number of PGs checked in one commit; Ceph limits the time to half a second.
-    private static let primeLimit = 1 << 16
+    private static let primeLimit = 2048
 
-    /// When OSDs come or go, sets pg_temp to the old acting set of the affected PGs in the same epoch, before the OSDs
-    /// request it (`maybe_prime_pg_temp`).
+    /// When OSDs come or go, updates pg_temp in the same epoch, before the OSDs request it (`maybe_prime_pg_temp`).
+    ///
+    /// Only PGs that have a pg_temp are mapped. For any other PG, Ceph's rule can only remove the pg_temp, which enlarges the
+    /// incremental and changes nothing.
     func primeTemporaries() throws {
-        guard settings.primesPGTemp, pending.fullMap.readableBytes == 0, !map.pools.isEmpty else { return }
+        guard settings.primesPGTemp, pending.fullMap.readableBytes == 0, !map.pgTemp.isEmpty else { return }
         guard changesPlacement else { return }
         let next = try service.pendingMap()
         let (before, after) = (PGMapper(map), PGMapper(next))
-        var left = Self.primeLimit
-        for (number, pool) in map.pools {
-            for seed in 0..<min(pool.pgNum, UInt32(left)) {
-                prime(PGID(pool: number, seed: seed), before, after, pool: next.pools[number])
-            }
-            left -= min(left, Int(pool.pgNum))
+        for pg in map.pgTemp.keys.prefix(Self.primeLimit) where map.pgExists(pg) {
+            prime(pg, before, after, pool: next.pools[pg.pool])
         }
     }
 
