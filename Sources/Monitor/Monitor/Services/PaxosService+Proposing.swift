@@ -103,11 +103,15 @@ extension PaxosService {
         noteChanger()
         guard let delay = proposalDelay() else { return }
         guard delay > .zero else { return proposeNow() }
-        guard proposalTimer == nil else { return }
-        proposalTimer = monitor.schedule(after: delay) { [self] in
+        // An urgent change does not wait for the timer of an earlier one.
+        let due = environment.monotonicTime + delay
+        if let proposalTimer, proposalTimer.due <= due + VersionPace.shortestWait { return }
+        cancelProposalTimer()
+        let timer = monitor.schedule(after: delay) { [self] in
             proposalTimer = nil
             proposeNow()
         }
+        proposalTimer = (timer, due)
     }
 
     /// Proposes at the end of this turn, or as soon as the service's previous proposal is committed.

@@ -19,7 +19,7 @@ open class ServiceState {
     public internal(set) var hasPending = false
     /// Whether a proposal of this service is in progress.
     public internal(set) var isProposing = false
-    var proposalTimer: TimerID?
+    var proposalTimer: (id: TimerID, due: Duration)?
     var isProposalDue = false
     var pace = VersionPace()
     var expected = ExpectedRequests()
@@ -49,7 +49,7 @@ open class ServiceState {
     public var isActive: Bool { !isProposing && (paxos.isActive || paxos.isUpdating || paxos.isWriting) }
 
     func cancelProposalTimer() {
-        if let proposalTimer { environment.cancel(proposalTimer) }
+        if let proposalTimer { environment.cancel(proposalTimer.id) }
         proposalTimer = nil
     }
 

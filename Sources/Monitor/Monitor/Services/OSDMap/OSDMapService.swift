@@ -19,6 +19,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     public var pending = OSDMap.Incremental()
     private var knownFacts: MapFacts?
     private var pendingClaims = PendingClaims()
+    private var budget = EpochBudget()
 
     /// The features that each peer type needs in order to use the map.
     private(set) var requirements: [EntityType: CephFeatures] = [:] {
@@ -171,13 +172,18 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     public func proposalDelay() -> Duration? {
-        pending.fullMap.readableBytes > 0 ? .zero : gatheringDelay
+        guard pending.fullMap.readableBytes == 0 else { return .zero }
+        guard let request = monitor.handledRequest, EpochBudget.covers(request) else { return gatheringDelay }
+        return max(
+            gatheringDelay,
+            budget.delay(at: environment.monotonicTime, interval: monitor.tunables.proposeInterval))
     }
 
     /// Full maps are written with every epoch.
     public func shouldStashFull() -> Bool { false }
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
+        budget.spend(on: changers, at: environment.monotonicTime, interval: monitor.tunables.proposeInterval)
         try encoder.encodePending(into: &transaction)
     }
 
