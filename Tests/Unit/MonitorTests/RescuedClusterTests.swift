@@ -49,6 +49,14 @@ import Testing
         try rescue.write { try environment.memory.apply($0) }
         let monitor = try TestEnvironment.start(environment)
         #expect(monitor.isLeader && monitor.level == .tentacle)
+        for command in rescue.losses.flatMap(\.commands) where command.hasPrefix("ceph mon feature set ") {
+            let feature = String(command.split(separator: " ")[4])
+            #expect(
+                try monitor.ask(
+                    "mon feature set",
+                    ["feature_name": .string(feature), "yes_i_really_mean_it": .bool(true)]
+                ).code == 0)
+        }
         let before = try health(monitor, environment)
         #expect(before.contains(warning), "\(before)")
         #expect(before.contains("AUTH_INSECURE_SERVICE_TICKETS") == (osdKey == Self.weakKey), "\(before)")

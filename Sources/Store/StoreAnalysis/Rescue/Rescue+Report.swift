@@ -335,7 +335,10 @@ extension Rescue {
                     what: "the cipher for service tickets",
                     meaning:
                         "set to AES-128, like the daemons' keys. Switch once all daemons support AES-256 (20.2.4 and later)",
-                    commands: ["ceph mon set auth_service_cipher aes256k"])
+                    commands: [
+                        "ceph mon feature set cephx_auth_aes256k --yes-i-really-mean-it",
+                        "ceph mon set auth_service_cipher aes256k",
+                    ])
             ]
         }
         let weak = authKeys.state.keys.secrets.filter { !$0.value.key.kind.isSecure }.keys.map(\.description)

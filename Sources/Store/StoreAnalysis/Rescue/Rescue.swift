@@ -190,7 +190,7 @@ public struct Rescue {
         if isSecure { (monMap.ciphers.service, monMap.ciphers.preferred) = (.aes256k, .aes256k) }
         guard monMap.minMonRelease >= .pacific else { return }
         monMap.persistentFeatures = .supported(by: monMap.minMonRelease)
-        // The first 20.2 release lacks these features, and later releases add them automatically.
+        // The first 20.2 release lacks these features, and must be able to open the store.
         if !isSecure { monMap.persistentFeatures.subtract([.cephxAES256K, .nvmeofBeaconDiff]) }
     }
 
