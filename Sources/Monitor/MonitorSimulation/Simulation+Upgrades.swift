@@ -24,6 +24,8 @@ extension Simulation {
     /// Installs another program on a host that is down. Like an operator, it chooses no release below the
     /// cluster's or the oldest ceph-mon's, and upgrades ceph-mon by at most two releases.
     func install(_ choice: Int64, on host: SimulatedHost) {
+        // While all monitors are down, only a store shows that the release has just risen.
+        let level = max(level, (try? MonMap.stored(in: host.disk))?.minMonRelease ?? .unknown)
         let oldest = hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest).min()
         let (lowest, highest) = (max(level, oldest ?? level).rawValue, level.rawValue + 2)
         let releases = (lowest...max(lowest, highest)).map(CephRelease.init).filter { $0 <= .newest }
