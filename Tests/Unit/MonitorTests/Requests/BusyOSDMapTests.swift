@@ -20,13 +20,19 @@ import Testing
         #expect(monitor.osdMap.blocklist.isEmpty)
     }
 
-    @Test func `A silent manager is dropped as soon as the osdmap is writeable`() throws {
+    /// The proposal takes five seconds, in which it may have delayed a beacon.
+    @Test(arguments: [(29, false), (100, true)])
+    func
+        `A silent manager is dropped as soon as the osdmap is writeable, unless the monitor caused the silence`(
+            silence: Int, isDropped: Bool
+        ) throws
+    {
         let managers = monitor.service(MgrService.self)
         try monitor.startManager(named: "x")
-        try environment.advance(by: .seconds(27))
         try #require(managers.map.activeName == "x")
+        managers.lastBeacons[managers.map.activeGID] = environment.monotonicTime - .seconds(silence)
         try monitor.tickDuringOSDMapProposal()
-        #expect(managers.map.activeGID == 0)
+        #expect((managers.map.activeGID == 0) == isDropped)
     }
 
     @Test func `A silent MDS is removed as soon as the osdmap is writeable`() throws {
