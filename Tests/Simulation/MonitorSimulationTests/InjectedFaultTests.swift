@@ -46,7 +46,9 @@ import Testing
             if bug == .resumeHalfSync { plan.cutCopyShort(atWrite: Int(seed)) }
             if bug == .copyFromAnyPeer { plan.corruptLastHolder() }
             if bug == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
-            if bug == .starveLeases { plan.slowSyncs(of: 0b111) }
+            if bug == .starveLeases {
+                plan = SimulationPlan(correlatedSeed: seed + 6, monitors: 3, clients: 8)
+            }
             if bug == .leaveWithoutPermit { plan = .slowSite(seed: seed) }
             plan.faults = [bug]
             plan.enforcesMonitorInvariants = enforcingInvariants

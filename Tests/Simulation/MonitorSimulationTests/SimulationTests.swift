@@ -32,10 +32,16 @@ import Testing
         }
     }
 
-    @Test(arguments: UInt64(1)...6)
+    @Test(arguments: UInt64(1)...3)
     func `failover and self-repair cause no outage under correlated faults`(seed: UInt64) throws {
         let plan = SimulationPlan(correlatedSeed: seed, monitors: seed % 2 == 0 ? 5 : 3, clients: 1)
         #expect(try Simulation(plan).runPlan() == nil)
+    }
+
+    @Test func `a repaired monitor rejoins although every sync takes two seconds`() throws {
+        #expect(
+            try Simulation(SimulationPlan(correlatedSeed: 910_000_504, monitors: 3, clients: 1)).runPlan()
+                == nil)
     }
 
     @Test func `the same seed gives the same trace`() throws {

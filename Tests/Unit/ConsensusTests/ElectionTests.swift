@@ -52,4 +52,13 @@ import Testing
         promise.release("a", lastQuorum: 4)
         #expect(promise.remaining(for: "a", at: .zero, monLease: .seconds(5)) == .seconds(1))
     }
+
+    @Test func `an election ends although the best candidates are always the last to propose`() throws {
+        let network = try TestNetwork(count: 5, options: ["mon_short_lease": "0"])
+        for rank in [0, 1] { network[rank].writeTime = .milliseconds(400) }
+        network[4].member.startElection()
+        network.run(10)
+        #expect(network.members.map(\.member.leader) == [0, 0, 0, 0, 0])
+        #expect(network[0].member.electionEpoch < 30)
+    }
 }

@@ -20,6 +20,13 @@ extension Elector {
             && member.abstainingRanks.union(voters.keys).isSuperset(of: member.monmap.ranks.indices)
     }
 
+    /// The extra time for votes while this monitor's disk is slow. The other disks may be just as slow, and a vote may wait for
+    /// a write in progress and for two epochs to be synced. A monitor that is left out would call the next election.
+    var diskAllowance: Duration {
+        let sync = environment.diskActivity.latestSync
+        return sync < .milliseconds(100) ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
+    }
+
     /// Checks whether the monitors that have not voted are running, once this candidate has a majority.
     func probeMissingVoters() {
         guard isCandidate, member.tunables.fastFailover else { return }
@@ -53,7 +60,7 @@ extension Elector {
         // A monitor that has already been silent for a whole lease is unlikely to vote now.
         let expectsVotes = !member.suspectedRanks.union(voters.keys).isSuperset(
             of: member.monmap.ranks.indices)
-        lateTimer.start(after: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
+        lateTimer.start(after: lease * (expectsVotes ? 3 : 1) / 10 + diskAllowance) { [self] in
             guard isCandidate, member.state == .electing else { return }
             // A monitor whose process is gone is not slow, so it must not lengthen the lease.
             let late = member.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }

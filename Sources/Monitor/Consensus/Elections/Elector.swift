@@ -40,6 +40,7 @@ package final class Elector {
     private(set) var lastVotedFor: Int?
 
     private(set) var voters: [Int: Voter] = [:]
+    private var patience = VotePatience()
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -101,6 +102,7 @@ package final class Elector {
         else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
+        if epoch % 2 == 0 { patience = VotePatience() }
         tracker.advance(toEpoch: newEpoch)
         persist()
         isCandidate = false
@@ -167,21 +169,26 @@ package final class Elector {
     func deferTo(_ other: Int) {
         var mayVote = votedFor == nil || votedFor == other
         if member.hasFault(.voteTwice) { mayVote = true }
-        guard mayVote else { return member.startElection() }
+        guard mayVote else {
+            patience.noteLateCandidate(
+                at: environment.monotonicTime, timeout: member.tunables.electionTimeout)
+            return member.startElection()
+        }
         isCandidate = false
         voters = [:]
         favorite = other
         // Wait one second longer than the candidate, so that its timer fires first.
         resetTimer(plus: .seconds(1))
         if votedFor == other || isBestCandidate(other) { return vote() }
-        voteTimer.start(after: member.tunables.voteDelay) { [self] in vote() }
+        voteTimer.start(after: member.tunables.voteDelay + patience.extra) { [self] in vote() }
     }
 
     /// Whether every better candidate is known to be absent or may not lead.
     private func isBestCandidate(_ other: Int) -> Bool {
         guard strategy != .connectivity else { return false }
         return member.monmap.ranks.indices.allSatisfy {
-            $0 >= other || disallowed.contains($0) || member.suspectedRanks.contains($0)
+            $0 >= other || disallowed.contains($0)
+                || member.suspectedRanks.contains($0) && patience.extra == .zero
         }
     }
 
@@ -193,6 +200,7 @@ package final class Elector {
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
+        if votedFor == nil { patience.noteVote(at: environment.monotonicTime) }
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
@@ -217,7 +225,9 @@ package final class Elector {
 
     private func resetTimer(plus more: Duration = .zero) {
         cancelTimers()
-        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in electionTimedOut() }
+        expireTimer.start(after: member.tunables.electionTimeout + diskAllowance + more) { [self] in
+            electionTimedOut()
+        }
     }
 
     private func electionTimedOut() {
