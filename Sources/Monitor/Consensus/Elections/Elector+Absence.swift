@@ -24,7 +24,7 @@ extension Elector {
     /// a write in progress and for two epochs to be synced. A monitor that is left out would call the next election.
     var diskAllowance: Duration {
         let sync = environment.diskActivity.latestSync
-        return sync < .milliseconds(100) ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
+        return sync < DiskComparison.slowSync ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
     }
 
     /// Checks whether the monitors that have not voted are running, once this candidate has a majority.

@@ -40,7 +40,7 @@ package final class Elector {
     private(set) var lastVotedFor: Int?
 
     private(set) var voters: [Int: Voter] = [:]
-    private var patience = VotePatience()
+    private var voteDelay = VoteDelay()
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -102,7 +102,7 @@ package final class Elector {
         else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
-        if epoch % 2 == 0 { patience = VotePatience() }
+        if epoch % 2 == 0 { voteDelay = VoteDelay() }
         tracker.advance(toEpoch: newEpoch)
         persist()
         isCandidate = false
@@ -170,7 +170,7 @@ package final class Elector {
         var mayVote = votedFor == nil || votedFor == other
         if member.hasFault(.voteTwice) { mayVote = true }
         guard mayVote else {
-            patience.noteLateCandidate(
+            voteDelay.noteLateCandidate(
                 at: environment.monotonicTime, timeout: member.tunables.electionTimeout)
             return member.startElection()
         }
@@ -180,7 +180,7 @@ package final class Elector {
         // Wait one second longer than the candidate, so that its timer fires first.
         resetTimer(plus: .seconds(1))
         if votedFor == other || isBestCandidate(other) { return vote() }
-        voteTimer.start(after: member.tunables.voteDelay + patience.extra) { [self] in vote() }
+        voteTimer.start(after: member.tunables.voteDelay + voteDelay.extra) { [self] in vote() }
     }
 
     /// Whether every better candidate is known to be absent or may not lead.
@@ -188,7 +188,7 @@ package final class Elector {
         guard strategy != .connectivity else { return false }
         return member.monmap.ranks.indices.allSatisfy {
             $0 >= other || disallowed.contains($0)
-                || member.suspectedRanks.contains($0) && patience.extra == .zero
+                || member.suspectedRanks.contains($0) && voteDelay.extra == .zero
         }
     }
 
@@ -200,7 +200,7 @@ package final class Elector {
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
-        if votedFor == nil { patience.noteVote(at: environment.monotonicTime) }
+        if votedFor == nil { voteDelay.noteVote(at: environment.monotonicTime) }
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)

@@ -2,7 +2,7 @@
 ///
 /// A better candidate that appears after the vote needs a new epoch. If its link or its disk is slow, it would be just as late
 /// in that epoch, and in every later one.
-struct VotePatience {
+struct VoteDelay {
     private(set) var extra = Duration.zero
     private var votedAt = Duration.zero
 
