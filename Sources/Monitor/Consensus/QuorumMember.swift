@@ -112,6 +112,9 @@ package final class QuorumMember {
     /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.
     package func postponeRepair() { repair.postpone() }
 
+    /// Whether the store differs from those of the majority, so that clients must use other monitors until it is replaced.
+    package var isUnfitForClients: Bool { repair.excludesClients }
+
     /// Acts as the leader of a store that cannot change, to answer reads.
     package func leadOffline() {
         rank = monmap.rank(of: name) ?? 0

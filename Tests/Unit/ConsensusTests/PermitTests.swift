@@ -49,4 +49,18 @@ import Testing
         network[1].repairObstacle = nil
         #expect(attempt() == .partlyUnreadable)
     }
+
+    @Test
+    func `a diverged store that cannot be replaced serves no clients, unless its site has no other monitor`()
+        throws
+    {
+        let network = try TestNetwork()
+        network[1].repairObstacle = "no space"
+        #expect(!network[1].member.isUnfitForClients)
+        network[1].member.repair.plan(.diverged)
+        network.run(10)
+        #expect(network[1].member.isUnfitForClients && network[1].member.isInQuorum)
+        network.sites = [[0], [1]]
+        #expect(!network[1].member.isUnfitForClients)
+    }
 }

@@ -83,7 +83,7 @@ struct MessageDispatcher: MonitorComponent {
         return true
     }
 
-    /// Closes a client's session while this monitor is away because of its disk. `ceph tell` still works.
+    /// Closes a client's session while this monitor has a slow disk or a wrong store. `ceph tell` still works.
     private func isSentAway(_ request: Request) -> Bool {
         guard monitor.sessionTable.isSendingClientsAway, request.session.name.type != .mon, !request.isLocal,
             request.session.proxy == nil

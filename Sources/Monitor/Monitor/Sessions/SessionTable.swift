@@ -13,7 +13,8 @@ final class SessionTable: MonitorComponent {
     /// When this monitor was last in a quorum; nil while it is in one, and before the first.
     private var leftQuorum: Duration?
     /// Whether clients are turned away until this monitor is in a quorum again.
-    private(set) var isSendingClientsAway = false
+    private var hasSteppedAside = false
+    var isSendingClientsAway: Bool { hasSteppedAside || monitor.member.isUnfitForClients }
 
     init(monitor: Monitor) { self.monitor = monitor }
 
@@ -85,7 +86,7 @@ final class SessionTable: MonitorComponent {
     /// Records when the monitor leaves a quorum. Called after each change of the monitor's state.
     func quorumChanged(wasInQuorum: Bool) {
         if monitor.isInQuorum {
-            (leftQuorum, isSendingClientsAway) = (nil, false)
+            (leftQuorum, hasSteppedAside) = (nil, false)
         } else if wasInQuorum {
             leftQuorum = environment.monotonicTime
         }
@@ -102,7 +103,7 @@ final class SessionTable: MonitorComponent {
 
     /// Closes all client sessions now, because this monitor will be out of the quorum for some time.
     func sendClientsAway() {
-        isSendingClientsAway = true
+        hasSteppedAside = true
         for session in inOrder where session.name.type != .mon { end(session) }
     }
 
