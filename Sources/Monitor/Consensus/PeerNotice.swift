@@ -25,6 +25,8 @@ struct PeerNotice {
         case resigned
         /// The sender's store sync cannot keep up with the commits.
         case catchingUp
+        /// The sender will vote or propose as soon as its slow disk has synced the epoch.
+        case slowVote
     }
 
     let kind: Kind

@@ -89,6 +89,7 @@ extension QuorumMember {
         case .slowDiskRequest, .repairRequest: permits.handleRequest(notice, from: sender)
         case .permit: permits.handlePermit(notice)
         case .resigned: paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: notice.epoch)
+        case .slowVote: elector.expectSlowVote(from: sender, syncTime: notice.time)
         case .catchingUp: paxos.slowDownForSync()
         }
     }

@@ -38,10 +38,15 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
-    @Test func `a repaired monitor rejoins although every sync takes two seconds`() throws {
-        #expect(
-            try Simulation(SimulationPlan(correlatedSeed: 910_000_504, monitors: 3, clients: 1)).runPlan()
-                == nil)
+    @Test(arguments: [
+        (910_000_504, 3, false), (960_001_904, 3, false), (970_000_002, 5, true), (970_000_608, 5, true),
+    ])
+    func `elections end although several disks take seconds to sync`(
+        seed: UInt64, monitors: Int, connectivity: Bool
+    ) throws {
+        var plan = SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)
+        plan.electsByConnectivity = connectivity
+        #expect(try Simulation(plan).runPlan() == nil)
     }
 
     @Test func `the same seed gives the same trace`() throws {

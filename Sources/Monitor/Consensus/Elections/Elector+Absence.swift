@@ -22,9 +22,24 @@ extension Elector {
 
     /// The extra time for votes while this monitor's disk is slow. The other disks may be just as slow, and a vote may wait for
     /// a write in progress and for two epochs to be synced. A monitor that is left out would call the next election.
-    var diskAllowance: Duration {
-        let sync = environment.diskActivity.latestSync
-        return sync < DiskComparison.slowSync ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
+    var diskAllowance: Duration { allowance(forSync: environment.diskActivity.latestSync) }
+
+    private func allowance(forSync sync: Duration) -> Duration {
+        sync < DiskComparison.slowSync ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
+    }
+
+    func expectSlowVote(from peer: Int, syncTime: Duration) {
+        slowVoters.expect(peer, within: allowance(forSync: syncTime), at: environment.monotonicTime)
+    }
+
+    /// Runs `action` after `time` and the allowances for slow disks. The peers' announcements extend the wait only once.
+    func awaitVotes(on timer: OneShotTimer, for time: Duration, then action: @escaping () -> Void) {
+        func extend() {
+            let due = slowVoters.votesDue { voters[$0] == nil && !member.abstainingRanks.contains($0) }
+            guard due > environment.monotonicTime else { return action() }
+            timer.start(after: due - environment.monotonicTime, action)
+        }
+        if time + diskAllowance > .zero { timer.start(after: time + diskAllowance, extend) } else { extend() }
     }
 
     /// Checks whether the monitors that have not voted are running, once this candidate has a majority.
@@ -60,7 +75,7 @@ extension Elector {
         // A monitor that has already been silent for a whole lease is unlikely to vote now.
         let expectsVotes = !member.suspectedRanks.union(voters.keys).isSuperset(
             of: member.monmap.ranks.indices)
-        lateTimer.start(after: lease * (expectsVotes ? 3 : 1) / 10 + diskAllowance) { [self] in
+        awaitVotes(on: lateTimer, for: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
             guard isCandidate, member.state == .electing else { return }
             // A monitor whose process is gone is not slow, so it must not lengthen the lease.
             let late = member.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }

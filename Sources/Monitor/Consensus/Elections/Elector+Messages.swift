@@ -54,7 +54,8 @@ extension Elector {
 
     func send(_ message: MMonElection, to peer: Int) {
         // A message of an even epoch need not wait: the odd epoch of its election is already on disk.
-        guard message.epoch % 2 == 0 || durableEpoch >= message.epoch else {
+        guard message.epoch % 2 == 0 || durableEpoch.value >= message.epoch else {
+            persist()
             return outbox.append((message, peer))
         }
         member.send(message, toRank: peer)

@@ -1,7 +1,6 @@
 import CephEncoding
 import CephMessages
 import CephTypes
-import MonitorStore
 import NIOCore
 
 /// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).
@@ -24,8 +23,7 @@ package final class Elector {
 
     /// The election epoch.
     var epoch: UInt32 = 0
-    /// The last value of ``epoch`` that is known to be durable.
-    private(set) var durableEpoch: UInt32 = 0
+    private(set) lazy var durableEpoch = DurableEpoch(member: member)
     /// Whether this monitor takes part in elections (`quorum enter`, `quorum exit`).
     var isParticipating = true
     /// Whether this monitor is a candidate in the current epoch.
@@ -41,6 +39,8 @@ package final class Elector {
 
     private(set) var voters: [Int: Voter] = [:]
     private var voteDelay = VoteDelay()
+    /// Whether the election has outlasted its timeout because disks are slow.
+    private var isOverdue = false
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -57,6 +57,7 @@ package final class Elector {
     private(set) lazy var pingTimer = OneShotTimer(member)
     /// The ranks whose addresses refused a connection, each with the number of votes received by then.
     var absentees: [Int: Int] = [:]
+    var slowVoters = SlowVoters()
     var outbox: [(message: MMonElection, rank: Int)] = []
 
     init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
@@ -77,9 +78,8 @@ package final class Elector {
 
     /// Reads the epoch and the scores from the store.
     func load() throws {
-        let stored = try environment.store.version(MonitorKeys.prefix, "election_epoch") ?? 0
-        epoch = UInt32(truncatingIfNeeded: stored)
-        durableEpoch = epoch
+        try durableEpoch.load()
+        epoch = durableEpoch.value
         try loadTracker()
     }
 
@@ -102,9 +102,12 @@ package final class Elector {
         else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
-        if epoch % 2 == 0 { voteDelay = VoteDelay() }
+        // An odd epoch is written when this monitor proposes or votes in it.
+        if epoch % 2 == 0 {
+            voteDelay = VoteDelay()
+            persist()
+        }
         tracker.advance(toEpoch: newEpoch)
-        persist()
         isCandidate = false
         (favorite, votedFor) = (nil, nil)
         rivalProposals = [:]
@@ -114,19 +117,7 @@ package final class Elector {
         member.joinElection()
     }
 
-    private func persist() {
-        let written = epoch
-        var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.prefix, "election_epoch", version: UInt64(written))
-        environment.submit(transaction, sync: true) { [self, member] error in
-            guard member.state != .shutdown else { return }
-            member.turn {
-                if let error { return member.fail("cannot write to the store: \(error)") }
-                durableEpoch = max(durableEpoch, written)
-                flush()
-            }
-        }
-    }
+    func persist() { durableEpoch.write(epoch) { [self] in flush() } }
 
     /// Wins as the only monitor (`declare_standalone_victory`).
     func winAlone() {
@@ -148,6 +139,7 @@ package final class Elector {
         if member.hasFault(.electOnEvenEpoch) { oddEpoch = max(epoch, 2) - 1 }
         advance(to: oddEpoch)
         guard member.state != .shutdown else { return }
+        persist()
         voters = [rank: ownVote]
         leaderTracker = nil
         stableTracker = tracker
@@ -177,6 +169,7 @@ package final class Elector {
         isCandidate = false
         voters = [:]
         favorite = other
+        persist()
         // Wait one second longer than the candidate, so that its timer fires first.
         resetTimer(plus: .seconds(1))
         if votedFor == other || isBestCandidate(other) { return vote() }
@@ -225,8 +218,12 @@ package final class Elector {
 
     private func resetTimer(plus more: Duration = .zero) {
         cancelTimers()
-        expireTimer.start(after: member.tunables.electionTimeout + diskAllowance + more) { [self] in
-            electionTimedOut()
+        isOverdue = false
+        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in
+            // The voters give up soon, so a candidate with a majority cannot wait for slow disks any longer.
+            if isCandidate, voters.count >= member.monmap.majority { return electionTimedOut() }
+            isOverdue = true
+            awaitVotes(on: expireTimer, for: .zero) { [self] in electionTimedOut() }
         }
     }
 
@@ -312,7 +309,7 @@ package final class Elector {
         }
         voters[sender] = voter(of: message, features)
         absentees[sender] = nil
-        if hasAllExpectedVotes {
+        if hasAllExpectedVotes || isOverdue && voters.count >= member.monmap.majority {
             declareVictory()
         } else {
             probeMissingVoters()

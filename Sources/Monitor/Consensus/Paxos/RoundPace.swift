@@ -8,6 +8,8 @@ struct RoundPace {
     var isWaitingForLeases = false
     private var slowUntil = Duration.zero
     private var lastStart = Duration.zero
+    /// How long the latest round took.
+    private(set) var roundTime = Duration.zero
     private var delayedUntil = Duration.zero
 
     /// Spaces the rounds out for some time, because a peer's store sync cannot keep up with them.
@@ -22,7 +24,7 @@ struct RoundPace {
     }
 
     mutating func noteRound(from start: Duration, to end: Duration) {
-        lastStart = start
+        (lastStart, roundTime) = (start, end - start)
         delayedUntil = max(delayedUntil, end + Self.delay(ofRound: end - start))
     }
 

@@ -70,6 +70,8 @@ final class Permits: MemberComponent {
         let staying = member.quorum.filter { !isCurrent(holders[$0]) }
         if kind == .repairRequest {
             corrupt[rank] = now + reservation
+            // While rounds are slow, the two elections of a repair would stop writes for longer than the repair is worth.
+            guard !member.quorum.contains(rank) || paxos.pace.roundTime < .seconds(1) else { return false }
             // A stalled disk lets the lease lapse, so only a repair, which can wait, requires the lease.
             guard paxos.isLeaseValid, staying.contains(where: { !isCurrent(corrupt[$0]) }) else {
                 return false

@@ -118,8 +118,11 @@ final class SlowDiskFailover: MemberComponent {
         guard member.tunables.slowDiskFailover else {
             return rejoin(because: "mon_slow_disk_failover is off", isNeeded: false)
         }
-        // The others need one lease to commit again, and an election.
-        guard now - known.lastCovered < member.shortLeaseLength + .seconds(1) else {
+        // The others need one lease to commit again, and an election. If another slow disk delays that election, a return
+        // would only start one more.
+        let slowElection = min(
+            member.elector.slowVoters.quorumDue - known.lastCovered, member.tunables.leaseAckTimeout)
+        guard now - known.lastCovered < member.shortLeaseLength + max(.seconds(1), slowElection) else {
             return rejoin(because: "the other monitors cannot spare this monitor", isNeeded: true)
         }
         let isSlow = DiskComparison.isSlow(disk.syncTime, comparedWith: known.leaderSyncTime)

@@ -1,0 +1,38 @@
+import MonitorStore
+
+/// The election epoch in the store. Each sync delays an election, so only the epochs that a message depends on are synced.
+final class DurableEpoch: MemberComponent {
+    private static let key = "election_epoch"
+
+    unowned let member: QuorumMember
+    /// The last epoch that is known to be durable.
+    private(set) var value: UInt32 = 0
+    private var submitted: UInt32 = 0
+
+    init(member: QuorumMember) { self.member = member }
+
+    func load() throws {
+        value = UInt32(truncatingIfNeeded: try environment.store.version(MonitorKeys.prefix, Self.key) ?? 0)
+        submitted = value
+    }
+
+    /// Writes `epoch` unless that has begun already. `done` runs when the write is durable.
+    func write(_ epoch: UInt32, then done: @escaping () -> Void) {
+        guard epoch != submitted else { return }
+        submitted = epoch
+        var transaction = StoreTransaction()
+        transaction.put(MonitorKeys.prefix, Self.key, version: UInt64(epoch))
+        environment.submit(transaction, sync: true) { [self, member] error in
+            guard member.state != .shutdown else { return }
+            member.turn {
+                if let error { return member.fail("cannot write to the store: \(error)") }
+                value = max(value, epoch)
+                done()
+            }
+        }
+        let sync = environment.diskActivity.latestSync
+        if epoch % 2 == 1, sync >= DiskComparison.slowSync {
+            member.broadcast(PeerNotice(.slowVote, time: sync, epoch: epoch))
+        }
+    }
+}
