@@ -96,6 +96,7 @@ extension QuorumMember {
 
     private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {
         guard state != .probing, state != .synchronizing, state != .initializing else { return }
+        if message.op == .propose { elector.announceSlowVote() }
         paxos.writer.whenIdle { [self] in
             guard state != .probing, state != .shutdown, !slowDisk.isAway, let sender = rank(of: peer) else {
                 return

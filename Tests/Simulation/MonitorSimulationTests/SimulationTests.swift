@@ -40,8 +40,9 @@ import Testing
 
     @Test(arguments: [
         (910_000_504, 3, false), (960_001_904, 3, false), (970_000_002, 5, true), (970_000_608, 5, true),
+        (1_100_030_505, 3, true), (1_200_001_539, 5, false), (1_200_009_507, 4, true),
     ])
-    func `elections end although several disks take seconds to sync`(
+    func `elections end with every running monitor although disks are slow or have stalled`(
         seed: UInt64, monitors: Int, connectivity: Bool
     ) throws {
         var plan = SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)

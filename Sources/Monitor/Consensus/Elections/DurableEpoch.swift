@@ -22,17 +22,14 @@ final class DurableEpoch: MemberComponent {
         submitted = epoch
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, Self.key, version: UInt64(epoch))
-        environment.submit(transaction, sync: true) { [self, member] error in
+        // A restart derives an even epoch from the odd one before it.
+        environment.submit(transaction, sync: epoch % 2 == 1 || value != epoch &- 1) { [self, member] error in
             guard member.state != .shutdown else { return }
             member.turn {
                 if let error { return member.fail("cannot write to the store: \(error)") }
                 value = max(value, epoch)
                 done()
             }
-        }
-        let sync = environment.diskActivity.latestSync
-        if epoch % 2 == 1, sync >= DiskComparison.slowSync {
-            member.broadcast(PeerNotice(.slowVote, time: sync, epoch: epoch))
         }
     }
 }

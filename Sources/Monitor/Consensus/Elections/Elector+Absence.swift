@@ -28,18 +28,23 @@ extension Elector {
         sync < DiskComparison.slowSync ? .zero : min(sync * 3, member.tunables.electionTimeout * 2)
     }
 
+    /// Tells a candidate at once that this monitor's reply will wait for a slow disk.
+    func announceSlowVote() {
+        guard diskAllowance > .zero, isParticipating, !member.slowDisk.isAway else { return }
+        member.broadcast(PeerNotice(.slowVote, time: environment.diskActivity.latestSync, epoch: epoch))
+    }
+
     func expectSlowVote(from peer: Int, syncTime: Duration) {
         slowVoters.expect(peer, within: allowance(forSync: syncTime), at: environment.monotonicTime)
     }
 
-    /// Runs `action` after `time` and the allowances for slow disks. The peers' announcements extend the wait only once.
-    func awaitVotes(on timer: OneShotTimer, for time: Duration, then action: @escaping () -> Void) {
-        func extend() {
+    /// Runs `action` after `time` and the allowances for slow disks.
+    private func awaitLateVotes(for time: Duration, then action: @escaping () -> Void) {
+        lateTimer.start(after: time + diskAllowance) { [self] in
             let due = slowVoters.votesDue { voters[$0] == nil && !member.abstainingRanks.contains($0) }
             guard due > environment.monotonicTime else { return action() }
-            timer.start(after: due - environment.monotonicTime, action)
+            lateTimer.start(after: due - environment.monotonicTime, action)
         }
-        if time + diskAllowance > .zero { timer.start(after: time + diskAllowance, extend) } else { extend() }
     }
 
     /// Checks whether the monitors that have not voted are running, once this candidate has a majority.
@@ -75,7 +80,7 @@ extension Elector {
         // A monitor that has already been silent for a whole lease is unlikely to vote now.
         let expectsVotes = !member.suspectedRanks.union(voters.keys).isSuperset(
             of: member.monmap.ranks.indices)
-        awaitVotes(on: lateTimer, for: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
+        awaitLateVotes(for: lease * (expectsVotes ? 3 : 1) / 10) { [self] in
             guard isCandidate, member.state == .electing else { return }
             // A monitor whose process is gone is not slow, so it must not lengthen the lease.
             let late = member.monmap.ranks.indices.filter { voters[$0] == nil && absentees[$0] == nil }

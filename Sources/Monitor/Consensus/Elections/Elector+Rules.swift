@@ -65,6 +65,19 @@ extension Elector {
         if sender < rank, !disallowed.contains(sender) { deferTo(sender) }
     }
 
+    /// How long a vote waits for better candidates whose disks may delay their proposals. If one appeared after the vote, all
+    /// monitors would have to sync another epoch.
+    func waitForSlowRivals(of candidate: Int) -> Duration {
+        let excluded = disallowed.union(member.abstainingRanks)
+        let rivals = member.monmap.ranks.indices.filter {
+            $0 != rank && !excluded.contains($0)
+                && (strategy == .connectivity ? precedes($0, candidate, stableTracker) : $0 < candidate)
+        }
+        guard !rivals.isEmpty else { return .zero }
+        let announced = slowVoters.votesDue(where: rivals.contains) - environment.monotonicTime
+        return min(max(diskAllowance * 2 / 3, announced), member.tunables.electionTimeout * 3 / 4)
+    }
+
     // MARK: Connectivity
 
     /// A monitor's total connectivity score as reported by its peers; negative if it may not lead.

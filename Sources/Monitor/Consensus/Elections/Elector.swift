@@ -39,8 +39,6 @@ package final class Elector {
 
     private(set) var voters: [Int: Voter] = [:]
     private var voteDelay = VoteDelay()
-    /// Whether the election has outlasted its timeout because disks are slow.
-    private var isOverdue = false
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -117,7 +115,13 @@ package final class Elector {
         member.joinElection()
     }
 
-    func persist() { durableEpoch.write(epoch) { [self] in flush() } }
+    func persist() {
+        durableEpoch.write(epoch) { [self, written = epoch] in
+            // As in Ceph, the timeout runs from the moment at which the proposals leave. The voters' timeouts do too.
+            if isCandidate, epoch == written { resetTimer() }
+            flush()
+        }
+    }
 
     /// Wins as the only monitor (`declare_standalone_victory`).
     func winAlone() {
@@ -144,7 +148,7 @@ package final class Elector {
         leaderTracker = nil
         stableTracker = tracker
         isCandidate = true
-        resetTimer()
+        resetTimer(plus: diskAllowance)
         for peer in member.monmap.ranks.indices where peer != rank {
             send(message(.propose), to: peer)
         }
@@ -169,11 +173,14 @@ package final class Elector {
         isCandidate = false
         voters = [:]
         favorite = other
+        // A proposal that still waits for the disk could only attract votes that are never counted.
+        outbox.removeAll { $0.message.op == .propose }
         persist()
         // Wait one second longer than the candidate, so that its timer fires first.
-        resetTimer(plus: .seconds(1))
+        resetTimer(plus: .seconds(1) + diskAllowance)
         if votedFor == other || isBestCandidate(other) { return vote() }
-        voteTimer.start(after: member.tunables.voteDelay + voteDelay.extra) { [self] in vote() }
+        let extra = max(voteDelay.extra(for: other), waitForSlowRivals(of: other))
+        voteTimer.start(after: member.tunables.voteDelay + extra) { [self] in vote() }
     }
 
     /// Whether every better candidate is known to be absent or may not lead.
@@ -181,7 +188,7 @@ package final class Elector {
         guard strategy != .connectivity else { return false }
         return member.monmap.ranks.indices.allSatisfy {
             $0 >= other || disallowed.contains($0)
-                || member.suspectedRanks.contains($0) && voteDelay.extra == .zero
+                || member.suspectedRanks.contains($0) && voteDelay.extra(for: other) == .zero
         }
     }
 
@@ -193,7 +200,7 @@ package final class Elector {
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
-        if votedFor == nil { voteDelay.noteVote(at: environment.monotonicTime) }
+        if votedFor == nil { voteDelay.noteVote(for: candidate, at: environment.monotonicTime) }
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
@@ -218,13 +225,7 @@ package final class Elector {
 
     private func resetTimer(plus more: Duration = .zero) {
         cancelTimers()
-        isOverdue = false
-        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in
-            // The voters give up soon, so a candidate with a majority cannot wait for slow disks any longer.
-            if isCandidate, voters.count >= member.monmap.majority { return electionTimedOut() }
-            isOverdue = true
-            awaitVotes(on: expireTimer, for: .zero) { [self] in electionTimedOut() }
-        }
+        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in electionTimedOut() }
     }
 
     private func electionTimedOut() {
@@ -309,7 +310,7 @@ package final class Elector {
         }
         voters[sender] = voter(of: message, features)
         absentees[sender] = nil
-        if hasAllExpectedVotes || isOverdue && voters.count >= member.monmap.majority {
+        if hasAllExpectedVotes {
             declareVictory()
         } else {
             probeMissingVoters()

@@ -186,5 +186,5 @@ extension QuorumMember {
 }
 
 extension Duration {
-    var inMilliseconds: Int64 { nanosecondCount / 1_000_000 }
+    package var inMilliseconds: Int64 { nanosecondCount / 1_000_000 }
 }
