@@ -175,12 +175,12 @@ extension OSDMap {
     }
 
     private mutating func applyPlacement(_ incremental: Incremental) {
-        for (pg, osds) in incremental.newPGTemp { pgTemp[pg] = osds.isEmpty ? nil : osds }
+        pgTemp.update(incremental.newPGTemp.mapValues { $0.isEmpty ? nil : $0 })
         for (pg, osd) in incremental.newPrimaryTemp { primaryTemp[pg] = osd == -1 ? nil : osd }
         for (pg, osds) in incremental.newPGUpmap { pgUpmap[pg] = osds }
         for pg in incremental.oldPGUpmap { pgUpmap[pg] = nil }
-        for (pg, items) in incremental.newPGUpmapItems { pgUpmapItems[pg] = items }
-        for pg in incremental.oldPGUpmapItems { pgUpmapItems[pg] = nil }
+        pgUpmapItems.update(incremental.newPGUpmapItems.mapValues { $0 })
+        pgUpmapItems.update(CephMap(inAnyOrder: incremental.oldPGUpmapItems.map { (key: $0, value: nil) }))
         for (pg, osd) in incremental.newPGUpmapPrimary { pgUpmapPrimaries[pg] = osd }
         for pg in incremental.oldPGUpmapPrimary { pgUpmapPrimaries[pg] = nil }
     }
@@ -245,5 +245,22 @@ extension OSDMap.Incremental {
 extension Error {
     fileprivate var asDecodingError: CephDecodingError {
         self as? CephDecodingError ?? CephDecodingError(offset: 0, reason: String(describing: self))
+    }
+}
+
+extension CephMap {
+    /// Sets entries, and removes those whose new value is nil. Each single insertion would move all later entries.
+    fileprivate mutating func update(_ changes: CephMap<Key, Value?>) {
+        guard !changes.isEmpty else { return }
+        var (merged, next) = ([Element](), 0)
+        merged.reserveCapacity(count + changes.count)
+        for (key, value) in changes {
+            let index = lowerBound(key)
+            merged += elements[next..<index]
+            next = contains(key) ? index + 1 : index
+            if let value { merged.append((key, value)) }
+        }
+        merged += elements[next...]
+        self = CephMap(inAnyOrder: merged)
     }
 }
