@@ -120,8 +120,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         var settings = MessengerConfiguration.monitor(
             rank: Int64(rank), authServer: MonitorAuthServer(authEnvironment),
             authClient: MonitorPeerAuthClient(
-                name: AuthEntityName(.mon, configuration.id), environment: authEnvironment),
-            clientBytes: options.int("mon_client_bytes"), daemonBytes: options.int("mon_daemon_bytes"))
+                name: AuthEntityName(.mon, configuration.id), environment: authEnvironment))
+        settings.adopt(MemoryBudget(options))
         settings.adopt(options)
         settings.authPolicy = snapshot.currentPolicy
         settings.compression = CompressionPolicy(options: options)

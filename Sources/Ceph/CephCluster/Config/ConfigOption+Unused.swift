@@ -13,7 +13,7 @@ extension ConfigOption {
         leveldb_max_open_files leveldb_paranoid lockdep log_flush_on_exit log_max_new mempool_debug
         mon_clean_pg_upmaps_per_chunk mon_client_max_log_entries_per_message mon_cpu_threads mon_debug_extra_checks
         mon_inject_pg_merge_bounce_probability mon_inject_sync_get_chunk_delay mon_inject_transaction_delay_max
-        mon_inject_transaction_delay_probability mon_memory_autotune mon_memory_target mon_op_log_threshold
+        mon_inject_transaction_delay_probability mon_memory_autotune mon_op_log_threshold
         mon_osd_cache_size mon_osd_cache_size_min mon_osd_mapping_pgs_per_chunk mon_osd_prime_pg_temp_max_estimate
         mon_osd_prime_pg_temp_max_time mon_scrub_inject_crc_mismatch mon_scrub_inject_missing_keys
         mon_smart_report_timeout mon_sync_debug mon_sync_provider_kill_at mon_sync_requester_kill_at

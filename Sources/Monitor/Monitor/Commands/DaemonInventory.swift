@@ -49,10 +49,11 @@ struct DaemonInventory: MonitorComponent {
     }
 
     /// - Parameter onlyUp: counts only the OSDs that are up, not all that exist and aren't destroyed.
-    func osds(onlyUp: Bool) throws -> DaemonCensus {
+    /// - Parameter field: a field to read instead of the versions and the host.
+    func osds(onlyUp: Bool, field: String? = nil) throws -> DaemonCensus {
         let service = monitor.service(OSDMapService.self)
         let map = service.map
-        let known = try service.allMetadata()
+        let known = try service.metadataStore.fields(field.map { [$0] } ?? OSDMetadataStore.summaryFields)
         return DaemonCensus(
             daemons: map.osdNumbers.filter {
                 onlyUp ? map.isUp($0) : map.exists($0) && !map.state(of: $0).contains(.destroyed)

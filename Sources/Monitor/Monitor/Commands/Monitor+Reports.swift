@@ -29,8 +29,8 @@ extension Monitor {
 
     func mdsMetadata() throws -> DaemonCensus { try DaemonInventory(monitor: self).mdsDaemons() }
 
-    func osdMetadata(onlyUp: Bool) throws -> DaemonCensus {
-        try DaemonInventory(monitor: self).osds(onlyUp: onlyUp)
+    func osdMetadata(onlyUp: Bool, field: String) throws -> DaemonCensus {
+        try DaemonInventory(monitor: self).osds(onlyUp: onlyUp, field: field)
     }
 
     /// The daemons' names by version.

@@ -36,6 +36,7 @@ struct MessageDispatcher: MonitorComponent {
                 10, .mon, "dropping \(request.message.logged): \(request.session.name) has disconnected")
             return monitor.endWithoutReply(request)
         }
+        monitor.turns.begin(.message(type(of: request.message.body)))
         if request.command != nil { return CommandDispatcher(monitor: monitor).resume(request) }
         guard isAdmitted(request) else { return monitor.endWithoutReply(request) }
         guard !monitor.isFromOtherSite(request.session) else {

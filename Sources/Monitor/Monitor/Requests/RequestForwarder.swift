@@ -122,7 +122,9 @@ final class RequestForwarder: MonitorComponent {
     /// Sends maps on the leader's behalf, once this monitor has stored the commit that the sender is waiting for.
     private func sendMaps(to session: Session, from epoch: UInt32) {
         let maps = monitor.service(OSDMapService.self)
-        if paxos.isReadable() { return maps.pushMaps(to: session, from: epoch) }
+        if paxos.isReadable() {
+            return monitor.turns.runOrPostpone { maps.pushMaps(to: session, from: epoch) }
+        }
         paxos.waitForReadable { [self] reason in
             if reason != .cancelled, !session.isClosed { sendMaps(to: session, from: epoch) }
         }

@@ -31,6 +31,7 @@ final class RequestGate: MonitorComponent {
         _ request: Request, to service: any PaxosService, version: UInt64 = 0,
         read: () throws -> RequestOutcome?, change: () throws -> RequestOutcome = { .answered }
     ) {
+        if let command = request.command { monitor.turns.begin(.command(command.arguments.prefix)) }
         settle(request, service) {
             guard service.isReadable(version) else {
                 return service.isBehind(request, version) ?? .retry(.whenReadable(service, version))
@@ -97,11 +98,14 @@ final class RequestGate: MonitorComponent {
     ) {
         guard let service else { return }
         service.note(request, answer)
+        let finish = { [self] in
+            do { try done?() } catch { refuse(request, error) }
+            monitor.endWithoutReply(request)
+        }
         service.whenCommitted { [self] reason in
             switch reason {
-            case .ready:
-                do { try done?() } catch { refuse(request, error) }
-                monitor.endWithoutReply(request)
+            case .ready where request.session.name.type == .osd: monitor.turns.runOrPostpone(finish)
+            case .ready: finish()
             case .again: monitor.redispatch(request)
             case .cancelled: break
             }

@@ -1,12 +1,22 @@
 import DequeModule
 
 /// Runs turns. A turn handles one input and all the work that follows from it immediately.
+///
+/// One commit can wake thousands of requests. After ``slice``, the remaining work is postponed, so that the messages of other
+/// monitors are handled in between. The environment holds back other messages meanwhile (``Monitor/hasPostponedWork``), which
+/// keeps each client's requests in order.
 final class TurnRunner: MonitorComponent {
+    private static let slice = Duration.milliseconds(15)
+
     unowned let monitor: Monitor
     private var isInTurn = false
     private var durations = LongestTurn()
     /// Requests that were waiting and are due for another attempt.
     private var retries = Deque<Request>()
+    private var postponedRetries = Deque<Request>()
+    private var postponedActions = Deque<() -> Void>()
+    private var isResumeScheduled = false
+    private var profile = TurnProfile(at: .zero)
     /// The actions to run at the end of the turn, by phase.
     private var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
 
@@ -18,18 +28,63 @@ final class TurnRunner: MonitorComponent {
         guard !isInTurn else { return body() }
         isInTurn = true
         let environment = environment
-        let began = environment.monotonicTime
+        profile = TurnProfile(at: environment.monotonicTime)
         body()
         while runNext() {}
         isInTurn = false
-        durations.note(from: began, to: environment.monotonicTime)
+        finish(at: environment.monotonicTime)
+    }
+
+    private func finish(at now: Duration) {
+        durations.note(from: profile.began, to: now)
+        if now - profile.began > .milliseconds(50) {
+            profile.begin(.event, at: now)
+            let (total, longest) = ((now - profile.began).inMilliseconds, profile.longest)
+            environment.log(
+                total > 200 ? 1 : 2, .mon,
+                "long turn: \(total) ms, including \(longest.time.inMilliseconds) ms for \(longest.part)")
+        }
+        guard hasPostponedWork, !isResumeScheduled, monitor.state != .shutdown else { return }
+        isResumeScheduled = true
+        // The event loop polls its sockets only while no timer is due.
+        _ = monitor.schedule(after: .microseconds(200)) { [self] in resume() }
+    }
+
+    private func resume() {
+        isResumeScheduled = false
+        guard monitor.state != .shutdown else { return }
+        begin(.step("replies and maps", of: "an earlier commit"))
+        while !isOverdue, let action = postponedActions.popFirst() { action() }
+        retries.append(contentsOf: postponedRetries)
+        postponedRetries = []
+    }
+
+    var hasPostponedWork: Bool { !postponedRetries.isEmpty || !postponedActions.isEmpty }
+
+    private var isOverdue: Bool { isInTurn && environment.monotonicTime - profile.began > Self.slice }
+
+    /// Names the work that follows, for the log line about a long turn.
+    func begin(_ part: TurnProfile.Part) { profile.begin(part, at: environment.monotonicTime) }
+
+    /// Runs `action` now, or in a later turn if this one has been long.
+    func runOrPostpone(_ action: @escaping () -> Void) {
+        if isOverdue || !postponedActions.isEmpty { postponedActions.append(action) } else { action() }
+    }
+
+    /// Retries the waiting requests for one slice of their own. A peon may lose its lease right after this turn, so a long
+    /// commit must not use up their time.
+    private func runRetries() {
+        let end = environment.monotonicTime + Self.slice
+        while environment.monotonicTime <= end, let request = retries.popFirst() {
+            MessageDispatcher(monitor: monitor).dispatch(request)
+        }
+        // These requests were tried before the postponed ones, and so arrived earlier.
+        postponedRetries.prepend(contentsOf: retries)
+        retries.removeAll(keepingCapacity: true)
     }
 
     private func runNext() -> Bool {
-        if let request = retries.popFirst() {
-            MessageDispatcher(monitor: monitor).dispatch(request)
-            return true
-        }
+        if !retries.isEmpty { runRetries() }
         guard let phase = endOfTurn.firstIndex(where: { !$0.isEmpty }) else { return false }
         let actions = endOfTurn[phase]
         endOfTurn[phase] = []
@@ -51,6 +106,9 @@ final class TurnRunner: MonitorComponent {
 extension Monitor {
     /// Handles one input to completion. Every callback from the environment goes through this method.
     public func turn(_ body: () -> Void) { turns.run(body) }
+
+    /// Whether earlier turns have left work. Only messages from other monitors may be passed in until it is done.
+    package var hasPostponedWork: Bool { turns.hasPostponedWork }
 
     /// The duration of the longest turn in the last one to two minutes.
     public var longestTurn: Duration { turns.longest }

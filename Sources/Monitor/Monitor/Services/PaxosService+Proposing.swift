@@ -101,8 +101,12 @@ extension PaxosService {
     public func proposeWhenDue() {
         guard singleRounds == 0 else { return proposeNow() }
         noteChanger()
-        guard let delay = proposalDelay() else { return }
-        guard delay > .zero else { return proposeNow() }
+        if let delay = proposalDelay() { propose(after: delay) }
+    }
+
+    /// Proposes the pending changes within `delay`.
+    func propose(after delay: Duration) {
+        guard delay > .zero else { return markProposalDue() }
         // An urgent change does not wait for the timer of an earlier one.
         let due = environment.monotonicTime + delay
         if let proposalTimer, proposalTimer.due <= due + VersionPace.shortestWait { return }
@@ -117,6 +121,10 @@ extension PaxosService {
     /// Proposes at the end of this turn, or as soon as the service's previous proposal is committed.
     public func proposeNow() {
         noteChanger()
+        markProposalDue()
+    }
+
+    private func markProposalDue() {
         guard !isProposalDue else { return }
         isProposalDue = true
         monitor.proposeDueServices()

@@ -44,6 +44,9 @@ public protocol PaxosService: ServiceState {
     func createPending() throws
     /// Encodes the pending state, including its version and counters (`encode_pending`).
     func encodePending(into transaction: inout StoreTransaction) throws
+    /// Starts any work on another thread that ``encodePending(into:)`` needs. Returns false while that work runs; the service
+    /// then asks for a proposal again.
+    func prepareToEncode() -> Bool
     /// Decodes a proposal as the quorum members will, and throws if that fails.
     func read(_ proposal: StoreTransaction) throws
     /// Encodes the full state in addition to the incrementals, if the service stores one (`encode_full`).
@@ -118,6 +121,7 @@ extension PaxosService {
     public func checkNewest() throws {}
     public func postPaxosUpdate() {}
     public var hasInitialState: Bool { true }
+    public func prepareToEncode() -> Bool { true }
     public func encodeFull(into transaction: inout StoreTransaction) throws {}
     public func shouldStashFull() -> Bool {
         guard let latest = try? number("full_latest") else { return true }
@@ -208,7 +212,17 @@ extension PaxosService {
 
     /// Sends updates to all subscribed sessions (`check_subs`).
     func checkSubscriptions() {
-        for session in monitor.sessionsInOrder { checkSubscriptions(of: session) }
+        let sessions = monitor.sessionsInOrder
+        monitor.turns.begin(.step("publishing", of: name))
+        for start in stride(from: 0, to: sessions.count, by: 64) {
+            monitor.turns.runOrPostpone { [self] in
+                // The end of a store sync publishes again.
+                guard monitor.state != .synchronizing else { return }
+                for session in sessions[start...].prefix(64) where !session.isClosed {
+                    checkSubscriptions(of: session)
+                }
+            }
+        }
         didPublish()
         pace.published(at: environment.monotonicTime, cost: publishingCost)
     }

@@ -34,6 +34,8 @@ final class ServiceProposer: MonitorComponent {
         guard paxos.isActive else {
             return paxos.waitForActive { [self] reason in if reason == .ready { proposeDueServices() } }
         }
+        // One request may have changed several services, so they all wait for the slowest.
+        guard due.allSatisfy({ $0.prepareToEncode() }) else { return }
         var proposals: [(service: any PaxosService, changes: StoreTransaction)] = []
         for service in due where service.mayPropose {
             do {
@@ -93,6 +95,7 @@ extension PaxosService {
     fileprivate func encodeProposal() throws -> StoreTransaction {
         isProposalDue = false
         cancelProposalTimer()
+        monitor.turns.begin(.step("encoding", of: name))
         pace.begin(at: environment.monotonicTime)
         var changes = StoreTransaction()
         if shouldStashFull() { try encodeFull(into: &changes) }
@@ -154,6 +157,7 @@ extension PaxosService {
     }
 
     private func proposalFinished() {
+        monitor.turns.begin(.step("the replies", of: name))
         let committed = waitingForCommit.takeAll()
         activate()
         for action in committed { action(.ready) }

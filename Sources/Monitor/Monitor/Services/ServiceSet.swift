@@ -48,6 +48,7 @@ final class ServiceSet: MonitorComponent {
         let changed = all.filter { changes.prefixes.contains($0.name) }
         for service in changed {
             do {
+                monitor.turns.begin(.step("a commit", of: service.name))
                 monitor.documents.forget(service)
                 try service.refresh(changes)
             } catch {
@@ -65,6 +66,7 @@ final class ServiceSet: MonitorComponent {
 
     func tick() {
         for service in all {
+            monitor.turns.begin(.step("the tick", of: service.name))
             if monitor.isLeader { service.tickAsLeader() }
             service.tickAsMember()
             service.trimIfDueOnTick()

@@ -117,6 +117,14 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
+    /// Removes and returns the next of the items that precede all others. The consumer still counts as running.
+    func nextUrgent() -> Item? {
+        state.withLockedValue { state in
+            if let lane = state.served.take() { state.giveTurn(to: lane) }
+            return state.urgent.popFirst()
+        }
+    }
+
     /// Charges the cost of the most recently taken item to its lane.
     func charge(_ cost: TimeAmount) {
         state.withLockedValue { state in

@@ -1,5 +1,6 @@
 import CephTypes
 import Messenger
+import Monitor
 import NIOCore
 
 extension MessengerConfiguration {
@@ -23,5 +24,14 @@ extension MessengerConfiguration {
             backlog: options.int("ms_tcp_listen_backlog"))
         socketOptions.bindsBeforeConnect = options.bool("ms_bind_before_connect")
         socketOptions.prioritizesMonitors = options.bool("mon_use_min_delay_socket")
+    }
+
+    mutating func adopt(_ budget: MemoryBudget) {
+        let daemons = MessageThrottle(
+            name: "mon_daemon_bytes", maximumBytes: budget.daemonBytes, maximumMessages: budget.requestCount)
+        let clients = MessageThrottle(
+            name: "mon_client_bytes", maximumBytes: budget.clientBytes, maximumMessages: budget.requestCount)
+        throttles = [.client: clients, .osd: daemons, .mds: daemons]
+        maximumQueuedBytesOfAll = budget.unsentBytes
     }
 }

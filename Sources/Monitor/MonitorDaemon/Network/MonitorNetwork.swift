@@ -169,7 +169,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         // A short request can ask for a large map. Yield to the sockets before hundreds of such replies pile
         // up.
         let limit = (messenger?.waitingBytes ?? 0) + Self.maximumSliceBytes
-        while let item = waiting.next() {
+        while let item = monitor.hasPostponedWork ? waiting.nextUrgent() : waiting.next() {
             guard isReadingReplies(item.client) else {
                 waiting.hold(item, lane: .connection(item.connection))
                 pollPausedClients()
@@ -189,6 +189,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
                 return deliverAfterPolling()
             }
         }
+        if monitor.hasPostponedWork { deliverAfterPolling() }
     }
 
     /// NIO polls its sockets, where leases and their acknowledgements arrive, only while no task is due. The delay must therefore

@@ -6,7 +6,9 @@ final class MapFacts {
     let osds: Int
     let up: Int
     let inside: Int
-    private let crush: CrushMap
+    private let map: OSDMap
+    private var crush: CrushMap { map.crush }
+    private(set) lazy var mapper = PGMapper(map)
     private(set) lazy var parents = CrushParents(crush)
     private lazy var items = Dictionary(
         crush.itemNames.map { ($0.value, $0.key) }, uniquingKeysWith: { first, _ in first })
@@ -16,7 +18,7 @@ final class MapFacts {
 
     init(_ map: OSDMap) {
         (osds, up, inside) = (map.osdCount, map.upOSDCount, map.inOSDCount)
-        crush = map.crush
+        self.map = map
     }
 
     /// The buckets above the item of that name, by type; empty if there is none.

@@ -83,9 +83,12 @@ extension OSDMapService {
 
     // MARK: Replies
 
-    /// Proposes, and sends the maps since `epoch` after the commit.
+    /// Proposes, and sends the maps since `epoch` after the commit. The sender has that epoch, so a large cluster omits it.
     func changed(answering request: Request, withMapsFrom epoch: UInt32) -> RequestOutcome {
-        .changed { [self] in try publisher.sendLatest(request, from: epoch) }
+        .changed { [self] in
+            let omitsFirst = isLarge && epoch > 0 && epoch < map.epoch
+            try publisher.sendLatest(request, from: omitsFirst ? epoch + 1 : epoch)
+        }
     }
 }
 

@@ -26,6 +26,7 @@ extension OSDMapService {
     /// Loads the full map that `full_latest` names or, after a sync, the last full map in the store. If there is
     /// none, the first incremental holds a full map.
     private func loadNewestFullMap() throws {
+        metadataStore.forgetState()
         let named = try number("full_latest")
         if named >= firstCommitted, named > 0, named <= lastCommitted {
             guard let value = try history.fullMap(named) else {
@@ -75,6 +76,7 @@ extension OSDMapService {
             try apply(incremental)
         }
         publisher.noteIncremental(ofSize: value.readableBytes)
+        metadataStore.noteCommitted(incremental)
         forget(after: incremental)
     }
 

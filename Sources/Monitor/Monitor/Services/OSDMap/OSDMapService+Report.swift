@@ -12,7 +12,9 @@ extension OSDMapService {
                     guard map.exists(osd) else { return }
                     list.object("osd") { item in
                         item.int("id", osd)
-                        for (name, value) in metadata[osd] ?? [:] { item.string(name, value) }
+                        for (name, value) in (try? metadata[osd]?.decoded()) ?? [:] {
+                            item.string(name, value)
+                        }
                     }
                 }
             },
@@ -30,10 +32,12 @@ extension OSDMapService {
     }
 
     /// The metadata of all OSDs. If it is unreadable, the report shows only their ids.
-    private func reportedMetadata() -> [Int32: CephMap<String, String>] {
+    private func reportedMetadata() -> [Int32: StoredOSDMetadata] {
         func note(_ error: any Error) { environment.log(0, .mon, "\(error)") }
         do {
-            return try metadataStore.allMetadata(onUnreadable: note)
+            let all = try metadataStore.allStored()
+            for stored in all.values { do { _ = try stored.fields([]) } catch { note(error) } }
+            return all
         } catch {
             note(error)
             return [:]

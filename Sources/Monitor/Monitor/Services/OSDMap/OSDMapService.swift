@@ -38,6 +38,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     private(set) lazy var history = OSDMapHistory(service: self)
     private(set) lazy var publisher = OSDMapPublisher(service: self)
     private(set) lazy var encoder = OSDMapEncoder(service: self)
+    private(set) lazy var overrides = OverrideCleaner(service: self)
     private(set) lazy var pgCreation = PGCreation(service: self)
     private(set) lazy var snapshots = RemovedSnapshots(service: self)
     private(set) lazy var stretch = StretchMode(service: self)
@@ -76,16 +77,15 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
 
-    /// The stored metadata of all OSDs.
-    func allMetadata() throws -> [Int32: CephMap<String, String>] { try metadataStore.allMetadata() }
-
     public func forgetState() {
         map = OSDMap()
         history.forgetState()
         pgCreation.forgetState()
+        snapshots.forgetState()
         metadataStore.forgetState()
         failures.forgetState()
         encoder.forgetState()
+        overrides.onRestart()
         publisher.dropCachedMessages()
     }
 
@@ -158,8 +158,11 @@ public final class OSDMapService: ServiceState, PaxosService {
     /// Defers a request to the next round if its claim conflicts with a pending change.
     private func admit(_ claim: RoundClaim) throws(Retry) {
         pendingClaims.update(with: changers)
+        guard pendingClaims.conflicts(with: claim) else { return }
+        // Ceph would put both requests into one epoch, so the second must not wait for two intervals.
+        propose(after: gatheringDelay)
         // These waiters are woken in order and before later arrivals, so none of them starves.
-        if pendingClaims.conflicts(with: claim) { throw .whenReadable(self, lastCommitted + 1) }
+        throw .whenReadable(self, lastCommitted + 1)
     }
 
     /// For commands of other services that validate against the committed pools, and then change them.
@@ -173,17 +176,25 @@ public final class OSDMapService: ServiceState, PaxosService {
     /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     public func proposalDelay() -> Duration? {
         guard pending.fullMap.readableBytes == 0 else { return .zero }
-        guard let request = monitor.handledRequest, EpochBudget.covers(request) else { return gatheringDelay }
+        guard let request = monitor.handledRequest else { return gatheringDelay }
         return max(
-            gatheringDelay,
-            budget.delay(at: environment.monotonicTime, interval: monitor.tunables.proposeInterval))
+            gatheringDelay, budget.delay(for: .init(request), at: environment.monotonicTime, budgetTerms))
     }
+
+    private var budgetTerms: EpochBudget.Terms {
+        .init(interval: monitor.tunables.proposeInterval, upOSDs: facts.up)
+    }
+
+    public var gathersChanges: Bool { !overrides.isSearching }
+
+    public func prepareToEncode() -> Bool { overrides.prepare() }
 
     /// Full maps are written with every epoch.
     public func shouldStashFull() -> Bool { false }
 
     public func encodePending(into transaction: inout StoreTransaction) throws {
-        budget.spend(on: changers, at: environment.monotonicTime, interval: monitor.tunables.proposeInterval)
+        budget.spend(
+            on: Set(changers.map(EpochBudget.Cause.init)), at: environment.monotonicTime, budgetTerms)
         try encoder.encodePending(into: &transaction)
     }
 
@@ -219,6 +230,7 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     public func onRestart() {
         encoder.onRestart()
+        overrides.onRestart()
         history.onRestart()
         timeouts.onRestart()
         stretch.onRestart()

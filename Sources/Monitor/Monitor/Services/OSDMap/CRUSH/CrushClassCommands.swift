@@ -104,7 +104,13 @@ struct CrushClassCommands: OSDMapCommands {
                         "set-device-class item id \(osd) name 'osd.\(osd)' device_class '\(name)': no change. "
                 }
             }
-            return status + "set osd(s) \(Self.list(updated)) to class '\(name)'"
+            status += "set osd(s) \(Self.list(updated)) to class '\(name)'"
+            // Every OSD sends this command when it starts. Ceph then puts the whole, unchanged CRUSH map into the next
+            // incremental, which every other OSD must fetch.
+            if updated.isEmpty, call.request.session.name.type == .osd, crush == map.crush {
+                throw CrushUnchanged(status: status)
+            }
+            return status
         }
     }
 

@@ -130,7 +130,7 @@ struct OSDMessageHandler: OSDMapComponent {
         guard service.isFromUpOSD(request), let osd = service.sender(of: request) else { return true }
         if message.forced { return false }
         var ignored = 0
-        let mapper = PGMapper(map)
+        let mapper = service.facts.mapper
         for (pg, osds) in message.pgTemp {
             mapper.locate(pg)
             // A report from an OSD other than the primary is older than the present interval.

@@ -7,7 +7,13 @@ struct OSDMetadataCommands: OSDMapCommands {
 
     static let commands: [Command] = [
         read("osd find") { try $0.find($1) },
-        read("osd metadata") { try $0.showMetadata($1) },
+        .reading("osd metadata") { (service: OSDMapService, call) in
+            let handler = Self(service: service)
+            if let osd = try call.osd(), osd >= 0 { return .reply(try handler.showMetadata(of: osd, call)) }
+            return try call.monitor.documents.answer(call, from: service) {
+                try handler.allMetadata(call.form)
+            }
+        },
         read("osd count-metadata") { handler, call in
             try handler.showCounts(call, of: call.arguments.required("property"))
         },
@@ -36,39 +42,49 @@ struct OSDMetadataCommands: OSDMapCommands {
         }
     }
 
-    private func showMetadata(_ call: CommandCall) throws -> CommandReply {
-        if let osd = try call.osd(), osd >= 0 {
-            guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
-            guard let metadata = try service.metadataStore.metadata(of: osd) else {
-                throw CommandError(.noEntry, "")
-            }
-            return call.formatted(.jsonPretty) { formatter in
-                formatter.object("osd_metadata") {
-                    $0.int("id", osd)
-                    for (name, value) in metadata { $0.string(name, value) }
-                }
+    private func showMetadata(of osd: Int32, _ call: CommandCall) throws -> CommandReply {
+        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard let metadata = try service.metadataStore.metadata(of: osd) else {
+            throw CommandError(.noEntry, "")
+        }
+        return call.formatted(.jsonPretty) { formatter in
+            formatter.object("osd_metadata") {
+                $0.int("id", osd)
+                for (name, value) in metadata { $0.string(name, value) }
             }
         }
-        let known = try service.metadataStore.allMetadata()
-        let all = map.osdNumbers.filter(map.exists).map { ($0, known[$0] ?? [:]) }
-        return call.formatted(.jsonPretty) { formatter in
-            formatter.array("osd_metadata") { list in
-                for (osd, metadata) in all {
-                    list.object("osd") {
-                        $0.int("id", osd)
-                        for (name, value) in metadata { $0.string(name, value) }
+    }
+
+    private func allMetadata(_ format: ReplyFormat) throws -> Documents.Writer {
+        let (known, osds) = (try service.metadataStore.allStored(), map.osdNumbers.filter(map.exists))
+        return {
+            do {
+                return try format.formatted(.jsonPretty) { formatter in
+                    try formatter.array("osd_metadata") { list in
+                        for osd in osds {
+                            let metadata = try known[osd]?.decoded() ?? [:]
+                            list.object("osd") {
+                                $0.int("id", osd)
+                                for (name, value) in metadata { $0.string(name, value) }
+                            }
+                        }
                     }
                 }
+            } catch {
+                return CommandReply(CommandError(.input, "\(error)"))
             }
         }
     }
 
     private func showCounts(_ call: CommandCall, of field: String) throws -> CommandReply {
-        try monitor.osdMetadata(onlyUp: true).counts(of: field).reply(to: call, named: field)
+        try monitor.osdMetadata(onlyUp: true, field: field).counts(of: field).reply(to: call, named: field)
     }
 
     private func showNUMAStatus(_ call: CommandCall) throws -> CommandReply {
-        let all = try service.metadataStore.allMetadata()
+        let all = try service.metadataStore.fields([
+            "hostname", "numa_node", "numa_node_cpus", "network_numa_node", "network_numa_nodes",
+            "objectstore_numa_node", "objectstore_numa_nodes",
+        ])
         let known = map.osdNumbers.filter(map.exists).compactMap { osd in
             all[osd].map { (osd: osd, metadata: $0) }
         }

@@ -13,39 +13,55 @@ final class OSDMetadataStore: OSDMapComponent {
     /// The FileStore OSDs among the OSDs that had booted by `epoch`.
     private var fileStoreOSDs: (epoch: UInt32, osds: Set<Int32>) = (0, [])
 
+    /// The ``summaryFields`` of all OSDs, and the OSDs whose entries must be read again.
+    private var summaries: [Int32: CephMap<String, String>]?
+    private var outdated: Set<Int32> = []
+
     init(service: OSDMapService) { self.service = service }
 
-    private static let metadataPrefix = "osd_metadata"
+    private static let metadataPrefix = StoredOSDMetadata.prefix
+    /// The fields that health checks and frequent commands need of all OSDs.
+    static let summaryFields = ["ceph_version", "ceph_version_short", "hostname", "osd_objectstore"]
 
     /// The metadata that an OSD sent when it booted; nil if it never did.
-    func metadata(of osd: Int32) throws -> CephMap<String, String>? {
-        guard let value = try store.value(of: StoreKey(Self.metadataPrefix, String(osd))) else { return nil }
-        return try Self.metadata(in: value, of: osd)
-    }
+    func metadata(of osd: Int32) throws -> CephMap<String, String>? { try stored(osd)?.decoded() }
 
-    private static func metadata(in value: ByteBuffer, of osd: Int32) throws -> CephMap<String, String> {
-        try CephDecoder.decode(
-            CephMap<String, String>.self, from: value, named: "\(metadataPrefix)/\(osd)")
+    private func stored(_ osd: Int32) throws -> StoredOSDMetadata? {
+        try store.value(of: StoreKey(Self.metadataPrefix, String(osd))).map {
+            StoredOSDMetadata(osd: osd, bytes: $0)
+        }
     }
 
     /// The metadata of all OSDs, read in one scan, because separate lookups take ten times as long.
-    /// - Parameter onUnreadable: receives the error for each OSD whose metadata is corrupt, which is then skipped; nil
-    ///   to throw instead.
-    func allMetadata(
-        onUnreadable: ((any Error) -> Void)? = nil
-    ) throws -> [Int32: CephMap<String, String>] {
-        var all: [Int32: CephMap<String, String>] = [:]
+    func allStored() throws -> [Int32: StoredOSDMetadata] {
+        var all: [Int32: StoredOSDMetadata] = [:]
         try store.forEach(prefix: Self.metadataPrefix) { _, key, value in
-            guard let osd = Int32(String(cephBytes: key)) else { return true }
-            do {
-                all[osd] = try Self.metadata(in: ByteBuffer(bytes: value), of: osd)
-            } catch {
-                guard let onUnreadable else { throw error }
-                onUnreadable(error)
+            if let osd = Int32(String(cephBytes: key)) {
+                all[osd] = StoredOSDMetadata(osd: osd, bytes: ByteBuffer(bytes: value))
             }
             return true
         }
         return all
+    }
+
+    /// At least the named fields of all OSDs that have metadata.
+    func fields(_ names: [String]) throws -> [Int32: CephMap<String, String>] {
+        guard names.allSatisfy(Self.summaryFields.contains) else {
+            return try allStored().mapValues { try $0.fields(names) }
+        }
+        if summaries == nil || outdated.count > Int(map.maxOSD) / 4 {
+            summaries = try allStored().mapValues { try $0.fields(Self.summaryFields) }
+        } else {
+            for osd in outdated { summaries?[osd] = try stored(osd)?.fields(Self.summaryFields) }
+        }
+        outdated = []
+        return summaries ?? [:]
+    }
+
+    /// Metadata changes only when an OSD boots, or is destroyed or removed.
+    func noteCommitted(_ incremental: OSDMap.Incremental) {
+        if incremental.fullMap.readableBytes > 0 { summaries = nil }
+        outdated.formUnion(incremental.newUpClient.keys + incremental.newUUID.keys)
     }
 
     func encodeMetadata(into transaction: inout StoreTransaction) {
@@ -86,7 +102,11 @@ final class OSDMetadataStore: OSDMapComponent {
         var osds = fileStoreOSDs.osds.filter(map.exists)
         for osd in map.osdNumbers where map.exists(osd) {
             guard seen == 0 || map.osdInfos[Int(osd)].upFrom > seen else { continue }
-            if Self.isFileStore(try? metadata(of: osd)) { osds.insert(osd) } else { osds.remove(osd) }
+            if Self.isFileStore(try? stored(osd)?.fields(["osd_objectstore"])) {
+                osds.insert(osd)
+            } else {
+                osds.remove(osd)
+            }
         }
         fileStoreOSDs = (map.epoch, osds)
     }
@@ -105,5 +125,5 @@ final class OSDMetadataStore: OSDMapComponent {
 
     func createPending() { (pendingMetadata, pendingMetadataRemovals) = ([:], []) }
 
-    func forgetState() { fileStoreOSDs = (0, []) }
+    func forgetState() { (fileStoreOSDs, summaries) = ((0, []), nil) }
 }

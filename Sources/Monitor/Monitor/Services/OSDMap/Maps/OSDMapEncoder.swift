@@ -10,8 +10,6 @@ final class OSDMapEncoder: OSDMapComponent {
     /// The map of this leader's last proposal, kept so that it is not computed again after the commit.
     private var proposed: (epoch: UInt32, crc: UInt32?, map: OSDMap)?
     private var writer = OSDMapWriter()
-    /// The last epoch whose pg_temp entries and upmaps this leader has checked.
-    private var checkedEpoch: UInt32?
     /// The last epoch whose full map this leader has decoded.
     private var decodedEpoch: UInt32?
 
@@ -20,12 +18,13 @@ final class OSDMapEncoder: OSDMapComponent {
     func encodePending(into transaction: inout StoreTransaction) throws {
         if let refusal = service.storeGuard.refusal { throw refusal }
         try service.history.prune(into: &transaction)
+        let search = service.overrides.takeSearch()
         pending.modified = environment.now
         pending.propagateToTiers(of: map)
         try PGTempPrimer(service: service).primeTemporaries()
         finishStates()
         let next = try service.pendingMap()
-        cleanOverrides(in: next)
+        service.overrides.clean(in: next, searched: search)
         let nextCreating = service.pgCreation.creatingPGs(in: next)
         transaction.put(
             PGCreation.creatingPrefix, "creating", monitor.encoded(nextCreating))
@@ -34,24 +33,15 @@ final class OSDMapEncoder: OSDMapComponent {
         requireCompatibleClients(in: next)
         try ReleaseUpgrade(service: service).convertForNewRelease(next, nextCreating, into: &transaction)
         resetLaggy()
-        try encodeMaps(into: &transaction)
+        let final = try service.pendingMap()
+        encodeMaps(final, into: &transaction)
         service.storeGuard.encodeUnseen(into: &transaction)
         var options = settings.health
         options.fileStoreOSDs = service.metadataStore.reportedFileStoreOSDs(withPending: true)
-        service.encodeHealth(try service.pendingMap().healthChecks(options), into: &transaction)
+        service.encodeHealth(final.healthChecks(options), into: &transaction)
         service.metadataStore.encodeMetadata(into: &transaction)
         try service.snapshots.encodePurgedSnaps(into: &transaction)
         if pending.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
-    }
-
-    /// Removes the pg_temp entries and upmaps that are invalid or useless in the next map.
-    private func cleanOverrides(in next: OSDMap) {
-        let scope = checkedEpoch == map.epoch ? OverrideScope(of: pending, on: map) : nil
-        pending.cleanTemporaries(old: map, next: scope?.temporaries(of: next) ?? next)
-        let before = pending
-        pending.cleanUpmaps(next: scope?.upmaps(of: next) ?? next, withPrimaries: monitor.level >= .tentacle)
-        // A corrected upmap can make a pg_temp useless, which the next epoch must find.
-        checkedEpoch = pending == before ? pending.epoch : nil
     }
 
     /// Removes empty state changes, which would be read as a change of `up`, and records when OSDs last went up, down, in or out.
@@ -68,8 +58,9 @@ final class OSDMapEncoder: OSDMapComponent {
     }
 
     private func clearCreatingFlags(in next: OSDMap, _ nextCreating: CreatingPGs) {
+        let busy = Set(nextCreating.pgs.lazy.map { $0.key.pool }).union(nextCreating.queue.keys)
         for (number, pool) in next.pools
-        where pool.flags.contains(.creating) && !nextCreating.isCreating(number) {
+        where pool.flags.contains(.creating) && !busy.contains(number) {
             pending.withPool(number, of: next) { $0.flags.remove(.creating) }
         }
     }
@@ -100,8 +91,7 @@ final class OSDMapEncoder: OSDMapComponent {
     }
 
     /// Writes the full map and the incremental, with checksums, in the encoding that the cluster's OSDs understand.
-    private func encodeMaps(into transaction: inout StoreTransaction) throws {
-        let next = try service.pendingMap()
+    private func encodeMaps(_ next: OSDMap, into transaction: inout StoreTransaction) {
         let features = next.encodingFeatures
         let (full, crc) = writer.write(next, features: features)
         pending.fullCRC = crc
@@ -148,7 +138,7 @@ final class OSDMapEncoder: OSDMapComponent {
     /// The checksum of a map's encoding.
     func crc(of map: OSDMap, features: CephFeatures) -> UInt32? { writer.write(map, features: features).crc }
 
-    func onRestart() { (checkedEpoch, decodedEpoch) = (nil, nil) }
+    func onRestart() { decodedEpoch = nil }
 
     func forgetState() {
         onRestart()

@@ -8,7 +8,8 @@ final class OSDMapPublisher: OSDMapComponent {
     unowned let service: OSDMapService
 
     private var cache = OSDMapMessageCache()
-    private var incrementals = IncrementalCache()
+    private lazy var memory = MemoryBudget(monitor.options)
+    private lazy var incrementals = IncrementalCache(capacity: memory.incrementalCache)
     /// The size of the newest incremental in bytes.
     private var incrementalSize = 0
     /// The last epoch that was sent to a random OSD.
@@ -130,7 +131,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// for the rest of a short message, so it gets maps only as fast as it stores them.
     private func messageLimit(for session: Session) -> Int {
         guard session.name.type == .osd else { return .max }
-        return environment.unsentBytes > 16 << 20 ? 16 << 10 : 512 << 10
+        return environment.unsentBytes > memory.mapBacklog ? 16 << 10 : 512 << 10
     }
 
     private func collectMaps(from first: UInt32, to last: UInt32, limit: Int) throws -> MOSDMap {
@@ -256,6 +257,6 @@ final class OSDMapPublisher: OSDMapComponent {
 
     func dropCachedMessages() {
         cache.replace()
-        incrementals = IncrementalCache()
+        incrementals = IncrementalCache(capacity: memory.incrementalCache)
     }
 }

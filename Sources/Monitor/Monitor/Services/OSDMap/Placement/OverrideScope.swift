@@ -11,34 +11,38 @@ struct OverrideScope {
     init(of incremental: OSDMap.Incremental, on map: OSDMap) {
         var rest = incremental
         rest.newPools.removeAll { $0.value.withoutSnapshots == map.pools[$0.key]?.withoutSnapshots }
-        var pgs = Set(rest.newPGTemp.keys)
-        for more in [rest.newPGUpmap.keys, rest.newPGUpmapItems.keys, rest.newPGUpmapPrimary.keys] {
-            pgs.formUnion(more)
-        }
-        for more in [rest.oldPGUpmap, rest.oldPGUpmapItems, rest.oldPGUpmapPrimary] { pgs.formUnion(more) }
         (rest.newPGUpmap, rest.newPGUpmapItems, rest.newPGUpmapPrimary) = ([:], [:], [:])
-        changedPGs = pgs
-        keepsUpmaps = rest.keepsUpmaps(of: map)
+        changedPGs = incremental.overriddenPGs
+        // An upmap of a merging PG cancels the primaries of its whole pool.
+        let hasPrimaries = !map.pgUpmapPrimaries.isEmpty || !incremental.newPGUpmapPrimary.isEmpty
+        keepsUpmaps =
+            rest.keepsUpmaps(of: map)
+            && !(hasPrimaries && map.pools.contains { $0.value.pgNumPending != $0.value.pgNum })
         keepsUpSets =
             keepsUpmaps && rest.newState.isEmpty && rest.newUpClient.isEmpty
             && rest.newPrimaryAffinity.isEmpty
     }
 
+    /// A scope for PGs that are known to be the only ones that can fail the check.
+    init(only pgs: Set<PGID>) { (keepsUpmaps, keepsUpSets, changedPGs) = (true, true, pgs) }
+
+    func estimatedChecks(on map: OSDMap) -> Int {
+        changedPGs.count + (keepsUpSets ? 0 : map.pgTemp.count) + (keepsUpmaps ? 0 : map.upmapCount)
+    }
+
     /// The next map with only the pg_temp entries that need a check.
     func temporaries(of next: OSDMap) -> OSDMap {
-        // The check of a primary_temp reads the PG's pg_temp.
-        guard keepsUpSets, next.primaryTemp.isEmpty else { return next }
+        guard keepsUpSets else { return next }
         var part = next
         part.pgTemp = changed(next.pgTemp)
+        // The check of a primary_temp reads the PG's pg_temp.
+        for pg in next.primaryTemp.keys { part.pgTemp[pg] = next.pgTemp[pg] }
         return part
     }
 
     /// The next map with only the upmaps that need a check.
     func upmaps(of next: OSDMap) -> OSDMap {
-        // An upmap of a merging PG cancels the primaries of its whole pool.
-        guard keepsUpmaps,
-            next.pgUpmapPrimaries.isEmpty || next.pools.values.allSatisfy({ $0.pgNumPending == $0.pgNum })
-        else { return next }
+        guard keepsUpmaps else { return next }
         var part = next
         (part.pgUpmap, part.pgUpmapItems) = (changed(next.pgUpmap), changed(next.pgUpmapItems))
         part.pgUpmapPrimaries = changed(next.pgUpmapPrimaries)
@@ -46,7 +50,20 @@ struct OverrideScope {
     }
 
     private func changed<Value>(_ entries: CephMap<PGID, Value>) -> CephMap<PGID, Value> {
-        CephMap(changedPGs.compactMap { pg in entries[pg].map { (pg, $0) } })
+        CephMap(inAnyOrder: changedPGs.compactMap { pg in entries[pg].map { (key: pg, value: $0) } })
+    }
+}
+
+extension OSDMap {
+    var upmapCount: Int { pgUpmap.count + pgUpmapItems.count + pgUpmapPrimaries.count }
+}
+
+extension OSDMap.Incremental {
+    /// The PGs whose pg_temp or upmaps change.
+    var overriddenPGs: Set<PGID> {
+        var pgs = Set(newPGTemp.keys + newPGUpmap.keys + newPGUpmapItems.keys + newPGUpmapPrimary.keys)
+        for more in [oldPGUpmap, oldPGUpmapItems, oldPGUpmapPrimary] { pgs.formUnion(more) }
+        return pgs
     }
 }
 

@@ -103,7 +103,7 @@ struct PoolCommands: OSDMapCommands {
     private func checkFileStore(_ wanted: NewPool, isSure: Bool) throws {
         let threshold = monitor.options.int("filestore_merge_threshold")
         let map = map
-        let hasFileStore = try service.metadataStore.allMetadata().contains {
+        let hasFileStore = try service.metadataStore.fields(["osd_objectstore"]).contains {
             map.exists($0.key) && $0.value["osd_objectstore"] == "filestore"
         }
         guard hasFileStore else { return }

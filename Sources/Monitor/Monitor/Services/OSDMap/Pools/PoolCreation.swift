@@ -139,7 +139,7 @@ struct PoolCreation: OSDMapComponent {
         let limit = settings.maxPGPerOSD.multipliedReportingOverflow(by: osds).partialValue
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in map.pools {
+        for (number, other) in allPools {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected > limit else { return }
@@ -150,6 +150,11 @@ struct PoolCreation: OSDMapComponent {
                 + " (mon_max_pg_per_osd \(settings.maxPGPerOSD) * num_in_osds \(osds))")
     }
 
+    /// The committed pools, and those that the next epoch creates.
+    private var allPools: some Sequence<(key: Int64, value: PGPool)> {
+        [map.pools.elements, pending.newPools.elements.filter { !map.pools.contains($0.key) }].joined()
+    }
+
     private func checkPGNumByRule(_ pool: Int64?, _ pgNum: UInt32, size: UInt8, rule: UInt8) throws {
         let crush = try service.pendingCrush()
         let devices = crush.rule(Int(rule))?.takenItems.reduce(into: Set<Int32>()) { all, root in
@@ -158,7 +163,7 @@ struct PoolCreation: OSDMapComponent {
         let osds = UInt64(max(devices?.count ?? 0, 3))
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in map.pools where other.crushRule == rule {
+        for (number, other) in allPools where other.crushRule == rule {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected / osds > settings.maxPGPerOSD else { return }

@@ -63,6 +63,10 @@ enum RoundClaim: Equatable {
             // Flags such as `noout` have no preconditions.
             let flag = try arguments.required("key")
             return flag.hasPrefix("no") ? [.flag(flag)] : nil
+        case "osd pool create":
+            // An erasure-coded pool may also create a profile and a rule.
+            return try arguments.string("pool_type") == "erasure"
+                ? nil : [.pool(try arguments.required("pool"))]
         case "osd pool set":
             guard ["pg_num_actual", "pgp_num_actual"].contains(try arguments.required("var")) else {
                 return nil

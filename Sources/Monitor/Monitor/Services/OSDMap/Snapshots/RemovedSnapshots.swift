@@ -11,11 +11,26 @@ final class RemovedSnapshots: OSDMapComponent {
 
     /// Snapshot ids that were never used, to be recorded as purged with the next epoch.
     private var pendingPseudoPurgedSnaps: CephMap<Int64, CephSet<UInt64>> = [:]
+    private var lastLookup: (version: UInt64, pool: Int64, snap: UInt64, range: SnapRange?)?
+    /// The most separate ranges of a pool that one epoch purges.
+    private static let rangesPerEpoch = 5000
 
     init(service: OSDMapService) { self.service = service }
 
     /// The purged range of a pool that contains a snapshot, or else the next one after it.
     private func purgedRange(_ pool: Int64, from snap: UInt64) throws -> SnapRange? {
+        // Lookups come in ascending order by the thousand, and a seek may read a whole osdmap, whose keys follow.
+        if let known = lastLookup, known.version == monitor.paxos.lastCommitted, known.pool == pool,
+            known.snap <= snap, snap < known.range?.end ?? .max
+        {
+            return known.range
+        }
+        let range = try readPurgedRange(pool, from: snap)
+        lastLookup = (monitor.paxos.lastCommitted, pool, snap, range)
+        return range
+    }
+
+    private func readPurgedRange(_ pool: Int64, from snap: UInt64) throws -> SnapRange? {
         let cursor = try store.makeCursor()
         try cursor.seek(
             StoreKey(SnapKey.prefix, SnapKey.purgedSnap(pool: pool, last: snap).description).combined)
@@ -125,7 +140,11 @@ final class RemovedSnapshots: OSDMapComponent {
                 size = size.addingReportingOverflow(end - interval.start).partialValue
                 if size >= most { break }
             }
-            let actual = candidates.intersection(queue)
+            var actual = SnapIntervalSet()
+            // The newest go first, because the search above stops at a range that is recorded already.
+            for interval in candidates.intersection(queue).intervals.suffix(Self.rangesPerEpoch) {
+                actual.insert(interval.start, length: interval.length)
+            }
             guard !actual.isEmpty else { continue }
             pending.newPurgedSnaps[number] = actual
             taken += actual.intervals.reduce(0) { $0 &+ $1.length }
@@ -190,4 +209,6 @@ final class RemovedSnapshots: OSDMapComponent {
     }
 
     func createPending() { pendingPseudoPurgedSnaps = [:] }
+
+    func forgetState() { lastLookup = nil }
 }
