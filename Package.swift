@@ -192,7 +192,7 @@ let package = Package(
             name: "monbench",
             dependencies: [
                 "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Messenger", "Monitor",
-                "MonitorDaemon", "MonitorHarness", "MonitorStore", "SystemSupport",
+                "MonitorDaemon", "MonitorHarness", "MonitorStore", "SeededRandom", "SystemSupport",
                 argumentParser, histogram, nio, nioConcurrency, nioPosix,
             ],
             path: "tools/monbench"),

@@ -33,4 +33,20 @@ struct MonitorProcess {
         else { return nil }
         return kilobytes / 1024
     }
+
+    /// Makes ``peakMegabytes`` start again from the present size. Returns whether the kernel allowed that.
+    func resetPeakMemory() -> Bool {
+        let descriptor = open("/proc/\(pid)/clear_refs", O_WRONLY)
+        guard descriptor >= 0 else { return false }
+        defer { close(descriptor) }
+        return write(descriptor, "5", 1) == 1
+    }
+
+    /// All writes to storage, including logs.
+    var writtenMegabytes: Double? {
+        let line = FileSystem.text(of: "/proc/\(pid)/io")?.split(separator: "\n").first {
+            $0.hasPrefix("write_bytes")
+        }
+        return line?.split(separator: " ").last.flatMap { Double($0) }.map { $0 / Double(1 << 20) }
+    }
 }

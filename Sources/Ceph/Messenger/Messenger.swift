@@ -225,7 +225,7 @@ public final class Messenger: Sendable {
     }
 
     /// The wall-clock time, for keepalives and tickets.
-    static func now() -> UTime {
+    package static func now() -> UTime {
         let time = SystemClock.wall
         return UTime(seconds: UInt32(truncatingIfNeeded: time.seconds), nanoseconds: UInt32(time.nanoseconds))
     }

@@ -151,11 +151,12 @@ extension MonClient {
 
     /// Commands can be sent once a monitor has authenticated this client and the cluster's id is known.
     private func openIfPossible(_ connection: Connection) {
+        var isNew = false
         let (commands, waiters) = state.withLockedValue { state in
             guard state.connection == connection, state.phase == .hunting, state.isAuthenticated,
                 state.monMap != nil
             else { return ([MessageEnvelope](), [@Sendable (Result<Void, MonClientError>) -> Void]()) }
-            state.phase = .open
+            (state.phase, isNew) = (.open, true)
             state.candidates = []
             state.lateAttempts = 0
             defer { state.waiters = [] }
@@ -165,7 +166,8 @@ extension MonClient {
             }
             return (commands, state.waiters)
         }
-        guard state.withLockedValue({ $0.phase == .open }) else { return }
+        guard isNew else { return }
+        configuration.onSession?()
         for command in commands { connection.send(command) }
         for waiter in waiters { waiter(.success(())) }
         keepAlive(connection, since: .now())

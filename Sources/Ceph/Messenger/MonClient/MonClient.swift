@@ -66,7 +66,8 @@ public final class MonClient: Sendable {
             policy: configuration.policy, now: { Messenger.now() })
         state = NIOLockedValueBox(State(subscriptions: configuration.subscriptions))
         var messenger = MessengerConfiguration(
-            name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
+            name: EntityName(configuration.name.type, configuration.number),
+            nonce: .random(in: 1...UInt32.max),
             policies: .client, authClient: auth)
         messenger.authPolicy = configuration.policy
         messenger.log = configuration.log

@@ -32,6 +32,10 @@ public struct MonClientConfiguration: Sendable {
     public var subscriptions: CephMap<String, MMonSubscribe.Item> = [:]
     /// Gets every message that the client does not handle itself, such as maps and log lines.
     public var onMessage: (@Sendable (MessageEnvelope) -> Void)?
+    /// The number of a daemon such as `osd.3`; -1 for a client.
+    package var number: Int64 = -1
+    /// Called whenever a monitor has accepted this client.
+    package var onSession: (@Sendable () -> Void)?
     /// See ``MessengerConfiguration/log``.
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
 
