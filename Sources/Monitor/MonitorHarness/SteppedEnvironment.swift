@@ -34,6 +34,9 @@ package final class SteppedEnvironment: Environment {
     package var failure: String?
     package var hostMetadata = DaemonMetadata(["hostname": "test"])
     package var compactions = 0
+    /// How far each message to a session advances the clock.
+    package var sendTime = Duration.zero
+    package var unsentBytes = 0
     /// The contents of the small files in the data directory, by name.
     package var files: [String: String] = [:]
     /// Transactions in the order in which they were applied.
@@ -75,6 +78,7 @@ package final class SteppedEnvironment: Environment {
     }
     package func send(_ message: MessageEnvelope, on connection: ConnectionID) {
         sent.append((message, connection))
+        move(to: monotonicTime + sendTime)
     }
     package func close(_ connection: ConnectionID) { closed.append(connection) }
     package func silence(of connection: ConnectionID) -> Duration? {

@@ -27,6 +27,24 @@ struct MonbenchTests {
         }
     }
 
+    @Test func `a fleet settles after every scenario, and refuses a cluster that has OSDs`() throws {
+        let cluster = try OwnCluster(options: "paxos_propose_interval = 0.1")
+        let arguments = [
+            "fleet", cluster.configuration, "--osds=60", "--seconds=1", "--timeout=120", "-f", "json",
+        ]
+        let run = try Program.run(Program.built("monbench"), arguments, limit: 400)
+        try #require(run.status == 0, "\(run.errorText)")
+        let results = try #require(try JSONSerialization.jsonObject(with: run.output) as? [[String: Any]])
+        let changing = results.filter { $0["epochs"] as? Int ?? 0 > 0 }.compactMap {
+            $0["scenario"] as? String
+        }
+        #expect(
+            results.count == 7
+                && Set(changing).isSuperset(of: ["boot", "rack", "flap", "backfill", "snapshots"]))
+        #expect(try cluster.ceph("osd", "stat").text.contains("60 up"))
+        #expect(try Program.run(Program.built("monbench"), arguments).errorText.contains("already has OSDs"))
+    }
+
     @Test func `the JSON of a run has the keys that scripts read`() throws {
         let run = try #require(runs(["store", "--commits", "10", "--proposers", "1"]).first)
         let keys = "commits max_ms mean_ms name p50_ms p90_ms p999_ms p99_ms per_second proposers"

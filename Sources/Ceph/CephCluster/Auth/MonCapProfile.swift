@@ -7,7 +7,7 @@ extension MonCapGrant {
         switch profile {
         case "read-only": [MonCapGrant(.read)]
         case "read-write": [MonCapGrant([.read, .write])]
-        case "mon", "osd", "mds", "mgr": Self.daemon(profile) + Self.privateKeys(of: name)
+        case "mon", "osd", "mds", "mgr": (Self.daemonGrants[profile] ?? []) + Self.privateKeys(of: name)
         case "bootstrap-osd", "bootstrap-mds", "bootstrap-mgr", "bootstrap-rgw": Self.bootstrap(profile)
         case "bootstrap-rbd", "bootstrap-rbd-mirror": Self.bootstrapRBD(profile)
         case "fs-client": Self.reads("mon", "mds", "osd", "pg")
@@ -21,6 +21,18 @@ extension MonCapGrant {
         default: profile.hasPrefix("rbd") ? Self.rbd(profile) : []
         }
     }
+
+    /// The clauses of the profile that can apply to a command, or to a message if `command` is empty. Thousands of OSDs have
+    /// each message checked, and building their clauses again would take longer than handling the message.
+    func expandedProfile(for name: AuthEntityName, command: String) -> [MonCapGrant] {
+        guard !command.hasPrefix("config-key"), let grants = Self.daemonGrants[profile] else {
+            return expandedProfile(for: name)
+        }
+        return grants
+    }
+
+    private static let daemonGrants = Dictionary(
+        uniqueKeysWithValues: ["mon", "osd", "mds", "mgr"].map { ($0, daemon($0)) })
 
     private static func reads(_ services: String...) -> [MonCapGrant] {
         services.map { MonCapGrant(service: $0, .read) }

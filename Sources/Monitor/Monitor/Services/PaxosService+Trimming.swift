@@ -44,7 +44,8 @@ extension PaxosService {
         for version in from..<to {
             transaction.erase(name, String(version))
             let full = fullKey(version)
-            if (try? value(full)) ?? nil != nil { transaction.erase(name, full) }
+            // Reading hundreds of large maps only to see that they exist would stall the monitor.
+            if isLarge || (try? value(full)) ?? nil != nil { transaction.erase(name, full) }
         }
         if monitor.tunables.compactOnTrim {
             transaction.compact(name, from: String(from &- 1), to: String(to))

@@ -116,7 +116,9 @@ public final class LogService: ServiceState, PaxosService {
     static let mostLinesAtOnce = 128
 
     public func proposalDelay() -> Duration? {
-        if pending.count >= Self.mostLinesAtOnce, !monitor.tunables.proposeIntervalIsSet { return .zero }
+        // More versions mean more trims of the Paxos log, whose compactions rewrite a large cluster's osdmaps.
+        let batch = Self.mostLinesAtOnce * (monitor.service(OSDMapService.self).isLarge ? 8 : 1)
+        if pending.count >= batch, !monitor.tunables.proposeIntervalIsSet { return .zero }
         let most = monitor.tunables.mostLogEntriesAtOnce
         return most > 0 && pending.count >= most ? .zero : gatheringDelay
     }

@@ -1,0 +1,149 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorHarness
+import Testing
+
+@testable import Monitor
+
+/// Counts the work of the monitor's thread, the epochs and the queued bytes at one size and at ten times that size.
+@Suite struct ScaleTests {
+    private let world: OSDMapMessageTests.World
+    private var service: OSDMapService { world.monitor.service(OSDMapService.self) }
+
+    init() throws {
+        world = try OSDMapMessageTests.World(osds: 3, settings: ["mon_max_pg_per_osd": "10000"])
+    }
+
+    private func send(_ json: String, from session: Session, tid: UInt64 = 1) {
+        world.monitor.receive(
+            MessageEnvelope(MMonCommand(fsid: world.map.fsid, command: [json]), tid: tid),
+            on: session.connection)
+    }
+
+    private func client() -> Session {
+        world.session(EntityName(.client, 9), OSDMapMessageTests.World.addresses(9, 9000))
+    }
+
+    private var replies: [(tid: UInt64, code: Int32)] {
+        world.environment.sent.compactMap { sent in
+            (sent.message.body as? MMonCommandAck).map { (sent.message.tid, $0.result) }
+        }
+    }
+
+    private func commitPending() throws {
+        service.proposeNow()
+        try world.environment.advance(by: .seconds(2))
+    }
+
+    @Test(arguments: [1100, 11_000] as [UInt32])
+    func `the monitor's thread maps only the PGs whose upmaps an OSD invalidates`(count: UInt32) throws {
+        try #require(try world.monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(8)]).code == 0)
+        service.withPendingPool(1) { ($0.pgNum, $0.pgNumPending, $0.pgpNum) = (count, count, 1) }
+        try commitPending()
+        // With a pgp_num of 1, all PGs have the same two OSDs.
+        let raw = world.map.placement(of: PGID(pool: 1, seed: 0)).raw
+        let spare = 3 - raw[0] - raw[1]
+        for seed in 0..<count {
+            service.pending.newPGUpmap[PGID(pool: 1, seed: seed)] = [seed < 5 ? spare : raw[1], raw[0]]
+        }
+        try commitPending()
+        try #require(world.map.pgUpmap.count == count)
+        try #require(try world.monitor.ask("osd out", ["ids": .strings(["\(spare)"])]).code == 0)
+        #expect(world.map.pgUpmap.count == count - 5)
+        #expect(service.overrides.inlineChecks == 5)
+    }
+
+    @Test(arguments: [3, 30])
+    func `an OSD that lacks many maps is queued few bytes while the sockets are full`(epochs: Int) throws {
+        let first = world.map.epoch + 1
+        for _ in 0..<epochs {
+            service.pending.newErasureCodeProfiles["large"] = ["text": String(repeating: "x", count: 10_000)]
+            try commitPending()
+        }
+        world.environment.unsentBytes = 100 << 20
+        let request = MMonSubscribe(what: ["osdmap": .init(start: UInt64(first), flags: 1)])
+        let maps = try world.tell(request, from: world.osd(0)).compactMap { $0 as? MOSDMap }
+        #expect(
+            (10_000..<30_000).contains(
+                maps.flatMap(\.incrementalMaps.values).reduce(0) { $0 + $1.readableBytes }))
+        #expect(maps.map(\.newestMap) == [world.map.epoch])
+    }
+
+    @Test(arguments: [5, 50])
+    func `concurrent pools share epochs`(count: Int) throws {
+        let (session, first) = (client(), world.map.epoch)
+        for number in 0..<count {
+            send(#"{"prefix":"osd pool create","pool":"p\#(number)","pg_num":1}"#, from: session)
+        }
+        try world.environment.advance(by: .seconds(3))
+        #expect(world.map.pools.count == count)
+        #expect(world.map.epoch - first <= 2)
+    }
+
+    @Test func `pools that share an epoch count towards the limit of PGs together`() throws {
+        let session = client()
+        for (name, pgs) in [("first", 1), ("second", 8192), ("third", 8192)] {
+            send(#"{"prefix":"osd pool create","pool":"\#(name)","pg_num":\#(pgs)}"#, from: session)
+        }
+        try world.environment.advance(by: .seconds(3))
+        #expect(world.map.poolNames.values == ["first", "second"])
+    }
+
+    @Test func `an OSD that confirms its device class makes no epoch`() throws {
+        let first = world.map.epoch
+        for _ in 0..<2 {
+            send(#"{"prefix":"osd crush set-device-class","class":"hdd","ids":["0"]}"#, from: world.osd(0))
+            try world.environment.advance(by: .seconds(2))
+        }
+        #expect(replies.map(\.code) == [0, 0])
+        #expect(world.map.epoch == first + 1)
+    }
+
+    @Test(arguments: [50, 500] as [UInt64])
+    func `requests that a commit wakes are answered in order, in short turns`(count: UInt64) throws {
+        let session = client()
+        try world.environment.advance(by: .seconds(2))
+        send(#"{"prefix":"osd set","key":"pause"}"#, from: client(), tid: 0)
+        for tid in 1...count {
+            send(#"{"prefix":"osd pool rename","srcpool":"a","destpool":"b"}"#, from: session, tid: tid)
+        }
+        try #require(replies.isEmpty)
+        world.environment.sendTime = .milliseconds(1)
+        try world.environment.advance(by: .seconds(3))
+        #expect(replies.map(\.tid) == Array(0...count))
+        #expect(world.monitor.longestTurn < .milliseconds(30))
+    }
+
+    @Test func `a long turn is logged with its cause`() {
+        world.environment.sendTime = .milliseconds(300)
+        send(#"{"prefix":"osd stat"}"#, from: client())
+        #expect(
+            world.environment.lines.contains("long turn: 300 ms, including 300 ms for the command `osd stat`")
+        )
+    }
+
+    @Test(arguments: [300, 3000], EpochBudget.Cause.allCases)
+    func `a minute of changes makes about as many epochs as in Ceph, and delays no other cause`(
+        osds: Int, cause: EpochBudget.Cause
+    ) {
+        let terms = EpochBudget.Terms(interval: .seconds(1), upOSDs: osds)
+        var (budget, now, epochs) = (EpochBudget(), Duration.zero, 0)
+        while now < .seconds(60) {
+            now += max(budget.delay(for: cause, at: now, terms), .milliseconds(10))
+            budget.spend(on: [cause], at: now, terms)
+            epochs += 1
+        }
+        #expect((60...72).contains(epochs))
+        for other in EpochBudget.Cause.allCases where other != cause {
+            #expect(budget.delay(for: other, at: now, terms) == .zero)
+        }
+    }
+
+    @Test func `the budgets follow the memory target, unless their own options are set`() {
+        let small = MemoryBudget(
+            MonitorOptions(["mon_memory_target": "536870912", "mon_client_bytes": "1000"]))
+        #expect([small.daemonBytes, small.unsentBytes, small.clientBytes] == [100 << 20, 64 << 20, 1000])
+        #expect(MemoryBudget(MonitorOptions()).daemonBytes == 400 << 20)
+    }
+}
