@@ -56,7 +56,10 @@ extension Simulation {
     /// Reports a lasting outage, unless the same faults also cause one without short leases, fast failover, slow-disk
     /// failover and self-repair.
     func compareAvailability() {
-        let outages = availability.outages.filter { $0.value > 20 }
+        // A repaired monitor must rejoin, while it stays down in the reference run. One election, its recovery and the rounds around them take up to 15 syncs.
+        let sync = hosts.compactMap { $0.process?.monitor.environment.diskActivity.latestSync }.max() ?? .zero
+        let limit = min(max(20, (sync * 15).components.seconds), 30)
+        let outages = availability.outages.filter { $0.value > limit }
         guard !outages.isEmpty else { return }
         var passive = plan
         passive.faults = []

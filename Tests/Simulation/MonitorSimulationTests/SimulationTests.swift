@@ -40,6 +40,7 @@ import Testing
 
     @Test(arguments: [
         (910_000_504, 3, false), (960_001_904, 3, false), (970_000_002, 5, true), (970_000_608, 5, true),
+        (1_500_037_526, 5, false),
         (1_100_030_505, 3, true), (1_200_001_539, 5, false), (1_200_009_507, 4, true),
     ])
     func `elections end with every running monitor although disks are slow or have stalled`(

@@ -181,7 +181,7 @@ extension Paxos {
     /// A peon's lease is over when it arrives unless the lease lasts for 2.5 round trips.
     private func lengthenLeaseIfShort() {
         let now = environment.monotonicTime
-        let roundTrip = leaderLeases.finishRound(at: now)
+        let roundTrip = leaderLeases.finishRound(at: now, isRare: pace.roundTime > leaseSpan)
         guard statedLease != nil, member.shortLeaseLength < min(roundTrip * 4, member.tunables.lease) else {
             return
         }

@@ -14,7 +14,7 @@ struct LeaderLeases {
     /// When the latest round's lease expires.
     private(set) var roundEnd = Duration.zero
     private var roundStart = Duration.zero
-    private var previousRoundTrip = Duration.zero
+    private var previousRoundTrip: Duration?
     /// The members that have acknowledged the latest round.
     private var acknowledgedBy: Set<Int> = []
     /// When the last round that each peon acknowledged expires.
@@ -52,9 +52,10 @@ struct LeaderLeases {
 
     /// Records that all peons have acknowledged the latest round.
     /// - Returns: the shorter of the last two round trips, so that a single delay does not count.
-    mutating func finishRound(at now: Duration) -> Duration {
+    /// - Parameter isRare: whether slow commits keep lease rounds seconds apart. The first round then counts alone.
+    mutating func finishRound(at now: Duration, isRare: Bool = false) -> Duration {
         defer { previousRoundTrip = now - roundStart }
-        return min(previousRoundTrip, now - roundStart)
+        return min(previousRoundTrip ?? (isRare ? now - roundStart : .zero), now - roundStart)
     }
 
     /// Records a `lease_ack`. Returns true if it is the peon's first for the latest round.
