@@ -44,13 +44,14 @@ import Testing
         // With a pgp_num of 1, all PGs have the same two OSDs.
         let raw = world.map.placement(of: PGID(pool: 1, seed: 0)).raw
         let spare = 3 - raw[0] - raw[1]
-        for seed in 0..<count {
-            service.pending.newPGUpmap[PGID(pool: 1, seed: seed)] = [seed < 5 ? spare : raw[1], raw[0]]
+        for seed in 5..<count { service.pending.newPGUpmap[PGID(pool: 1, seed: seed)] = [raw[1], raw[0]] }
+        for seed: UInt32 in 0..<5 {
+            service.pending.newPGUpmapItems[PGID(pool: 1, seed: seed)] = [Pair(raw[1], spare)]
         }
         try commitPending()
-        try #require(world.map.pgUpmap.count == count)
+        try #require(world.map.upmapCount == count)
         try #require(try world.monitor.ask("osd out", ["ids": .strings(["\(spare)"])]).code == 0)
-        #expect(world.map.pgUpmap.count == count - 5)
+        #expect(world.map.upmapCount == count - 5)
         #expect(service.overrides.inlineChecks == 5)
     }
 

@@ -104,7 +104,8 @@ final class RequestGate: MonitorComponent {
         }
         service.whenCommitted { [self] reason in
             switch reason {
-            case .ready where request.session.name.type == .osd: monitor.turns.runOrPostpone(finish)
+            case .ready where request.session.name.type == .osd || service is OSDMapService:
+                monitor.turns.runOrPostpone(finish)
             case .ready: finish()
             case .again: monitor.redispatch(request)
             case .cancelled: break

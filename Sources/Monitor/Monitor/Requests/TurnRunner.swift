@@ -44,7 +44,7 @@ final class TurnRunner: MonitorComponent {
                 total > 200 ? 1 : 2, .mon,
                 "long turn: \(total) ms, including \(longest.time.inMilliseconds) ms for \(longest.part)")
         }
-        guard hasPostponedWork, !isResumeScheduled, monitor.state != .shutdown else { return }
+        guard hasPostponedWork, !isResumeScheduled else { return }
         isResumeScheduled = true
         // The event loop polls its sockets only while no timer is due.
         _ = monitor.schedule(after: .microseconds(200)) { [self] in resume() }
@@ -59,7 +59,9 @@ final class TurnRunner: MonitorComponent {
         postponedRetries = []
     }
 
-    var hasPostponedWork: Bool { !postponedRetries.isEmpty || !postponedActions.isEmpty }
+    var hasPostponedWork: Bool {
+        !(postponedRetries.isEmpty && postponedActions.isEmpty) && monitor.state != .shutdown
+    }
 
     private var isOverdue: Bool { isInTurn && environment.monotonicTime - profile.began > Self.slice }
 
