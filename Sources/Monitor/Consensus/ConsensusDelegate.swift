@@ -10,6 +10,8 @@ package protocol ConsensusDelegate: AnyObject {
     var ownMetadata: DaemonMetadata { get }
     /// The command descriptions that a new leader sends to its peons.
     var encodedCommandDescriptions: ByteBuffer { get }
+    /// The prefixes with keys that a ceph-mon of this cluster probably does not scrub.
+    var prefixesUnknownToPeers: Set<String> { get }
     /// The features of the connected clients, which a peon reports with its lease acknowledgements.
     var encodedFeatureMap: ByteBuffer { get }
     /// The ranks at each site of a stretch cluster, except the tiebreaker's site; empty in other clusters.

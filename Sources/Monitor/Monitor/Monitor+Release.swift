@@ -17,7 +17,6 @@ extension Monitor {
 
     /// Updates commands, options and the reported version after the monmap's release has changed.
     func levelChanged() {
-        commands = commands.matching(monmap)
         changeOptions { $0.level = level }
         chooseVersion()
     }
@@ -28,7 +27,18 @@ extension Monitor {
     func chooseVersion() {
         // With equal numbers the first wins. A daemon's own text is exact, and `ceph versions` groups by the text.
         let observed = newest(of: [versionOfCephDaemons, installedVersion].compactMap(\.self))
+        let tolerated = toleratedOptions
         version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: level)
+        let extras = CommandExtras(of: self)
+        if commands.level != level || commands.extras != extras {
+            commands = commands.matching(level, extras)
+        }
+        // Stored options were validated against the previous version's tables.
+        if tolerated !== toleratedOptions, service(ConfigService.self).lastCommitted > 0 {
+            do { try service(ConfigService.self).reload() } catch {
+                fail("cannot read the configuration database: \(error)")
+            }
+        }
     }
 
     /// The newest version of the cluster's release that a ceph-mon or a manager runs. Upgrades begin with these
@@ -36,6 +46,17 @@ extension Monitor {
     var versionOfCephDaemons: ProgramVersion? {
         let managers = (try? DaemonInventory(monitor: self).managers())?.daemons.compactMap(\.metadata) ?? []
         return newest(in: reportedMonitorMetadata.filter { $0[MonitorProgram.metadataKey] == nil } + managers)
+    }
+
+    /// Upstream 19.2 does not scrub `nvmeofgw`, but earlier versions of swift-ceph-mon stored an empty gateway map at that release.
+    package var prefixesUnknownToPeers: Set<String> {
+        let gateways = service(NVMeofService.self)
+        guard level < .tentacle, gateways.lastCommitted > 0, gateways.map.groups.isEmpty else { return [] }
+        let isUnknown = reportedMonitorMetadata.contains {
+            $0[MonitorProgram.metadataKey] == nil
+                && $0["ceph_version"].map(ProgramVersion.init(pretty:))?.release == level
+        }
+        return isUnknown ? [gateways.name] : []
     }
 
     private var reportedMonitorMetadata: [DaemonMetadata] {

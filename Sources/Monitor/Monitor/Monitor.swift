@@ -109,7 +109,6 @@ public final class Monitor {
     }
 
     private func loadStore() throws {
-        commands = commands.matching(monmap)
         let isComplete = try member.load()
         _ = try storedMonitorMetadata()
         chooseVersion()
@@ -167,6 +166,7 @@ public final class Monitor {
         sessionTable.tick()
         guard isInQuorum else { return }
         serviceSet.tick()
+        turns.begin(.step("the tick", of: "the monitor"))
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
         chooseVersion()
         MonitorMetadataStore(monitor: self).proposeVersionsIfOutdated()

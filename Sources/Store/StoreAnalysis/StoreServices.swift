@@ -9,7 +9,7 @@ public struct StoreService: Sendable, Hashable {
     public let stashesFullMaps: Bool
 
     /// All services, in the order in which a monitor refreshes them (src/mon/mon_types.h, `PAXOS_*`).
-    /// `nvmeofgw` was added in 19.2.
+    /// `nvmeofgw` was added in 20.2, and in some vendors' builds of 19.2.
     public static let all: [StoreService] = [
         StoreService(prefix: "mdsmap", stashesFullMaps: false),
         StoreService(prefix: "osdmap", stashesFullMaps: true),

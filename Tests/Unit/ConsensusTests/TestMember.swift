@@ -46,6 +46,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     var sites: [Set<Int>] { network.sites }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
     let encodedCommandDescriptions = ByteBuffer()
+    let prefixesUnknownToPeers: Set<String> = []
     let encodedFeatureMap = ByteBuffer()
 
     func turn(_ body: () -> Void) { body() }

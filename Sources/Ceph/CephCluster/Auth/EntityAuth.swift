@@ -60,6 +60,11 @@ extension EntityAuth: CephRecord {
     }
 
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields = !pendingKey.isEmpty
+        encoder.keepingFields(of: .quincy, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         encoder.integer(UInt8(encoder.level < .quincy ? 2 : 3))
         encoder.integer(EntityAuth.defaultAuid)
         encoder.encode(key)

@@ -135,7 +135,7 @@ extension CommandTable {
          auth rwx add or replace the entities in the keyring given with -i
         auth add entity:String caps:String*? +tentacle:key_type:String?,positional=false
          auth rwx create an entity with the given caps and a new key, or with the key given with -i
-        +tentacle auth rotate entity:String key_type:String?,positional=false
+        +squid auth rotate entity:String +tentacle:key_type:String?,positional=false
          auth rwx replace an entity's key with a new one and print it
         +tentacle auth dump-keys
          auth rwx print the cipher and age of all keys (needs a format such as JSON)
@@ -145,11 +145,11 @@ extension CommandTable {
          auth rwx print an entity's secret key, creating the entity first if it does not exist
         auth get-or-create entity:String caps:String*? +tentacle:key_type:String?,positional=false
          auth rwx print an entity's keyring, creating the entity first if it does not exist
-        +reef auth get-or-create-pending entity:String
+        +quincy auth get-or-create-pending entity:String
          auth rwx print an entity's pending key, creating one if needed; first step of a key rotation
-        +reef auth clear-pending entity:String
+        +quincy auth clear-pending entity:String
          auth rwx discard an entity's pending key
-        +reef auth commit-pending entity:String
+        +quincy auth commit-pending entity:String
          auth rwx make an entity's pending key its active key
         fs authorize filesystem:String entity:String caps:String* +tentacle:key_type:String?,positional=false
          auth rwx give a client access to CephFS paths; <caps> are pairs such as '/ rw'

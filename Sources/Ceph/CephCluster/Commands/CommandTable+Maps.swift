@@ -6,7 +6,7 @@ extension CommandTable {
          mds r print a one-line summary of MDS ranks and standbys
         -reef !obsolete mds dump epoch:Int?,range=0
          mds r obsolete; use 'fs dump'
-        +tentacle mds last-seen id:String,req=true
+        +squid mds last-seen id:String,req=true
          mds r print how long ago an MDS was last in the FSMap
         fs dump epoch:Int?,range=0
          mds r print the FSMap, at the current or a given epoch
@@ -89,7 +89,7 @@ extension CommandTable {
          fs rw change a flag that applies to all file systems
         fs feature ls
          mds r list the CephFS client features by number and name
-        +reef fs lsflags fs_name:String
+        +quincy fs lsflags fs_name:String
          fs r print which flags a file system has enabled
         fs compat fs_name:String subop:Choices,strings=rm_compat|rm_incompat|add_compat|add_incompat feature:Int \
         feature_str:String?
@@ -112,7 +112,7 @@ extension CommandTable {
          mds rw register a remote file system as a mirroring target
         fs mirror peer_remove fs_name:String uuid:String
          mds rw unregister a mirroring target by its UUID
-        +reef fs rename fs_name:String new_fs_name:String,goodchars=[A-Za-z0-9-_.] yes_i_really_mean_it:Bool?
+        +quincy fs rename fs_name:String new_fs_name:String,goodchars=[A-Za-z0-9-_.] yes_i_really_mean_it:Bool?
          mds rw give a file system a new name; client caps must be updated afterwards
         +reef fs swap fs1_name:String fs1_id:Int,range=0 fs2_name:String fs2_id:Int,range=0 \
         swap_fscids:Choices,req=true,strings=yes|no yes_i_really_mean_it:Bool?
@@ -158,7 +158,7 @@ extension CommandTable {
          mon rw choose the cephx ciphers that are allowed, preferred, or used for service keys
         mon enable_stretch_mode tiebreaker_mon:String new_crush_rule:String dividing_bucket:String
          mon rw turn the cluster into a two-site stretch cluster with a tiebreaker monitor
-        +tentacle mon disable_stretch_mode crush_rule:String? yes_i_really_mean_it:Bool?
+        +squid mon disable_stretch_mode crush_rule:String? yes_i_really_mean_it:Bool?
          mon rw leave stretch mode, and move all pools to the given or the default CRUSH rule
         mon set_new_tiebreaker name:String yes_i_really_mean_it:Bool?
          mon rw replace the tiebreaker monitor of a stretch cluster

@@ -171,13 +171,13 @@ extension CommandTable {
         osd erasure-code-profile ls
          osd r list the names of the erasure code profiles
         osd set key:Choices,strings=full|pause|noup|nodown|noout|noin|nobackfill|norebalance|norecover|noscrub|\
-        nodeep-scrub|notieragent|nosnaptrim|pglog_hardlimit|+reef:noautoscale yes_i_really_mean_it:Bool?
+        nodeep-scrub|notieragent|nosnaptrim|pglog_hardlimit|+quincy:noautoscale yes_i_really_mean_it:Bool?
          osd rw turn on a cluster-wide osdmap flag
         osd unset key:Choices,strings=full|pause|noup|nodown|noout|noin|nobackfill|norebalance|norecover|noscrub|\
-        nodeep-scrub|notieragent|nosnaptrim|+reef:noautoscale
+        nodeep-scrub|notieragent|nosnaptrim|+quincy:noautoscale
          osd rw turn off a cluster-wide osdmap flag
         osd require-osd-release release:Choices,strings=-reef:luminous|-reef:mimic|-reef:nautilus|octopus|pacific|\
-        +reef:quincy|+reef:reef|+tentacle:squid|+tentacle:tentacle yes_i_really_mean_it:Bool?
+        +quincy:quincy|+reef:reef|+squid:squid|+tentacle:tentacle yes_i_really_mean_it:Bool?
          osd rw refuse OSDs older than <release> and enable its features; last step of an upgrade
         osd down ids:String* definitely_dead:Bool?
          osd rw mark OSDs down; those still running will boot again

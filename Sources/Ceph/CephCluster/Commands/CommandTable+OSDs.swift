@@ -83,7 +83,7 @@ extension CommandTable {
          osd rw take a snapshot of a whole pool
         osd pool rmsnap pool:Poolname snap:String
          osd rw delete a pool snapshot
-        +reef osd pool force-remove-snap pool:Poolname lower_snapid_bound:Int?,range=0 \
+        +quincy osd pool force-remove-snap pool:Poolname lower_snapid_bound:Int?,range=0 \
         upper_snapid_bound:Int?,range=0 dry_run:Bool?
          osd rw mark a range of snapshot ids as removed again, so that OSDs trim leaked clones
         osd pool ls detail:Choices?,strings=detail
@@ -92,7 +92,7 @@ extension CommandTable {
         pool_type:Choices?,strings=replicated|erasure erasure_code_profile:String?,goodchars=[A-Za-z0-9-_.] \
         rule:String? expected_num_objects:Int?,range=0 size:Int?,range=0 pg_num_min:Int?,range=0 \
         pg_num_max:Int?,range=0 autoscale_mode:Choices?,strings=on|off|warn bulk:Bool? \
-        target_size_bytes:Int?,range=0 target_size_ratio:Float?,range=0.0 +reef:yes_i_really_mean_it:Bool?
+        target_size_bytes:Int?,range=0 target_size_ratio:Float?,range=0.0 +quincy:yes_i_really_mean_it:Bool?
          osd rw create a replicated or erasure-coded pool
         !deprecated osd pool delete pool:Poolname pool2:Poolname? yes_i_really_really_mean_it:Bool? \
         yes_i_really_really_mean_it_not_faking:Bool?
@@ -100,7 +100,7 @@ extension CommandTable {
         osd pool rm pool:Poolname pool2:Poolname? yes_i_really_really_mean_it:Bool? \
         yes_i_really_really_mean_it_not_faking:Bool?
          osd rw delete a pool and all its data; give the name twice, and set mon_allow_pool_delete
-        osd pool rename srcpool:Poolname destpool:Poolname +reef:yes_i_really_mean_it:Bool?
+        osd pool rename srcpool:Poolname destpool:Poolname +quincy:yes_i_really_mean_it:Bool?
          osd rw give a pool a new name
         osd pool get pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|crush_rule|hashpspool|\
         nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|hit_set_period|\
@@ -112,7 +112,7 @@ extension CommandTable {
         compression_required_ratio|compression_max_blob_size|compression_min_blob_size|csum_type|csum_min_block|\
         csum_max_block|allow_ec_overwrites|fingerprint_algorithm|pg_autoscale_mode|pg_autoscale_bias|pg_num_min|\
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
-        +reef:eio|bulk|+tentacle:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations
+        +quincy:eio|bulk|+squid:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations
          osd r print one setting of a pool, or 'all'
         osd pool set pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|pgp_num_actual|crush_rule|\
         hashpspool|nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|\
@@ -124,7 +124,7 @@ extension CommandTable {
         compression_required_ratio|compression_max_blob_size|compression_min_blob_size|csum_type|csum_min_block|\
         csum_max_block|allow_ec_overwrites|fingerprint_algorithm|pg_autoscale_mode|pg_autoscale_bias|pg_num_min|\
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
-        +reef:eio|bulk|+tentacle:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations \
+        +quincy:eio|bulk|+squid:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations \
         val:String yes_i_really_mean_it:Bool?
          osd rw change a setting of a pool
         osd pool set-quota pool:Poolname field:Choices,strings=max_objects|max_bytes val:String
@@ -142,13 +142,13 @@ extension CommandTable {
          osd rw delete a key under an application tag of a pool
         osd pool application get pool:Poolname,req=fasle app:String? key:String?
          osd r print application tags and their metadata, by pool, application or key
-        +tentacle osd pool stretch show pool:Poolname
+        +squid osd pool stretch show pool:Poolname
          osd r print the stretch settings of a pool
-        +tentacle osd pool stretch set pool:Poolname peering_crush_bucket_count:Int,range=0 \
+        +squid osd pool stretch set pool:Poolname peering_crush_bucket_count:Int,range=0 \
         peering_crush_bucket_target:Int,range=0 peering_crush_bucket_barrier:String crush_rule:String \
         size:Int,range=0 min_size:Int,range=0 yes_i_really_mean_it:Bool?
          osd rw require a pool's PGs to span several CRUSH buckets before they go active
-        +tentacle osd pool stretch unset pool:Poolname crush_rule:String size:Int,range=0 min_size:Int,range=0
+        +squid osd pool stretch unset pool:Poolname crush_rule:String size:Int,range=0 min_size:Int,range=0
          osd rw make a stretch pool an ordinary pool with the given rule and sizes
         +tentacle osd pool availability-status
          osd r print uptime, downtime and an availability score for each pool

@@ -36,7 +36,7 @@ extension CommandTable {
          mgr rw turn on a manager module; --force skips the check that all managers can run it
         mgr module disable module:String
          mgr rw turn off a manager module
-        +tentacle mgr module force disable module:String yes_i_really_mean_it:Bool?
+        +squid mgr module force disable module:String yes_i_really_mean_it:Bool?
          mgr rw turn off a manager module that is normally always on
         mgr metadata who:String?
          mgr r print host and version details of one manager, or of all
@@ -118,11 +118,11 @@ extension CommandTable {
          mon r list the clients and daemons connected to this monitor
         !noforward !hidden dump_historic_ops
          mon r list recently completed requests with their timelines
-        +tentacle !noforward !hidden dump_historic_ops_by_duration
+        +squid !noforward !hidden dump_historic_ops_by_duration
          mon r list recently completed requests, slowest first
         !noforward !hidden dump_historic_slow_ops
          mon r list recently completed requests that exceeded the slow threshold
-        +tentacle !noforward !hidden dump_ops_in_flight
+        +squid !noforward !hidden dump_ops_in_flight
          mon r same as 'ops'
         """
 }

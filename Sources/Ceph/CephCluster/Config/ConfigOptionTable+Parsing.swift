@@ -181,7 +181,7 @@ extension ConfigOptionTable {
         filer:0/1 filestore:1/3 finisher:1/1 fuse:1/5 heartbeatmap:1/5 immutable_obj_cache:0/5 \
         javaclient:1/5 journal:1/3 journaler:0/5 kstore:1/5 -tentacle:leveldb:4/5 lockdep:0/1 \
         +reef:mclock:1/5 mds:1/5 mds_balancer:1/5 mds_locker:1/5 mds_log:1/5 mds_log_expire:1/5 \
-        mds_migrator:1/5 +tentacle:mds_quiesce:3/5 -reef:memdb:4/5 +reef:memstore:1/5 mgr:2/5 mgrc:1/5 \
+        mds_migrator:1/5 +squid:mds_quiesce:3/5 -reef:memdb:4/5 +reef:memstore:1/5 mgr:2/5 mgrc:1/5 \
         mon:1/5 monc:0/10 ms:0/0 none:0/5 objclass:0/5 objectcacher:0/5 objecter:0/1 optracker:0/5 osd:1/5 \
         paxos:1/5 perfcounter:1/5 prioritycache:1/5 rados:0/5 rbd:0/5 rbd_mirror:0/5 rbd_pwl:0/5 \
         rbd_replay:0/5 refs:0/0 reserver:1/1 rgw:1/5 +reef:rgw_access:1/5 +tentacle:rgw_bucket_logging:1/5 \

@@ -131,6 +131,11 @@ extension FSMap: CephRecord, TailKeeping {
     private static let versions: RecordVersions = [.luminous: 7, .squid: 8]
 
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields = !born.isZero || unknownTail.isNewer(than: Self.versions)
+        encoder.keepingFields(of: .squid, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         encoder.versioned(Self.versions, compatible: 6, tail: unknownTail) { body in
             body.integer(epoch)
             body.integer(nextFilesystemID)

@@ -108,6 +108,14 @@ extension MDSMap: CephRecord, TailKeeping {
     }
 
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields =
+            encoder.level < .reef && (balancerRankMask != "-1" || maxXattrSize != 65536) || quiesceLeader != 0
+            || !quiesceMembers.isEmpty || settingsTail.isNewer(than: Self.settingsVersions)
+            || unknownTail.isNewer(than: [.luminous: 5])
+        encoder.keepingFields(of: .squid, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         guard encoder.features.contains(.pgID64) else {
             encoder.integer(UInt16(2))
             encodeHead(into: &encoder)

@@ -97,6 +97,11 @@ extension LogSummary: CephRecord, TailKeeping {
     }
 
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields = !channelBounds.isEmpty || unknownTail.isNewer(than: [.quincy: 4])
+        encoder.keepingFields(of: .quincy, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         guard encoder.features.contains(.serverMimic) else {
             encoder.versioned(2, compatible: 2) { body in
                 body.integer(version)

@@ -30,7 +30,7 @@ extension MgrMap {
     public func dumpModules(for release: CephRelease, to formatter: inout CephFormatter) {
         let alwaysOn = alwaysOnModules(for: release)
         formatter.strings("always_on_modules", each: "module", alwaysOn)
-        formatter.since(.tentacle) {
+        formatter.since(forceDisabledModules.isEmpty ? .squid : .unknown) {
             $0.strings("force_disabled_modules", each: "module", forceDisabledModules)
         }
         formatter.strings("enabled_modules", each: "module", modules.filter { !alwaysOn.contains($0) })

@@ -22,7 +22,7 @@ extension MgrMap: CephDumpable {
                 releases.strings(release.name, each: "module", modules)
             }
         }
-        formatter.since(.tentacle) {
+        formatter.since(forceDisabledModules.isEmpty ? .squid : .unknown) {
             $0.object("force_disabled_modules") {
                 for name in forceDisabledModules { $0.string("module", name) }
             }

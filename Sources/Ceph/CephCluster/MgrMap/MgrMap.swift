@@ -130,6 +130,13 @@ extension MgrMap: CephRecord, TailKeeping {
 
     /// Readers from before nautilus get version 5.
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields =
+            flags != 0 && encoder.level < .reef || !forceDisabledModules.isEmpty
+            || unknownTail.isNewer(than: Self.versions)
+        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         guard encoder.features.contains(.serverNautilus) else {
             return encodeBeforeNautilus(into: &encoder)
         }

@@ -38,6 +38,8 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     }
     /// The features that become permanent once the whole quorum has them.
     public static let persistent = supported
+    /// The features that came with 19.2.6 and 20.2.4. Earlier monitors of those releases cannot open a store that has them.
+    package static let ofPointReleases: MonFeatures = [.cephxAES256K, .nvmeofBeaconDiff]
     /// The features that an operator may set and unset.
     public static let optional: MonFeatures = [.osdMapPrune]
 

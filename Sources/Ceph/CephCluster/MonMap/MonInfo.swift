@@ -47,6 +47,11 @@ extension MonInfo: CephRecord, TailKeeping {
 
     /// Readers from before nautilus get version 2, including fields that they skip, because Ceph writes those too.
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields = !added.isZero || unknownTail.isNewer(than: Self.versions)
+        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         let isModern = encoder.features.contains(.serverNautilus)
         encoder.versioned(isModern ? Self.versions[encoder.level] : 2, compatible: 1, tail: unknownTail) {
             body in

@@ -75,7 +75,9 @@ extension MonMap: CephRecord, TailKeeping {
             return encodeBeforeNautilus(into: &encoder)
         }
         // A map that lost its cipher settings would admit forbidden keys again.
-        let version = Self.versions[hasCiphers ? max(encoder.level, .tentacle) : encoder.level]
+        let hasNewerFields =
+            hasCiphers || ciphers != CipherSettings() || unknownTail.isNewer(than: Self.versions)
+        let version = Self.versions[hasNewerFields ? max(encoder.level, .tentacle) : encoder.level]
         encoder.versioned(version, compatible: 6, tail: unknownTail) { body in
             encodeHead(into: &body)
             body.encode(lastChanged)

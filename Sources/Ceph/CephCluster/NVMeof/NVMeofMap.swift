@@ -61,6 +61,14 @@ extension NVMeofMap: CephRecord, TailKeeping {
 
     /// Older monitors can read the encoding of 20.2, but not that of 19.2.
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields =
+            !disasters.isEmpty || decidedOnDifferences != 0 || tellsDifferences != 0
+            || groups.values.flatMap(\.gateways.values).contains { $0.administration != .init() }
+            || unknownTail.isNewer(than: Self.versions)
+        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         let isOld = encoder.level < .tentacle
         encoder.versioned(Self.versions, compatible: isOld ? 2 : 1, tail: unknownTail) { body in
             body.integer(epoch)

@@ -276,7 +276,7 @@ extension OSDMap {
         }
         let weights = sites.map { Double(crush.weight(of: $0) ?? 0) }.sorted()
         guard weights[1] - weights[0] > options.maxSiteWeightDelta * weights[0] else { return }
-        if options.level < .tentacle {
+        if options.level < .tentacle, options.maxSiteWeightDelta == 0 {
             add("UNEVEN_WEIGHTS_STRETCH_MODE", "Stretch mode buckets have different weights!")
         } else {
             let most = CephNumber.general(options.maxSiteWeightDelta * 100)

@@ -31,7 +31,7 @@ extension PGPool {
         formatter.int("peering_crush_bucket_target", peeringCrushBucketTarget)
         formatter.int("peering_crush_bucket_barrier", peeringCrushBucketBarrier)
         formatter.int("peering_crush_bucket_mandatory_member", peeringCrushMandatoryMember)
-        formatter.since(.tentacle) { $0.bool("is_stretch_pool", isStretchPool) }
+        formatter.since(.squid) { $0.bool("is_stretch_pool", isStretchPool) }
         formatter.int("object_hash", objectHash)
         formatter.string("pg_autoscale_mode", autoscaleModeName)
         formatter.int("pg_num", pgNum)

@@ -45,7 +45,9 @@ extension MgrStat: CephCodable {
         encoder.encode(digest)
         encoder.raw(serviceMap)
         if let progressEvents { encoder.encode(progressEvents) }
-        guard encoder.level >= .tentacle else { return }
+        guard encoder.level >= .tentacle || !poolAvailability.isEmpty || rest.readableBytes > 0 else {
+            return
+        }
         encoder.encode(poolAvailability)
         encoder.raw(rest)
     }

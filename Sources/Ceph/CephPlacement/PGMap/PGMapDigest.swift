@@ -126,6 +126,11 @@ extension PGMapDigest: CephRecord, TailKeeping {
     }
 
     public func encode(into encoder: inout CephEncoder) {
+        let hasNewerFields = !unavailablePGs.isEmpty || unknownTail.isNewer(than: [.tentacle: 5])
+        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+    }
+
+    private func encodeFields(into encoder: inout CephEncoder) {
         encoder.versioned(encoder.level >= .tentacle ? 5 : 4, compatible: 1, tail: unknownTail) { body in
             body.integer(numPG)
             body.integer(numPGActive)

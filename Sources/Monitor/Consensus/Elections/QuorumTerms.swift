@@ -39,7 +39,7 @@ package struct QuorumTerms {
     /// The features that the monmap adopts without a command. Features of point releases need a ceph-mon that has them,
     /// because the ceph-mon that was replaced may lack them.
     package var automaticFeatures: MonFeatures {
-        hasCephMon ? monFeatures : monFeatures.subtracting([.cephxAES256K, .nvmeofBeaconDiff])
+        hasCephMon ? monFeatures : monFeatures.subtracting(.ofPointReleases)
     }
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, reach: CephRelease) {
@@ -56,7 +56,7 @@ package struct QuorumTerms {
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
         // Ceph backports features, so its monitors may have more than their release implies.
         hasCephMon = !voters.allSatisfy(\.supportsEveryRelease)
-        let backported = hasCephMon ? MonFeatures.cephxAES256K : []
+        let backported = hasCephMon || release >= .squid ? MonFeatures.cephxAES256K : []
         let offered = MonFeatures.supported(by: release).union(required).union(backported)
         monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
         if voters.allSatisfy(\.supportsShortLeases) {

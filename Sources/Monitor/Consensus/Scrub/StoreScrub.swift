@@ -111,7 +111,8 @@ package final class StoreScrub {
 
     /// Reads the requested part on another thread, from the store as it is now. `done` does not run after an election.
     private func read(_ request: MMonScrub, done: @escaping (ScrubPart) -> Void) throws {
-        let prefixes = Set(member.sync.targets).subtracting(ScrubPart.unscrubbed)
+        let prefixes = Set(member.sync.targets).subtracting(ScrubPart.unscrubbed).subtracting(
+            member.delegate.prefixesUnknownToPeers)
         let (cursor, epoch) = (try member.environment.store.makeCursor(), member.electionEpoch)
         isReading = true
         member.environment.read(from: cursor) {
@@ -223,7 +224,9 @@ package final class StoreScrub {
         record.mismatches = tally.outliers.sorted().compactMap { member.monmap.name(ofRank: $0) }
         commit(record)
         let outliers = tally.repairable(in: member.quorum)
-        guard !outliers.isEmpty, !verdictTimer.isRunning else { return }
+        // A mismatch proves nothing while the members may scrub different prefixes.
+        guard !outliers.isEmpty, !verdictTimer.isRunning, member.delegate.prefixesUnknownToPeers.isEmpty
+        else { return }
         verdictTimer.start(after: Self.verdictDelay) { [self] in
             for peer in outliers.sorted() where peer != member.rank {
                 member.send(MMonScrub(op: .result, version: member.paxos.lastCommitted), toRank: peer)

@@ -111,6 +111,7 @@ public final class Command: Sendable {
 /// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
 public struct CommandRegistry: Sendable {
     let level: CephRelease
+    private(set) var extras = CommandExtras()
     /// The commands, in the order of the table.
     public private(set) var commands: [Command] = []
     private var byPrefix: [String: Int] = [:]
@@ -141,10 +142,13 @@ public struct CommandRegistry: Sendable {
         own += more
     }
 
-    /// The same monitor's commands for the release and the features of another monmap.
-    func matching(_ map: MonMap) -> CommandRegistry {
-        let isBackport = map.hasCiphers && map.level < .tentacle
-        var registry = (isBackport ? Self.withCipherCommands : Self.ofMonitor)[map.level]
+    /// The same monitor's commands for another release and other extras.
+    func matching(_ level: CephRelease, _ extras: CommandExtras) -> CommandRegistry {
+        var registry =
+            extras == CommandExtras()
+            ? Self.ofMonitor[level]
+            : CommandRegistry(level: level, handlers: Monitor.allCommands, table: extras.table(at: level))
+        registry.extras = extras
         registry.add(own)
         return registry
     }

@@ -35,7 +35,13 @@ enum StatusCommands {
         },
         .monitor("df") { monitor, call in
             let isDetailed = try call.arguments.string("detail") == "detail"
-            let digest = monitor.digest
+            var digest = monitor.digest
+            // Earlier versions count degraded objects as fewer copies, which inflates MAX AVAIL while OSDs are down.
+            if monitor.has(.unscaledPoolUsage) {
+                for (pool, _) in digest.poolSum.hashOrder {
+                    digest.poolSum[pool]?.stats.sum.numObjectsDegraded = 0
+                }
+            }
             let pools = monitor.osdMap.poolFacts
             guard let style = call.style else {
                 let text = digest.clusterStats + "\n \n" + digest.poolUsage(pools, detailed: isDetailed)

@@ -70,7 +70,7 @@ import Testing
         patched.monFeatures.insert(.cephxAES256K)
         #expect(QuorumTerms(of: [own, patched], at: .squid).monFeatures == patched.monFeatures)
         #expect(QuorumTerms(of: [own, patched, older], at: .squid).monFeatures == older.monFeatures)
-        #expect(QuorumTerms(of: [own], at: .squid).monFeatures == older.monFeatures)
+        #expect(QuorumTerms(of: [own], at: .squid).automaticFeatures == older.monFeatures)
     }
 
     @Test func `cipher settings from a peer's monmap reach the threads that authenticate`() throws {

@@ -40,7 +40,7 @@ extension OptionDeclarations {
          Extents that may wait for a background discard; further ones are freed without it, and 0 is unlimited
         bdev_async_discard bool advanced -reef
          Send discards from a background thread instead of inline; needs bdev_enable_discard
-        bdev_async_discard bool advanced +tentacle !runtime &bdev_enable_discard &bdev_async_discard_threads
+        bdev_async_discard bool advanced +squid !runtime &bdev_enable_discard &bdev_async_discard_threads
          Send discards from a background thread instead of inline; needs bdev_enable_discard
         bdev_flock_retry_interval float advanced =0.1
          Seconds between attempts to lock a block device that another process, such as udev, has locked

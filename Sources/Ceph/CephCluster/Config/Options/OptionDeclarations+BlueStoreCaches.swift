@@ -27,7 +27,7 @@ extension OptionDeclarations {
         0 0
         bluestore_alloc_stats_dump_interval float dev =86400
         bluestore_kvbackend str dev !create =rocksdb
-        bluestore_elastic_shared_blobs bool advanced +tentacle !create =true
+        bluestore_elastic_shared_blobs bool advanced +squid !create =true
          Let new OSDs extend existing shared blobs when cloning objects, so that snapshots create fewer of \
         them
         bluestore_write_v2 bool advanced +tentacle !startup
@@ -183,6 +183,6 @@ extension OptionDeclarations {
         bluestore_kv_sync_util_logging_s float advanced !runtime =10
          Seconds between log lines on how idle BlueStore's RocksDB commit thread is; 0 turns them off
         bluestore_fail_eio bool dev +reef !runtime
-        bluestore_zero_block_detection bool dev +reef !runtime
+        bluestore_zero_block_detection bool dev +quincy !runtime
         """
 }

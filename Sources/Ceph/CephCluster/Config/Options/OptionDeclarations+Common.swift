@@ -102,9 +102,9 @@ extension OptionDeclarations {
          Graylog server for log_to_graylog and err_to_graylog
         log_graylog_port int basic &log_graylog_host =12201
          UDP port of the GELF input on log_graylog_host
-        log_to_journald bool basic +reef &err_to_journald
+        log_to_journald bool basic +quincy &err_to_journald
          Write this process's whole log to the systemd journal
-        err_to_journald bool basic +reef &log_to_journald
+        err_to_journald bool basic +quincy &log_to_journald
          Write errors to the systemd journal even if log_to_journald is false
         log_coarse_timestamps bool advanced @common #performance #service =true
          Stamp log entries from a cheaper clock with about millisecond resolution
@@ -152,7 +152,7 @@ extension OptionDeclarations {
          Graylog server for mon_cluster_log_to_graylog, for all channels or per channel
         mon_cluster_log_to_graylog_port str advanced !runtime @mon &mon_cluster_log_to_graylog =12201
          UDP port on mon_cluster_log_to_graylog_host, for all channels or per channel
-        mon_cluster_log_to_journald str advanced +reef !runtime @mon =false
+        mon_cluster_log_to_journald str advanced +quincy !runtime @mon =false
          Whether monitors copy committed cluster log entries to the systemd journal
         mon_log_max uint advanced +reef @mon =10000
          Number of cluster log entries per channel that stay in the monitor's store for 'ceph log last'

@@ -85,7 +85,7 @@ extension OptionDeclarations {
          Seconds between exchanges of D4N's eviction (LFUDA) age and weights with Redis
         d4n_writecache_enabled bool advanced +tentacle !startup @rgw
          Store uploads in the D4N cache first and write them to the backend later
-        rgw_backend_store str advanced +reef @rgw |rados |dbstore |motr |daos =rados
+        rgw_backend_store str advanced +quincy @rgw |rados |dbstore |motr |daos =rados
          Storage driver that holds the gateway's buckets and objects; all but rados are experimental
         rgw_config_store str advanced +reef @rgw |rados |dbstore |json =rados
          Storage driver that holds the configuration of realms, zonegroups and zones
@@ -159,7 +159,7 @@ extension OptionDeclarations {
          Minimum seconds between delivery attempts of a persistent notification, unless its topic overrides it
         rgw_lua_max_memory_per_state uint advanced +tentacle @rgw =128000
          Bytes of memory that one running Lua script may allocate; 0 is unlimited
-        rgw_topic_require_publish_policy bool basic +tentacle @rgw
+        rgw_topic_require_publish_policy bool basic +squid @rgw
          Let only its owner publish to a notification topic that has no policy, instead of everyone
         rgw_user_counters_cache bool dev +tentacle @rgw &rgw_user_counters_cache_size
         rgw_user_counters_cache_size uint advanced +tentacle @rgw &rgw_user_counters_cache =10000
@@ -185,7 +185,7 @@ extension OptionDeclarations {
          Run the installed Lua scripts on this gateway
         rgw_d4n_backend_address str advanced +tentacle !startup @rgw =127.0.0.1:6379
          HOST:PORT reserved for D4N's backend store; current releases do not read it
-        rgw_sigv4_insecure bool advanced +tentacle !runtime @rgw
+        rgw_sigv4_insecure bool advanced +squid !runtime @rgw
          Accept SigV4 requests whose signature omits headers that must be signed, such as Host; this weakens \
         authentication
         """

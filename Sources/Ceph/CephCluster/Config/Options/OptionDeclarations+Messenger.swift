@@ -27,7 +27,7 @@ extension OptionDeclarations {
          Whether msgr2 traffic between OSDs is compressed (force) or not (none)
         ms_osd_compress_min_size uint advanced +reef !runtime @osd &ms_osd_compress_mode =1024
          Messages between OSDs smaller than this many bytes are sent uncompressed
-        ms_osd_compression_algorithm str advanced +reef !runtime @osd &ms_osd_compress_mode =snappy
+        ms_osd_compression_algorithm str advanced +quincy !runtime @osd &ms_osd_compress_mode =snappy
          Algorithms offered for compressing traffic between OSDs, preferred first
         ms_compress_secure bool advanced +reef !runtime &ms_osd_compress_mode
          Permit compression on encrypted connections, although message sizes can then reveal content

@@ -211,13 +211,13 @@ extension OptionDeclarations {
         mds_session_metadata_threshold size advanced !runtime @mds =16777216
          Encoded size of a client's session above which the client is evicted, to keep the session \
         map writable
-        mds_log_trim_threshold size advanced +tentacle !runtime @mds &mds_log_max_events \
+        mds_log_trim_threshold size advanced +squid !runtime @mds &mds_log_max_events \
         &mds_log_max_segments <1 =128
          Number of recently trimmed journal segments at which an MDS pauses trimming
-        mds_log_trim_decay_rate float advanced +tentacle !runtime @mds &mds_log_max_events \
+        mds_log_trim_decay_rate float advanced +squid !runtime @mds &mds_log_max_events \
         &mds_log_max_segments <0.01 =1
          Half-life, in seconds, of the counter limited by mds_log_trim_threshold; higher trims more slowly
-        mds_log_trim_upkeep_interval millisecs advanced +tentacle @mds =1000
+        mds_log_trim_upkeep_interval millisecs advanced +squid @mds =1000
          Time between an MDS's attempts to trim its journal
         mds_delay_journal_replay_for_testing millisecs dev +tentacle !runtime @mds
         mds_server_dispatch_killpoint_random float dev +tentacle !runtime @mds

@@ -335,7 +335,7 @@ extension OptionDeclarations {
          Trim osdmaps up to this epoch even if OSDs may still need them; 0 for normal trimming
         mon_mds_force_trim_to int dev @mon
          Trim FSMaps up to this epoch; 0 for normal trimming
-        mon_fsmap_prune_threshold secs advanced +tentacle !runtime @mon =300
+        mon_fsmap_prune_threshold secs advanced +squid !runtime @mon =300
          How long past FSMaps stay in the monitor's memory, for queries such as 'mds last-seen'
         mds_beacon_mon_down_grace secs advanced =60
          While a monitor is down or the quorum is younger than this, a silent MDS gets this long \

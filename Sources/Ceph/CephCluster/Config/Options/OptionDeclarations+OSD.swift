@@ -131,7 +131,7 @@ extension OptionDeclarations {
         technique=reed_sol_van k=2 m=2
          Settings of the erasure code profile named 'default', and the base for new profiles
         +tentacle =plugin=isa technique=reed_sol_van k=2 m=2
-        osd_pool_default_read_ratio uint advanced +tentacle !runtime @mon =70
+        osd_pool_default_read_ratio uint advanced +squid !runtime @mon =70
          Percentage of I/O that the read balancer assumes to be reads in pools without a read_ratio
         osd_erasure_code_plugins str advanced !startup @mon @osd =jerasure lrc isa
          Erasure code plugins that a daemon loads at startup instead of on first use

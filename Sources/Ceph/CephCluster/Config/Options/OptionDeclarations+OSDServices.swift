@@ -147,7 +147,7 @@ extension OptionDeclarations {
         osd_deep_scrub_interval float advanced =604800
          Seconds between deep scrubs of a PG, which read all data and compare checksums
         +reef @osd
-        osd_deep_scrub_interval_cv float advanced +tentacle @osd <0 >0.4 =0.2
+        osd_deep_scrub_interval_cv float advanced +squid @osd <0 >0.4 =0.2
          Random spread of deep scrub times: their standard deviation as a fraction of the interval
         osd_deep_scrub_randomize_ratio float advanced =0.15
          Probability that a scheduled scrub is made deep before that is due; Ceph 20.2 does not read it

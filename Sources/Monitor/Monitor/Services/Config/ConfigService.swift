@@ -73,10 +73,12 @@ public final class ConfigService: ServiceState, PaxosService {
     }
 
     private var optionLookup: ConfigOptionLookup {
-        let backported = monitor.monmap.hasCiphers ? CipherBackport.options : []
-        return { [modules = moduleOptions, table = monitor.options.table] name in
+        let backported = monitor.monmap.hasCiphers ? CommandExtras.cipherOptions : []
+        return {
+            [modules = moduleOptions, table = monitor.options.table, tolerated = monitor.toleratedOptions]
+            name in
             let table = backported.contains(name) ? ConfigOptionTable.at(.tentacle) : table
-            return table.option(named: name) ?? modules.option(named: name)
+            return table.option(named: name) ?? modules.option(named: name) ?? tolerated?.option(named: name)
         }
     }
 

@@ -14,6 +14,7 @@ extension HealthService {
         checkOptions(&next)
         checkFormerAddresses(&next)
         checkStoreEngine(&next)
+        UnsupportedRelease.check(monitor, &next)
         if let known = quorumChecks.checks[rank] ?? (next.isEmpty ? next : nil), known == next {
             return false
         }
@@ -120,7 +121,7 @@ extension HealthService {
             let running = environment.monotonicTime - runningSince
             guard running > options.duration("mon_down_uptime_grace") else { return }
         }
-        let graceOfNew = level >= .tentacle ? options.duration("mon_down_added_grace") : .zero
+        let graceOfNew = monitor.has(.newMonitorGrace) ? options.duration("mon_down_added_grace") : .zero
         let detail: [String] = missing.compactMap { rank in
             let info = monmap.info(ofRank: rank)
             if let info, environment.now < info.added.advanced(by: graceOfNew) { return nil }

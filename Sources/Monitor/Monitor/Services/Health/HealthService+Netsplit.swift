@@ -7,7 +7,7 @@ extension HealthService {
     /// - Parameter down: the names of monitors that are out of the quorum.
     func checkNetsplits(_ next: inout HealthCheckMap, down: Set<String>) {
         let monmap = monitor.monmap
-        guard monitor.level >= .tentacle, monmap.count >= 3, monmap.strategy == .connectivity else {
+        guard monitor.has(.netsplitCheck), monmap.count >= 3, monmap.strategy == .connectivity else {
             netsplitsSince = [:]
             return
         }
@@ -45,7 +45,7 @@ extension HealthService {
     /// (`check_mon_crush_loc_stretch_mode`).
     func checkLocations(_ next: inout HealthCheckMap) {
         let monmap = monitor.monmap
-        guard monitor.level >= .tentacle, monmap.stretchModeEnabled else { return }
+        guard monitor.has(.monitorLocationCheck), monmap.stretchModeEnabled else { return }
         let crush = monitor.osdMap.crush
         let detail = monmap.monitors.filter { $0.key != monmap.tiebreakerMonitor }
             .flatMap(\.value.crushLocation.values).filter { crush.item(named: $0) == nil }

@@ -161,7 +161,7 @@ extension MgrService {
         }
         guard !isAlwaysOn(module) else {
             let refusal = "module '\(module)' cannot be disabled (always-on)"
-            guard monitor.level >= .tentacle else { throw CommandError(.invalid, refusal) }
+            guard monitor.has(.forcedModules) else { throw CommandError(.invalid, refusal) }
             throw CommandError(
                 .operationNotPermitted,
                 "\(refusal), use 'ceph mgr module force disable' command to disable an always-on module")

@@ -59,7 +59,7 @@ extension MonMapService {
             pending.setAddresses(join.addresses, of: join.name)
         } else {
             pending.add(MonInfo(name: join.name, publicAddresses: join.addresses))
-            pending.update(join.name) { $0.added = environment.now }
+            if monitor.has(.newMonitorGrace) { pending.update(join.name) { $0.added = environment.now } }
         }
         let isNewLocation = !join.crushLocation.isEmpty && (join.forceLocation || location.isEmpty)
         pending.update(join.name) { $0.crushLocation = isNewLocation ? join.crushLocation : location }

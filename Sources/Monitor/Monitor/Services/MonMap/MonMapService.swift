@@ -49,6 +49,9 @@ public final class MonMapService: ServiceState, PaxosService {
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
         if !monitor.options.bool("mon_debug_no_initial_persistent_features") {
             pending.persistentFeatures = .supported(by: monitor.level)
+            if monitor.version.numbers.lexicographicallyPrecedes([20, 2, 4]) {
+                pending.persistentFeatures.subtract(.ofPointReleases)
+            }
         }
         environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
     }

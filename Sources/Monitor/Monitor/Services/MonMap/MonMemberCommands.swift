@@ -83,7 +83,7 @@ struct MonMemberCommands: MonMapCommands {
         }
         try requireFreePorts(addresses.addresses, for: name)
         pending.add(MonInfo(name: name, publicAddresses: addresses, crushLocation: location))
-        pending.update(name) { $0.added = environment.now }
+        if monitor.has(.newMonitorGrace) { pending.update(name) { $0.added = environment.now } }
         guard monitor.level >= .tentacle, let info = pending.monitors[name] else {
             return .propose(CommandReply(status: "adding mon.\(name) at \(addresses)", text: ""))
         }
@@ -148,7 +148,8 @@ struct MonMemberCommands: MonMapCommands {
         let name = try arguments.required("feature_name")
         // Ceph lists this feature as `elector-pinging`, but sets it only as `feature-pinging`.
         guard let feature = MonFeatures(name: name == "feature-pinging" ? "elector-pinging" : name) else {
-            throw CommandError(.noEntry, "unknown feature '\(name)'")
+            throw CommandError(
+                .noEntry, "unknown feature '\(name)'" + UnsupportedRelease.advice(ifNamed: name))
         }
         // 20.2 leaves the type's name out.
         let shown = monitor.level >= .tentacle ? feature.listed() : "\(feature)"
@@ -158,8 +159,8 @@ struct MonMemberCommands: MonMapCommands {
                 "please specify '--yes-i-really-mean-it' if you really, **really** want to set feature"
                     + " '\(shown)' in the monmap.")
         }
-        if let release = ReleaseRequirements.all.first(where: { $0.monitors == feature })?.release,
-            release > monitor.level, release <= monitor.quorumReach,
+        if !pending.requiredFeatures.contains(feature) { try checkPointRelease(feature) }
+        if case let release = feature.impliedRelease, release > monitor.level, release <= monitor.quorumReach,
             !pending.requiredFeatures.contains(feature)
         {
             return try raiseLevel(to: release, "setting feature '\(shown)'")
@@ -179,19 +180,36 @@ struct MonMemberCommands: MonMapCommands {
         return .propose(CommandReply(status: status, text: ""))
     }
 
+    /// A feature of a point release never raises the cluster's release, and locks out every ceph-mon that lacks it.
+    private func checkPointRelease(_ feature: MonFeatures) throws {
+        guard MonFeatures.ofPointReleases.contains(feature) else { return }
+        let first: CephRelease = feature == .cephxAES256K ? .squid : .tentacle
+        guard monitor.level >= first else {
+            throw CommandError(
+                .invalid,
+                "feature \(feature.listed()) needs release \(first), but the cluster is at \(monitor.level); first run 'ceph mon feature set \(first) --yes-i-really-mean-it', which cannot be undone"
+            )
+        }
+        try requireAllMonitors(for: feature.listed())
+    }
+
     /// Raises the release of a cluster whose monitors all run swift-ceph-mon, which supports every release. A cluster
     /// that includes a ceph-mon follows that monitor's release automatically.
     private func raiseLevel(to release: CephRelease, _ status: String) throws -> RequestOutcome {
+        try requireAllMonitors(for: release.name)
+        pending.minMonRelease = release
+        pending.persistentFeatures.formUnion(MonFeatures.supported(by: release).subtracting(.ofPointReleases))
+        return .propose(CommandReply(status: status, text: ""))
+    }
+
+    private func requireAllMonitors(for feature: String) throws {
         let absent = monitor.monmap.ranks.filter { !monitor.quorumNames.contains($0) }
         guard absent.isEmpty else {
             throw CommandError(
                 .operationNotPermitted,
                 "mon.\(absent.joined(separator: ", mon.")) not in quorum: cannot verify support for"
-                    + " \(release). Start it, or remove it with 'ceph mon rm'")
+                    + " \(feature). Start it, or remove it with 'ceph mon rm'")
         }
-        pending.minMonRelease = release
-        pending.persistentFeatures.formUnion(.supported(by: release))
-        return .propose(CommandReply(status: status, text: ""))
     }
 
     private func setAddresses(_ arguments: CommandArguments) throws -> RequestOutcome {

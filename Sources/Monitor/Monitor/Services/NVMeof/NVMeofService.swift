@@ -39,7 +39,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 
     // MARK: State
 
-    public var hasInitialState: Bool { monitor.level >= .squid }
+    public var hasInitialState: Bool { monitor.level >= .tentacle }
 
     public func forgetState() { map = NVMeofMap() }
 

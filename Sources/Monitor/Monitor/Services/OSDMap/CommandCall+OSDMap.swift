@@ -10,7 +10,8 @@ extension CommandCall {
     /// 16.2 whatever its clients run.
     func clientRelease(named name: String) throws -> CephRelease {
         guard let release = CephRelease(name: name), release <= level || level < .reef else {
-            throw CommandError(.invalid, "version \(name) is not recognized")
+            throw CommandError(
+                .invalid, "version \(name) is not recognized" + UnsupportedRelease.advice(ifNamed: name))
         }
         return release
     }

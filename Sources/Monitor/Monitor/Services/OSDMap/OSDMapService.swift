@@ -98,9 +98,17 @@ public final class OSDMapService: ServiceState, PaxosService {
         ]
     }
 
+    var healthOptions: OSDMap.HealthOptions {
+        var options = settings.health
+        if monitor.has(.siteWeightTolerance) {
+            options.maxSiteWeightDelta = monitor.options.float("mon_stretch_max_bucket_weight_delta")
+        }
+        return options
+    }
+
     /// The health checks for the OSD map.
     public func healthChecks() -> HealthCheckMap {
-        var options = settings.health
+        var options = healthOptions
         options.fileStoreOSDs = metadataStore.reportedFileStoreOSDs()
         return map.healthChecks(options)
     }

@@ -27,9 +27,6 @@ struct OSDMapSettings {
         health.warnsOnDegradedStretchMode = options.bool("mon_warn_on_degraded_stretch_mode")
         health.level = options.level
         health.publicNetwork = options.string("public_network")
-        if options.level >= .tentacle {
-            health.maxSiteWeightDelta = options.float("mon_stretch_max_bucket_weight_delta")
-        }
         return health
     }
 

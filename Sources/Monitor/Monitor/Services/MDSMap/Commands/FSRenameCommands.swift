@@ -41,7 +41,7 @@ struct FSRenameCommands: MDSMapCommands {
         // Ceph would accept an empty name.
         guard !newName.isEmpty else { throw CommandError(.invalid, "missing required parameter new_fs_name") }
         try osdMaps.mustHaveSettledPools()
-        if call.level >= .squid { try checkOffline(filesystem, name) }
+        if monitor.has(.offlineRename) { try checkOffline(filesystem, name) }
         setName(newName, to: filesystem)
         osdMaps.proposeNow()
         return .done(

@@ -97,9 +97,9 @@ extension MDSMapCommands {
         }
     }
 
-    /// Since 20, changing the number of ranks needs confirmation while an MDS reports health warnings.
+    /// Since 19.2.4, changing the number of ranks needs confirmation while an MDS reports health warnings.
     func checkRankChange(_ call: CommandCall) throws {
-        guard call.level >= .tentacle, !(try call.isSure()) else { return }
+        guard monitor.has(.rankConfirmation), !(try call.isSure()) else { return }
         guard service.pendingHealth.values.allSatisfy(\.metrics.isEmpty) else {
             throw CommandError(
                 .operationNotPermitted,

@@ -41,7 +41,7 @@ struct OSDFlagCommands: OSDMapCommands {
 
     private static func namedFlags(_ call: CommandCall) throws -> OSDMapFlags {
         let key = try call.arguments.string("key") ?? ""
-        if key == "noautoscale", call.level >= .reef { return .noAutoscale }
+        if key == "noautoscale", call.level >= .quincy { return .noAutoscale }
         if key == "pause" { return [.pauseRead, .pauseWrite] }
         let known: Set<String> = [
             "noup", "nodown", "noout", "noin", "nobackfill", "norebalance", "norecover", "noscrub",

@@ -36,7 +36,7 @@ final class OSDMapEncoder: OSDMapComponent {
         let final = try service.pendingMap()
         encodeMaps(final, into: &transaction)
         service.storeGuard.encodeUnseen(into: &transaction)
-        var options = settings.health
+        var options = service.healthOptions
         options.fileStoreOSDs = service.metadataStore.reportedFileStoreOSDs(withPending: true)
         service.encodeHealth(final.healthChecks(options), into: &transaction)
         service.metadataStore.encodeMetadata(into: &transaction)

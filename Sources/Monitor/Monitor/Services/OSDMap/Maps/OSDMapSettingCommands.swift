@@ -112,8 +112,9 @@ struct OSDMapSettingCommands: OSDMapCommands {
     private func requireOSDs(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.required("release")
         let isSure = try call.isSure()
-        guard let release = CephRelease(name: name) else {
-            throw CommandError(.invalid, "unrecognized release \(name)")
+        guard let release = CephRelease(name: name), release <= .newest else {
+            throw CommandError(
+                .invalid, "unrecognized release \(name)" + UnsupportedRelease.advice(ifNamed: name))
         }
         if release == map.requireOSDRelease { return .reply("") }
         if map.requireOSDRelease < .luminous, !isSure {

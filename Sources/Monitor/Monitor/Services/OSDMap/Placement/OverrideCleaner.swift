@@ -40,7 +40,7 @@ final class OverrideCleaner: OSDMapComponent {
             scope?.estimatedChecks(on: map) ?? map.pgTemp.count + map.upmapCount + pending.newPGTemp.count
         guard count > Self.inlineLimit else { return true }
         isRunning = true
-        environment.compute { [map, withPrimaries = monitor.level >= .tentacle] in
+        environment.compute { [map, withPrimaries = monitor.has(.primaryUpmapCleanup)] in
             Self.failingPGs(after: incremental, on: map, scope, withPrimaries: withPrimaries)
         } completion: { [self, monitor, began = term] failing in
             guard monitor.state != .shutdown, term == began else { return }
@@ -77,7 +77,7 @@ final class OverrideCleaner: OSDMapComponent {
         pending.cleanTemporaries(old: map, next: temporaries)
         let before = pending
         if upmaps.upmapCount > 0 {
-            pending.cleanUpmaps(next: upmaps, withPrimaries: monitor.level >= .tentacle)
+            pending.cleanUpmaps(next: upmaps, withPrimaries: monitor.has(.primaryUpmapCleanup))
         }
         // A corrected upmap can make a pg_temp useless, which the next epoch must find.
         checkedEpoch = pending == before ? pending.epoch : nil

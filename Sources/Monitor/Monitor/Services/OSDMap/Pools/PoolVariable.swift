@@ -178,9 +178,9 @@ extension PoolVariable {
             "dedup_chunk_algorithm", "dedup_cdc_chunk_size",
         ].map(PoolVariable.option)
         + [
-            .option("pg_num_max").shown(until: .pacific), .flag("eio").shown(since: .reef), .flag("bulk"),
+            .option("pg_num_max").shown(until: .pacific), .flag("eio").shown(since: .quincy), .flag("bulk"),
             .option("pg_num_max").shown(since: .quincy),
-            PoolVariable("read_ratio", .replicated, option("read_ratio").value).shown(since: .tentacle),
+            PoolVariable("read_ratio", .replicated, option("read_ratio").value).shown(since: .squid),
             PoolVariable("allow_ec_optimizations", .erasure) { pool, _ in
                 .flag(pool.allowsECOptimizations)
             }.shown(since: .tentacle),

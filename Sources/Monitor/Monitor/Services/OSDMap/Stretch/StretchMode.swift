@@ -127,10 +127,11 @@ final class StretchMode: OSDMapComponent {
     /// Two sites have to hold the same data. Newer releases allow a small difference.
     private func checkWeights(_ one: UInt32, _ other: UInt32, of bucket: String) throws {
         let most =
-            monitor.level >= .tentacle ? monitor.options.float("mon_stretch_max_bucket_weight_delta") : 0
+            monitor.has(.siteWeightTolerance)
+            ? monitor.options.float("mon_stretch_max_bucket_weight_delta") : 0
         guard Double(max(one, other) - min(one, other)) > most * Double(min(one, other)) else { return }
         let rule =
-            monitor.level >= .tentacle
+            monitor.has(.siteWeightTolerance)
             ? "the difference to be no greater than \(CephNumber.general(most * 100))%" : "they be the same!"
         throw CommandError(
             .invalid,

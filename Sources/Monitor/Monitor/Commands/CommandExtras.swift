@@ -1,0 +1,54 @@
+import CephEncoding
+import CephTypes
+
+/// The commands that a cluster has beyond the table of its release, because of what the monitor observes in it.
+struct CommandExtras: Equatable, Sendable {
+    /// The options that come with the cipher commands.
+    static let cipherOptions: Set = ["mon_auth_allow_insecure_key", "mon_auth_emergency_allowed_ciphers"]
+
+    /// Commands that are new with `cephx_auth_aes256k`, or that have a `key_type` parameter.
+    private static let cipherCommands: Set = [
+        "mon set", "auth rotate", "auth dump-keys", "auth wipe-rotating-service-keys", "auth add",
+        "auth get-or-create", "auth get-or-create-key", "fs authorize",
+    ]
+    private static let squidCommandsInReef: Set = [
+        "auth rotate", "mon disable_stretch_mode", "mgr module force disable",
+        "dump_historic_ops_by_duration", "dump_ops_in_flight",
+    ]
+
+    private var hasCiphers = false
+    private var hasSquidCommands = false
+    /// Some vendors' builds of 19.2 have the NVMe-oF service.
+    private var hasGateways = false
+    private(set) var hasNewerDaemons = false
+
+    init() {}
+
+    init(of monitor: Monitor) {
+        hasNewerDaemons = monitor.isInQuorum && !UnsupportedRelease.versions(in: monitor).isEmpty
+        guard monitor.level < .tentacle else { return }
+        hasCiphers = monitor.monmap.hasCiphers
+        hasSquidCommands = monitor.level == .reef && monitor.has(.squidCommands)
+        hasGateways = monitor.level == .squid && !monitor.service(NVMeofService.self).map.groups.isEmpty
+    }
+
+    func table(at level: CephRelease) -> [CommandDescription] {
+        var table = CommandTable.all[level]
+        func adopt(from release: CephRelease, where matches: (String) -> Bool) {
+            table.removeAll { matches(CommandSignature.prefix(of: $0.signature)) }
+            table += CommandTable.all[release].filter { matches(CommandSignature.prefix(of: $0.signature)) }
+        }
+        if hasSquidCommands { adopt(from: .squid, where: Self.squidCommandsInReef.contains) }
+        if hasCiphers { adopt(from: .tentacle, where: Self.cipherCommands.contains) }
+        if hasGateways { adopt(from: .tentacle) { $0.hasPrefix("nvme-gw ") } }
+        // The CLI would reject an unknown release itself, and the operator would never see the monitor's advice.
+        if hasNewerDaemons,
+            let index = table.firstIndex(where: { $0.signature.hasPrefix("osd require-osd-release ") })
+        {
+            table[index].signature = table[index].signature.split(separator: " ")
+                .map { $0.hasPrefix("name=release,") ? "name=release,type=CephString" : $0 }.joined(
+                    separator: " ")
+        }
+        return table
+    }
+}
