@@ -1,9 +1,9 @@
 import ArgumentParser
+import DatabaseReader
 import Glibc
 import Messenger
-import NIOPosix
-import DatabaseReader
 import NIOCore
+import NIOPosix
 
 /// `monbench fleet`: measures monitors while simulated OSDs boot, fail and backfill.
 struct FleetBench: AsyncParsableCommand {
