@@ -51,6 +51,13 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
+    @Test func `a monitor that is older than a new cluster's first quorum stays out`() throws {
+        var plan = SimulationPlan(
+            seed: 1_700_078_055, monitors: 3, seconds: 20, clients: 2, kinds: Set(PlannedFault.Kind.allCases))
+        plan.electsByConnectivity = true
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
     @Test func `the same seed gives the same trace`() throws {
         for seed: UInt64 in 1...4 {
             let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 30, kinds: Self.allKinds)

@@ -302,7 +302,9 @@ package final class Elector {
             return member.startElection()
         }
         guard isCandidate else { return }
-        guard member.featureRequirements.connections.isSubset(of: features),
+        // A new cluster's monmap has its release before it has that release's features.
+        guard message.monRelease >= member.monmap.minMonRelease,
+            member.featureRequirements.connections.isSubset(of: features),
             member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
         else {
             return environment.log(
