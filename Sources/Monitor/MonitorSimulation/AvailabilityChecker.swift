@@ -43,7 +43,8 @@ final class AvailabilityChecker {
         for (name, time) in lastServed {
             outages[name] = max(outages[name] ?? 0, (now - time) / 1_000_000_000)
         }
-        for host in simulation.hosts where host.pausedUntil <= now && host.diskStalledUntil <= now {
+        for host in simulation.hosts
+        where max(host.pausedUntil, host.eventsHeldUntil, host.diskStalledUntil) <= now {
             guard let process = host.process, process.monitor.isInQuorum else { continue }
             read(at: process)
             // The clients may all be waiting for monitors outside the quorum.

@@ -36,6 +36,8 @@ final class SimulatedHost {
     var keptStore: SimulatedDisk.Copy?
     var savedMonMap: MonMap?
     var pausedUntil: Int64 = 0
+    /// When the events that a pause has held back are due. They stay there if the pause is cut short.
+    var eventsHeldUntil: Int64 = 0
     /// The monitor program that is installed on the host.
     var program = MonitorProgram.own
     /// Whether the monitor was removed from the monmap and is not restarted.

@@ -95,7 +95,10 @@ final class SimulatedProcess: Environment {
     /// is dead.
     func run(_ action: @escaping () -> Void) {
         guard isAlive else { return }
-        guard host.pausedUntil <= simulation.now else { return wake(at: host.pausedUntil, action) }
+        guard host.pausedUntil <= simulation.now else {
+            host.eventsHeldUntil = host.pausedUntil
+            return wake(at: host.pausedUntil, action)
+        }
         action()
         simulation.checkState(of: self)
     }
