@@ -16,6 +16,8 @@ extension StoreOptions {
         // Successive full osdmaps make up most of the bytes, and compress well. Every build of Ceph includes Snappy.
         if !configuration.isSet("mon_rocksdb_options") {
             rocksdb.settings += ",compression=kSnappyCompression"
+            // Each compaction of level 0 rewrites the next level. Twelve compressed tables are as large as Ceph's four.
+            rocksdb.settings += ",level0_file_num_compaction_trigger=12"
         }
         rocksdb.cacheSize = min(rocksdb.cacheSize, largestCache)
     }
