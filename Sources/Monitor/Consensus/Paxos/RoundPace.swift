@@ -28,6 +28,11 @@ struct RoundPace {
         delayedUntil = max(delayedUntil, end + Self.delay(ofRound: end - start))
     }
 
+    /// Whether a recent round took a second or more. An idle cluster has no newer round that could show a recovery.
+    func isSlow(at now: Duration) -> Bool {
+        roundTime >= .seconds(1) && now - lastStart < roundTime + .seconds(60)
+    }
+
     /// The delay by the completed rounds. It fades as the delayed requests get their turn.
     func delay(at now: Duration) -> Duration { max(delayedUntil - now, .zero) }
 

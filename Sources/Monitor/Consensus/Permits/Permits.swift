@@ -71,7 +71,7 @@ final class Permits: MemberComponent {
         if kind == .repairRequest {
             corrupt[rank] = now + reservation
             // While rounds are slow, the two elections of a repair would stop writes for longer than the repair is worth.
-            guard !member.quorum.contains(rank) || paxos.pace.roundTime < .seconds(1) else { return false }
+            guard !member.quorum.contains(rank) || !paxos.pace.isSlow(at: now) else { return false }
             // A stalled disk lets the lease lapse, so only a repair, which can wait, requires the lease.
             guard paxos.isLeaseValid, staying.contains(where: { !isCurrent(corrupt[$0]) }) else {
                 return false

@@ -12,11 +12,11 @@ final class PlannedRepair: MemberComponent {
 
     init(member: QuorumMember) { self.member = member }
 
-    /// Whether clients must use other monitors, because this store is known to be wrong. The last monitor of a stretch
-    /// site keeps serving, as ceph-mon does, because the site's OSDs have no other.
+    /// Whether clients must use other monitors, because this store is known to be wrong. The first monitor of a stretch
+    /// site keeps serving, as ceph-mon does, because the site's other stores may be wrong too.
     var excludesClients: Bool {
         guard wanted == .diverged, member.tunables.selfRepair else { return false }
-        return !member.delegate.sites.contains { $0.intersection(member.quorum) == [member.rank] }
+        return !member.delegate.sites.contains { $0.intersection(member.quorum).min() == member.rank }
     }
 
     func plan(_ change: StoreChange) {
