@@ -77,7 +77,7 @@ struct Follow: AsyncParsableCommand {
             return address
         }
         do {
-            settings.webhook = try webhook.map(Webhook.init)
+            settings.webhook = try webhook.map { try Webhook($0) }
         } catch {
             throw ValidationError("--webhook \(error)")
         }

@@ -6,17 +6,16 @@ import CTLS
 
 /// A blocking TCP or TLS connection, with one deadline for all operations.
 final class BlockingConnection {
-    private let host: String
+    private var host: String
     private let deadline: ContinuousClock.Instant
     private var socket: Int32 = -1
     private var context: OpaquePointer?
     private var session: OpaquePointer?
 
-    init(_ host: String, _ port: UInt16, isEncrypted: Bool, within limit: Duration) throws {
+    init(_ host: String, _ port: UInt16, within limit: Duration) throws {
         self.host = host
         deadline = .now + limit
         try connect(port)
-        if isEncrypted { try encrypt() }
     }
 
     deinit {
@@ -68,12 +67,15 @@ final class BlockingConnection {
 
     // MARK: Encryption
 
-    private func encrypt() throws {
+    /// Starts TLS with a server, which may be behind a proxy's tunnel.
+    func encrypt(for server: String, trusting bundles: [String]) throws {
+        host = server
         guard let context = SSL_CTX_new(TLS_client_method()) else {
             throw WebhookError("cannot create an OpenSSL context")
         }
         self.context = context
         SSL_CTX_set_default_verify_paths(context)
+        _ = bundles.first { SSL_CTX_load_verify_locations(context, $0, nil) == 1 }
         SSL_CTX_set_verify(context, SSL_VERIFY_PEER, nil)
         _ = SSL_CTX_ctrl(context, SSL_CTRL_SET_MIN_PROTO_VERSION, Int(TLS1_2_VERSION), nil)
         guard let session = SSL_new(context), SSL_set_fd(session, socket) == 1 else {

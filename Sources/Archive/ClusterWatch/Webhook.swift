@@ -9,10 +9,11 @@ package struct Webhook: Sendable {
     let isEncrypted: Bool
     /// The path, including the query.
     let path: String
+    private let route: WebhookRoute
 
     /// - Parameter text: a URL such as `https://hooks.example.org/ceph`.
     /// - Throws: ``WebhookError`` for an invalid or unsupported URL.
-    package init(_ text: String) throws {
+    package init(_ text: String, environment: [String: String] = ProcessInfo.processInfo.environment) throws {
         guard let url = URLComponents(string: text), let host = url.host, !host.isEmpty,
             let scheme = url.scheme?.lowercased(), ["http", "https"].contains(scheme)
         else { throw WebhookError("takes a URL such as https://hooks.example.org/ceph, not '\(text)'") }
@@ -27,20 +28,37 @@ package struct Webhook: Sendable {
         }
         self.port = port
         self.host = String(host.drop { $0 == "[" }.prefix { $0 != "]" })
+        route = try WebhookRoute(to: self.host, isEncrypted: isEncrypted, environment: environment)
         let resource = url.percentEncodedPath.isEmpty ? "/" : url.percentEncodedPath
         path = resource + (url.percentEncodedQuery.map { "?\($0)" } ?? "")
     }
 
     /// Sends one message, and waits for the status of the response.
     func post(_ body: [UInt8], within limit: Duration = .seconds(10)) throws {
-        let connection = try BlockingConnection(host, port, isEncrypted: isEncrypted, within: limit)
-        let name = host.contains(":") ? "[\(host)]" : host
+        let connection = try BlockingConnection(
+            route.proxy?.host ?? host, route.proxy?.port ?? port, within: limit)
+        let server = host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)"
+        var start = "POST \(path) HTTP/1.1\r\n"
+        if let proxy = route.proxy, isEncrypted {
+            try connection.write(
+                Array("CONNECT \(server) HTTP/1.1\r\nHost: \(server)\r\n\(proxy.header)\r\n".utf8))
+            try Self.readSuccess(connection, until: "\r\n\r\n", from: "the proxy \(proxy.host):\(proxy.port)")
+        } else if let proxy = route.proxy {
+            start = "POST http://\(server)\(path) HTTP/1.1\r\n\(proxy.header)"
+        }
+        if isEncrypted { try connection.encrypt(for: host, trusting: route.bundles) }
         let head =
-            "POST \(path) HTTP/1.1\r\nHost: \(name):\(port)\r\nUser-Agent: monctl\r\nContent-Type: application/json\r\n"
+            "\(start)Host: \(server)\r\nUser-Agent: monctl\r\nContent-Type: application/json\r\n"
             + "Content-Length: \(body.count)\r\nConnection: close\r\n\r\n"
         try connection.write(Array(head.utf8) + body)
+        try Self.readSuccess(connection, until: "\n", from: server)
+    }
+
+    private static func readSuccess(_ connection: BlockingConnection, until end: String, from peer: String)
+        throws
+    {
         var response: [UInt8] = []
-        while !response.contains(10), response.count < 4096 {
+        while !response.contains(end.utf8), response.count < 16384 {
             let more = try connection.read()
             guard !more.isEmpty else { break }
             response += more
@@ -49,10 +67,10 @@ package struct Webhook: Sendable {
         let line = String(decoding: response.prefix { $0 != 13 && $0 != 10 }, as: UTF8.self)
         let words = line.split(separator: " ", maxSplits: 1)
         guard line.hasPrefix("HTTP/"), let status = words.last.flatMap({ UInt16($0.prefix(3)) }) else {
-            throw WebhookError("\(host):\(port) did not send an HTTP response")
+            throw WebhookError("\(peer) did not send an HTTP response")
         }
         guard (200..<300).contains(status) else {
-            throw WebhookError("\(host):\(port) returned \(words.last ?? "")")
+            throw WebhookError("\(peer) returned \(words.last ?? "")")
         }
     }
 }
