@@ -185,4 +185,15 @@ struct OSDMapChange: CustomTestStringConvertible, Sendable {
         #expect(lines[1].hasSuffix("; osd.2 marked out"))
         #expect(Array(lines[2...]) == ["osdmap 3: osd.1 down", "osdmap 4: osd.1 nodown set"])
     }
+
+    @Test func `Rewritten size limits are no change of a rule`() throws {
+        var story = try OSDMapStory()
+        for limit in [UInt8(10), 100] {
+            var crush = try OSDMapStory.crush()
+            _ = try crush.addRule(
+                named: "r", type: CrushRule.replicated, minSize: 1, maxSize: limit, steps: [.init(.emit)])
+            try story.commit { $0.crush = crush.encoded() }
+        }
+        #expect(try !story.lastChanges().contains { $0.contains("rule") })
+    }
 }

@@ -130,4 +130,16 @@ import Testing
         }
         #expect(!includes(since: "2099") && includes(until: "2099"))
     }
+
+    @Test func `A monmap with the time of the last election is dated by its commit`() throws {
+        var (store, map) = (HistoryStore(), MonMap())
+        map.lastChanged = HistoryStore.time(5)
+        try store.commit("monmap", 1, map)
+        try store.commit("logm", 1, log(10))
+        map.strategy = .connectivity
+        try store.commit("monmap", 2, map)
+        try store.commit("logm", 2, log(900))
+        let event = try #require(try store.events(["monmap"]).last)
+        #expect(event.time == HistoryStore.time(900) && event.isEstimated)
+    }
 }

@@ -28,8 +28,11 @@ struct History: ParsableCommand {
     var since: String?
     @Option(name: [.long, .customLong("to")], help: ArgumentHelp("stop at this time", valueName: "time"))
     var until: String?
-    @Option(help: "only cluster log lines of at least this level: debug, info, sec, warn, error")
-    var level = "debug"
+    @Option(
+        help:
+            "only cluster log lines of at least this level: debug, info, sec, warn, error (default: info; debug with --audit or --who)"
+    )
+    var level: String?
     @Flag(help: "include commands from the audit log") var audit = false
     @Option(help: "only changes to this pool") var pool: String?
     @Option(
@@ -64,7 +67,7 @@ struct History: ParsableCommand {
             throw ValidationError(
                 "invalid time '\(time)': expected one such as 2026-11-21, 2026-11-21T08:50:03+0100 or 1h30m")
         }
-        if ClogType(level: level) == nil {
+        if let level, ClogType(level: level) == nil {
             throw ValidationError("invalid --level '\(level)': expected debug, info, sec, warn or error")
         }
     }
@@ -93,7 +96,10 @@ struct History: ParsableCommand {
             if let wanted = who.map({ ofPool?.about(entity: $0) }) ?? ofPool { try emit(wanted) }
         }
         let services = service.isEmpty ? StoreHistory.usualServices : service
-        let log = LogChoice(hasAudit: audit || who != nil, level: ClogType(level: level) ?? .debug)
+        // Read commands are audited at the debug level.
+        let hasAudit = audit || who != nil
+        let log = LogChoice(
+            hasAudit: hasAudit, level: level.flatMap { ClogType(level: $0) } ?? (hasAudit ? .debug : .info))
         let (since, until) = (firstTime.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
         if store.isArchive {
             let archive = try ArchiveOptions.archive(store.path)

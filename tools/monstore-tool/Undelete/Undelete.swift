@@ -77,11 +77,21 @@ struct Undelete: ParsableCommand {
                 let title = thing.title.padding(to: width)
                 try output.line("\(title)  \(thing.isChanged ? "changed" : "gone   ")  \(thing.summary)")
             }
-            if chosen.isEmpty { Terminal.hint("nothing was deleted or changed") }
+            if chosen.isEmpty, lost.otherChanges.isEmpty, lost.problems.isEmpty {
+                Terminal.hint("nothing was deleted or changed")
+            }
         } else {
             try output.write(try RestoreFiles().text(of: chosen))
         }
         try output.finish()
+        if what.isEmpty { noteOtherChanges(lost.otherChanges) }
+    }
+
+    private func noteOtherChanges(_ changes: [String]) {
+        guard !changes.isEmpty else { return }
+        let more = changes.count > 20 ? ["… and \(changes.count - 20) more; see 'history'"] : []
+        Terminal.note(
+            (["undelete cannot revert these changes:"] + changes.prefix(20) + more).joined(separator: "\n  "))
     }
 
     private func noMatchError(_ lost: LostThings) -> ToolError {
@@ -92,7 +102,10 @@ struct Undelete: ParsableCommand {
                 status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
         }
         let near = lost.all.map(\.title).nearest(to: name).map { "; did you mean '\($0)'?" } ?? ""
-        return .notFound("nothing to restore: \(name) is unchanged, or did not exist in \(from)\(near)")
+        noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
+        return .notFound(
+            "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
+        )
     }
 
     private func write(

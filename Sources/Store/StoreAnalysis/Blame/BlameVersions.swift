@@ -117,7 +117,7 @@ struct BlameVersions {
             return BlameTouch()
         }
         var touch = BlameTouch(time: map.modified.isZero ? nil : map.modified)
-        for (name, value) in LostFilesystems.settings(of: map) { touch.values[name] = value }
+        for (name, value) in map.settings { touch.values[name] = value }
         touch.values["data pools"] = map.dataPools.map(String.init).joined(separator: ", ")
         touch.values["metadata pool"] = "\(map.metadataPool)"
         return touch

@@ -79,21 +79,6 @@ public struct LoggedCommand: Hashable, Sendable {
         arguments.contains { $0.name != "prefix" && $0.values.contains(text) }
     }
 
-    /// An approximation of the command line, such as `ceph osd pool set rbd size 2`, with secrets masked.
-    public var text: String {
-        guard !isHidden else { return "(config set or config-key set: the log hides which)" }
-        let isSecret = prefix.hasPrefix("config-key")
-        let words = arguments.filter { !["target", "format"].contains($0.name) }.flatMap {
-            argument -> [String] in
-            if argument.name == "prefix" { return argument.values }
-            if SecretText.isSecret(argument.name) || isSecret && argument.name == "val" {
-                return [SecretText.mask]
-            }
-            if argument.isFlag { return ["--\(argument.name.replacing("_", with: "-"))"] }
-            return argument.values.map(ShellWord.quoted)
-        }
-        return (["ceph"] + words).joined(separator: " ").onOneLine
-    }
 }
 
 extension LoggedCommand: CephDumpable {

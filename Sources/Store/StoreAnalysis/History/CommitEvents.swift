@@ -11,7 +11,8 @@ extension HistoryEvent {
 
     package static func change(from old: MonMap, to new: MonMap, at time: UTime) -> HistoryEvent {
         HistoryEvent(
-            time: new.time(since: old) ?? time, service: "monmap", version: UInt64(new.epoch),
+            time: new.mayHaveEarlyTime(since: old) ? time : new.time(since: old) ?? time, service: "monmap",
+            version: UInt64(new.epoch),
             changes: new.changes(since: old))
     }
 

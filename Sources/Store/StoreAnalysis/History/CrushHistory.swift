@@ -104,7 +104,10 @@ extension CrushMap {
             case (nil, .some): list.add("rule '\(name)' (\(number)) added")
             case (.some, nil): list.add("rule '\(name)' (\(number)) removed")
             case (let before?, let after?):
-                if before != after { list.add("rule '\(name)' (\(number)) changed") }
+                // Releases since 17 ignore a rule's size limits, and rewrite them with the first edit of the map.
+                if before.type != after.type || before.steps != after.steps {
+                    list.add("rule '\(name)' (\(number)) changed")
+                }
                 let previous = old.ruleNames[Int32(number)] ?? ""
                 if previous != name { list.add("rule '\(previous)' renamed to '\(name)'") }
             case (nil, nil): break

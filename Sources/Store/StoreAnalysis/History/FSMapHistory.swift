@@ -14,6 +14,7 @@ extension FSMap: HistoryMap {
         compareFilesystems(before, &list)
         compareServers(before, &list)
         if old != nil { list.compare("several file systems allowed", before.enableMultiple, enableMultiple) }
+        if old != nil { list.compare("default compat", before.defaultCompat, defaultCompat) }
         if legacyClientFSCID != before.legacyClientFSCID {
             list.compare(
                 "default file system", before.name(of: before.legacyClientFSCID), name(of: legacyClientFSCID))
@@ -111,21 +112,11 @@ extension MDSMap {
         func text(_ numbers: some Sequence<some BinaryInteger>) -> String {
             "[" + numbers.map { "\($0)" }.joined(separator: ",") + "]"
         }
-        return [
-            ("joinable", "\(!flags.contains(.notJoinable))"),
-            ("allow_snaps", "\(flags.contains(.allowSnaps))"),
+        return settings + [
             ("allow_multimds_snaps", "\(flags.contains(.allowMultiMDSSnaps))"),
-            ("allow_standby_replay", "\(flags.contains(.allowStandbyReplay))"), ("max_mds", "\(maxMDS)"),
-            ("session_timeout", "\(sessionTimeout)"), ("session_autoclose", "\(sessionAutoclose)"),
-            ("max_file_size", "\(maxFileSize)"), ("data pools", text(dataPools)),
-            ("metadata pool", "\(metadataPool)"), ("inline_data", "\(inlineDataEnabled)"),
-            ("balancer", balancer), ("bal_rank_mask", balancerRankMask),
-            ("max_xattr_size", "\(maxXattrSize)"),
-            ("refuse_client_session", "\(flags.contains(.refuseClientSession))"),
-            ("refuse_standby_for_another_fs", "\(flags.contains(.refuseStandbyForAnotherFS))"),
-            ("balance_automate", "\(flags.contains(.balanceAutomatically))"),
-            ("standby_count_wanted", "\(max(0, standbyCountWanted))"),
-            ("required_client_features", "\(requiredClientFeatures)"), ("enabled", "\(enabled)"),
+            ("data pools", text(dataPools)), ("metadata pool", "\(metadataPool)"),
+            ("compat", "\(compat)"), ("required_client_features", "\(requiredClientFeatures)"),
+            ("enabled", "\(enabled)"),
             ("ranks", text(ranks)), ("failed ranks", text(failed)), ("damaged ranks", text(damaged)),
             ("stopped ranks", text(stopped)),
         ]

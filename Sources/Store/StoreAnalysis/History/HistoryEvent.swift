@@ -72,6 +72,8 @@ struct HistoryMoment {
     var time: UTime?
     /// A lower limit for the time, which is probably close.
     var hint: UTime?
+    /// Whether ``time`` may be long before the commit.
+    var mayBeEarly = false
     var changes: [String]
 
     init(time: UTime? = nil, hint: UTime? = nil, _ changes: [String]) {

@@ -51,12 +51,16 @@ final class HistorySource {
     private func keyed(_ moment: HistoryMoment, _ version: UInt64) -> Keyed {
         let position = order.position(of: history.service, version)
         let estimate = position > 0 ? order.time(at: position) : moment.hint
-        let own = moment.time ?? estimate
+        let correction =
+            moment.mayBeEarly && position > 0
+            ? moment.time.flatMap { order.correction(of: $0, at: position) } : nil
+        let own = correction ?? moment.time ?? estimate
+        let isEstimated = moment.time == nil || correction != nil || moment.mayBeEarly && position == 0
         // A service's versions keep their order, even if clocks were set back.
         let key = [own, lastKey].compactMap(\.self).max()
         lastKey = key
         let event = HistoryEvent(
-            time: own ?? key, isEstimated: moment.time == nil, service: history.service, version: version,
+            time: own ?? key, isEstimated: isEstimated, service: history.service, version: version,
             changes: moment.changes)
         return Keyed(event: event, key: key, position: position)
     }

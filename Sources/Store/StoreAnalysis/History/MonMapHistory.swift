@@ -4,6 +4,11 @@ import CephTypes
 extension MonMap: HistoryMap {
     func time(since old: MonMap?) -> UTime? { lastChanged.isZero ? nil : lastChanged }
 
+    /// For some changes of settings, ceph-mon leaves the time of the last election in the map.
+    func mayHaveEarlyTime(since old: MonMap?) -> Bool {
+        old?.ranks == ranks && old?.requiredFeatures == requiredFeatures
+    }
+
     func changes(since old: MonMap?) -> [String] {
         var list = ChangeList()
         guard let old else {

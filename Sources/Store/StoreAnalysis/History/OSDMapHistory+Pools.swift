@@ -38,7 +38,10 @@ extension PGPool {
     ) {
         let before = list.lines.count
         compareFlags(old, label, &list)
-        list.compare("\(label) crush_rule", oldMap.ruleName(old.crushRule), map.ruleName(crushRule))
+        for variable in PoolVariable.settings where variable.flag == nil && !variable.isOption {
+            list.compare(
+                "\(label) \(variable.name)", variable.text(old, oldMap) ?? "", variable.text(self, map) ?? "")
+        }
         list.compare("\(label) ", fields: old.placementFields, placementFields)
         list.compare("\(label) ", fields: old.cacheFields(oldMap), cacheFields(map))
         compareOptions(old, label, &list)
@@ -53,20 +56,19 @@ extension PGPool {
 
     private func compareFlags(_ old: PGPool, _ label: String, _ list: inout ChangeList) {
         let (set, unset) = (flags.subtracting(old.flags), old.flags.subtracting(flags))
-        if !set.isEmpty { list.add("\(label) flags set: \(set.names)") }
-        if !unset.isEmpty { list.add("\(label) flags unset: \(unset.names)") }
+        if !set.isEmpty { list.add("\(label) flags set: \(set.names(at: .newest))") }
+        if !unset.isEmpty { list.add("\(label) flags unset: \(unset.names(at: .newest))") }
     }
 
+    /// The fields that are not a ``PoolVariable``.
     private var placementFields: [(String, String)] {
         [
-            ("type", typeName), ("size", "\(size)"), ("min_size", "\(minSize)"),
-            ("object_hash", objectHashName), ("pg_autoscale_mode", autoscaleModeName),
-            ("pg_num", "\(pgNum)"), ("pgp_num", "\(pgpNum)"), ("pg_num_target", "\(pgNumTarget)"),
+            ("type", typeName), ("object_hash", objectHashName), ("pg_num_target", "\(pgNumTarget)"),
             ("pgp_num_target", "\(pgpNumTarget)"),
             ("pg_num_pending", pgNumPending == pgNum ? "" : "\(pgNumPending)"),
             ("quota max_bytes", "\(quotaMaxBytes)"), ("quota max_objects", "\(quotaMaxObjects)"),
-            ("erasure_code_profile", erasureCodeProfile), ("stripe_width", "\(stripeWidth)"),
-            ("expected_num_objects", "\(expectedNumObjects)"), ("fast_read", "\(fastRead)"),
+            ("stripe_width", "\(stripeWidth)"),
+            ("expected_num_objects", "\(expectedNumObjects)"),
             ("auid", "\(auid)"), ("peering_crush_bucket_count", "\(peeringCrushBucketCount)"),
             ("peering_crush_bucket_target", "\(peeringCrushBucketTarget)"),
             ("peering_crush_bucket_barrier", "\(peeringCrushBucketBarrier)"),
@@ -82,21 +84,8 @@ extension PGPool {
         return [
             ("tiers", tierNames), ("tier_of", name(tierOf)), ("read_tier", name(readTier)),
             ("write_tier", name(writeTier)), ("cache_mode", cacheModeName),
-            ("target_max_bytes", "\(targetMaxBytes)"), ("target_max_objects", "\(targetMaxObjects)"),
-            ("cache_target_dirty_ratio", millionths(cacheTargetDirtyRatioMicro)),
-            ("cache_target_dirty_high_ratio", millionths(cacheTargetDirtyHighRatioMicro)),
-            ("cache_target_full_ratio", millionths(cacheTargetFullRatioMicro)),
-            ("cache_min_flush_age", "\(cacheMinFlushAge)"), ("cache_min_evict_age", "\(cacheMinEvictAge)"),
-            ("hit_set", "\(hitSetParams)"), ("hit_set_period", "\(hitSetPeriod)"),
-            ("hit_set_count", "\(hitSetCount)"), ("use_gmt_hitset", "\(useGMTHitSet)"),
-            ("min_read_recency_for_promote", "\(minReadRecencyForPromote)"),
-            ("min_write_recency_for_promote", "\(minWriteRecencyForPromote)"),
-            ("hit_set_grade_decay_rate", "\(hitSetGradeDecayRate)"),
-            ("hit_set_search_last_n", "\(hitSetSearchLastN)"),
         ]
     }
-
-    private func millionths(_ number: UInt32) -> String { CephNumber.general(Double(number) / 1_000_000) }
 
     private func compareOptions(_ old: PGPool, _ label: String, _ list: inout ChangeList) {
         func text(_ value: PoolOptions.Value) -> String {

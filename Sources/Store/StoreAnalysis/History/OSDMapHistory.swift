@@ -89,7 +89,8 @@ extension OSDMap {
         let (before, after) = (old.flags.subtracting(silent), flags.subtracting(silent))
         for (what, flags) in [("set", after.subtracting(before)), ("unset", before.subtracting(after))]
         where !flags.isEmpty {
-            list.add("flags \(what): \(flags.names.isEmpty ? "\(flags.rawValue)" : flags.names)")
+            let names = flags.names(at: .newest)
+            list.add("flags \(what): \(names.isEmpty ? "\(flags.rawValue)" : names)")
         }
         list.compare("", fields: old.settingFields, settingFields)
         let profiles = MapComparison(old.erasureCodeProfiles, erasureCodeProfiles)

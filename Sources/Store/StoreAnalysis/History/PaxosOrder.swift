@@ -6,9 +6,11 @@ import NIOCore
 /// The Paxos version that committed each version of a service, and its approximate time, as far back as the
 /// log reaches.
 public struct PaxosOrder: Sendable {
+    private typealias Stamp = (position: UInt64, time: UTime)
+
     private var positions: [String: [UInt64: UInt64]] = [:]
     /// Paxos versions in order, each with the latest time in any value up to it.
-    private var times: [(position: UInt64, time: UTime)] = []
+    private var times: [Stamp] = []
 
     /// An empty order.
     package init() {}
@@ -28,16 +30,30 @@ public struct PaxosOrder: Sendable {
     /// The Paxos version that committed a service's version; 0 if it is not in the log.
     func position(of service: String, _ version: UInt64) -> UInt64 { positions[service]?[version] ?? 0 }
 
-    /// The time of the values nearest to a Paxos version.
-    func time(at position: UInt64) -> UTime? {
+    /// A better time for a commit whose own stamp may be too early; nil if the stamp fits its neighbours.
+    func correction(of stamp: UTime, at position: UInt64) -> UTime? {
+        let (before, after) = neighbours(of: position)
+        let upper = before?.position == position ? before?.time : after?.time
+        func isLater(_ time: UTime?, by margin: Int64) -> Bool {
+            Int64(time?.seconds ?? 0) - Int64(stamp.seconds) > margin
+        }
+        // The next commit waits for the election that a new monmap causes.
+        return isLater(before?.time, by: 2) || isLater(upper, by: 30) ? upper ?? before?.time : nil
+    }
+
+    private func neighbours(of position: UInt64) -> (before: Stamp?, after: Stamp?) {
         var low = 0
         var high = times.count
         while low < high {
             let middle = (low + high) / 2
             if times[middle].position <= position { low = middle + 1 } else { high = middle }
         }
-        let before = low > 0 ? times[low - 1] : nil
-        let after = low < times.count ? times[low] : nil
+        return (low > 0 ? times[low - 1] : nil, low < times.count ? times[low] : nil)
+    }
+
+    /// The time of the values nearest to a Paxos version.
+    func time(at position: UInt64) -> UTime? {
+        let (before, after) = neighbours(of: position)
         guard let before else { return after?.time }
         guard let after else { return before.time }
         return after.position - position < position - before.position ? after.time : before.time
@@ -82,7 +98,6 @@ public struct PaxosOrder: Sendable {
     private static func stamp(of service: String, _ value: ByteBuffer) -> UTime? {
         switch service {
         case "osdmap": try? OSDMap.Incremental.decode(from: value).modified
-        case "monmap": try? MonMap.decode(from: value).lastChanged
         case "logm": (try? LogVersion.decode(from: value))?.entries.map(\.stamp).max()
         default: nil
         }

@@ -96,6 +96,12 @@ protocol HistoryMap: CephRecord {
     func changes(since old: Self?) -> [String]
     /// The time at which it was made, if it contains that.
     func time(since old: Self?) -> UTime?
+    /// Whether that time may be long before the commit.
+    func mayHaveEarlyTime(since old: Self?) -> Bool
+}
+
+extension HistoryMap {
+    func mayHaveEarlyTime(since old: Self?) -> Bool { false }
 }
 
 /// The history of a service that stores a full map for each version.
@@ -117,6 +123,8 @@ struct FullMapHistory<Map: HistoryMap>: ServiceHistory {
         defer { previous = map }
         let changes = map.changes(since: previous)
         guard !changes.isEmpty else { return [] }
-        return [HistoryMoment(time: map.time(since: previous), changes)]
+        var moment = HistoryMoment(time: map.time(since: previous), changes)
+        moment.mayBeEarly = map.mayHaveEarlyTime(since: previous)
+        return [moment]
     }
 }

@@ -15,38 +15,57 @@ enum LostFilesystems {
     }
 
     private static func changed(_ old: MDSMap, _ new: MDSMap, _ pools: OSDMap) -> [LostThing] {
-        func thing(_ setting: String, _ was: String, _ is: String, _ words: [String]) -> LostThing {
+        func thing(_ setting: String, _ was: String, _ is: String, _ commands: [[String]]) -> LostThing {
             var script = RestoreScript()
-            script.ceph(words)
+            for words in commands { script.ceph(words) }
             return LostThing(
                 .fs, new.fsName, setting, isChanged: true, summary: "was \(was), is \(`is`)", script: script)
         }
-        var things = zip(settings(of: old), settings(of: new)).filter { $0.value != $1.value }.map {
+        var things = zip(old.settings, new.settings).filter { $0.value != $1.value }.map {
             was, present in
-            thing(was.name, was.value, present.value, ["fs", "set", new.fsName, was.name, was.value])
+            thing(was.name, was.value, present.value, [words(new.fsName, was.name, was.value)])
+        }
+        let features = featureWords(old, new)
+        if !features.isEmpty {
+            things.append(
+                thing(
+                    "required_client_features", "\(old.requiredClientFeatures)",
+                    "\(new.requiredClientFeatures)", features))
         }
         for pool in old.dataPools where !new.isDataPool(pool) {
             guard let name = pools.poolNames[pool] else { continue }
             things.append(
-                thing("data pool \(name)", "added", "removed", ["fs", "add_data_pool", new.fsName, name]))
+                thing("data pool \(name)", "added", "removed", addition(of: name, to: new.fsName, in: pools)))
         }
         return things
     }
 
-    /// The settings, by their names in `ceph fs set`.
-    static func settings(of map: MDSMap) -> [(name: String, value: String)] {
-        [
-            ("max_mds", "\(map.maxMDS)"), ("max_file_size", "\(map.maxFileSize)"),
-            ("allow_new_snaps", "\(map.flags.contains(.allowSnaps))"),
-            ("allow_standby_replay", "\(map.flags.contains(.allowStandbyReplay))"),
-            ("standby_count_wanted", "\(max(0, map.standbyCountWanted))"),
-            ("session_timeout", "\(map.sessionTimeout)"), ("session_autoclose", "\(map.sessionAutoclose)"),
-            ("max_xattr_size", "\(map.maxXattrSize)"), ("balancer", map.balancer),
-            ("refuse_client_session", "\(map.flags.contains(.refuseClientSession))"),
-            ("refuse_standby_for_another_fs", "\(map.flags.contains(.refuseStandbyForAnotherFS))"),
-            ("balance_automate", "\(map.flags.contains(.balanceAutomatically))"),
-            ("joinable", "\(!map.flags.contains(.notJoinable))"),
+    /// A former data pool keeps its tag, and monitors refuse to add a pool that has one.
+    static func addition(of pool: String, to filesystem: String, in map: OSDMap) -> [[String]] {
+        let isTagged =
+            map.pool(named: pool).flatMap { map.pools[$0] }?.applicationMetadata["cephfs"]?["data"]
+            == filesystem
+        return (isTagged ? [["osd", "pool", "application", "rm", pool, "cephfs", "data"]] : []) + [
+            ["fs", "add_data_pool", filesystem, pool]
         ]
+    }
+
+    /// The command that restores a setting.
+    private static func words(_ name: String, _ setting: String, _ value: String) -> [String] {
+        switch (setting, value) {
+        case ("max_mds", "0"): ["fs", "set", name, "down", "true"]
+        case ("inline_data", "true"): ["fs", "set", name, setting, value, "--yes-i-really-really-mean-it"]
+        default: ["fs", "set", name, setting, value]
+        }
+    }
+
+    /// The commands that turn the required client features of `new` into those of `old`.
+    private static func featureWords(_ old: MDSMap, _ new: MDSMap) -> [[String]] {
+        FSFeatures.names(at: .newest).indices.compactMap { bit in
+            let isWanted = old.requiredClientFeatures.contains(bit)
+            guard isWanted != new.requiredClientFeatures.contains(bit) else { return nil }
+            return ["fs", "required_client_features", new.fsName, isWanted ? "add" : "rm", "\(bit)"]
+        }
     }
 
     private static func removed(
@@ -71,7 +90,7 @@ enum LostFilesystems {
                 cephfs-journal-tool --rank=\(map.fsName):N journal export FILE
                 """)
         }
-        if lost.isEmpty { create(filesystem, old, name, &script) }
+        if lost.isEmpty { create(filesystem, old, newPools, name, &script) }
         return LostThing(
             .fs, map.fsName,
             summary:
@@ -80,21 +99,25 @@ enum LostFilesystems {
     }
 
     private static func create(
-        _ filesystem: Filesystem, _ old: FSMap, _ name: (Int64) -> String, _ script: inout RestoreScript
+        _ filesystem: Filesystem, _ old: FSMap, _ pools: OSDMap, _ name: (Int64) -> String,
+        _ script: inout RestoreScript
     ) {
         let map = filesystem.mdsMap
         script.remark("The files are still in their pools, and the MDS daemons find them there.")
         script.ceph(
             "fs", "new", map.fsName, name(map.metadataPool), map.dataPools.first.map(name) ?? "", "--fscid",
             "\(filesystem.fscid)", "--force", "--recover")
-        for pool in map.dataPools.dropFirst() { script.ceph("fs", "add_data_pool", map.fsName, name(pool)) }
-        var new = MDSMap()
-        new.flags = .allowSnaps
-        let defaults = Dictionary(uniqueKeysWithValues: settings(of: new).map { ($0.name, $0.value) })
-        for (setting, value) in settings(of: map) where setting != "joinable" && defaults[setting] != value {
-            if setting == "max_mds" && map.ranks.count > 1 { continue }
-            script.ceph("fs", "set", map.fsName, setting, value)
+        for pool in map.dataPools.dropFirst() {
+            for words in addition(of: name(pool), to: map.fsName, in: pools) { script.ceph(words) }
         }
+        var new = MDSMap()
+        (new.flags, new.fsName) = (.allowSnaps, map.fsName)
+        let defaults = Dictionary(uniqueKeysWithValues: new.settings.map { ($0.name, $0.value) })
+        for (setting, value) in map.settings where setting != "joinable" && defaults[setting] != value {
+            if setting == "max_mds", map.ranks.count > 1 || map.maxMDS == 0 { continue }
+            script.ceph(words(map.fsName, setting, value))
+        }
+        for words in featureWords(map, new) { script.ceph(words) }
         script.ceph("fs", "set", map.fsName, "joinable", "true")
         if old.legacyClientFSCID == filesystem.fscid { script.ceph("fs", "set-default", map.fsName) }
     }

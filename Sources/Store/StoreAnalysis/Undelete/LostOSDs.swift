@@ -6,8 +6,8 @@ import NIOCore
 /// Finds OSDs that were purged or destroyed, and whose disks may still have their data.
 enum LostOSDs {
     /// - Parameter secrets: the earlier state, which has the OSDs' keys.
-    static func find(_ before: OSDMap, _ now: OSDMap, secrets: ClusterState) -> [LostThing] {
-        before.osdNumbers.compactMap { osd -> LostThing? in
+    static func find(_ before: OSDMap, _ now: OSDMap, secrets: ClusterState) throws -> [LostThing] {
+        try before.osdNumbers.compactMap { osd -> LostThing? in
             guard before.exists(osd), !before.isDestroyed(osd) else { return nil }
             let isGone = !now.exists(osd)
             let isReplaced = !isGone && now.uuid(of: osd) != before.uuid(of: osd)
@@ -17,7 +17,7 @@ enum LostOSDs {
             return LostThing(
                 .osd, "\(osd)", isChanged: !isGone,
                 summary: "\(state); disk \(before.uuid(of: osd))\(location)",
-                script: isReplaced ? taken(osd) : script(osd, before, now, secrets))
+                script: isReplaced ? taken(osd) : try script(osd, before, now, secrets))
         }
     }
 
@@ -31,24 +31,31 @@ enum LostOSDs {
 
     private static func script(
         _ osd: Int32, _ before: OSDMap, _ now: OSDMap, _ secrets: ClusterState
-    ) -> RestoreScript {
+    ) throws -> RestoreScript {
         var script = RestoreScript()
         let uuid = "\(before.uuid(of: osd))"
         script.remark("If the disk was not wiped, start the OSD after this: it has its data.")
         script.ceph("osd", "new", uuid, "\(osd)")
         let name = AuthEntityName(.osd, "\(osd)")
-        if let auth = try? secrets.keys[name] {
+        let (keys, release) = (try secrets.keys, try secrets.reader.minMonRelease())
+        if let auth = keys[name] {
             script.append(LostKeys.script(KeyRing([name: auth]), name: "\(name)"))
         } else {
             script.remark(
                 "Its key is not in the old state: ceph auth import -i \(uuid)/keyring from the OSD's data directory."
             )
         }
-        // Without this key, the disk can never be unlocked.
-        let luks = "dm-crypt/osd/\(uuid)/luks"
-        if let secret = try? secrets.reader.value(of: StoreKey(ConfigHistory.prefix, luks)) {
-            script.ceph(
-                "config-key", "set", luks, input: .bytes(.init(name: "luks-of-osd.\(osd)", bytes: secret)))
+        // ceph-volume fetches the disk key as the lockbox entity.
+        let lockbox = AuthEntityName(.client, "osd-lockbox.\(uuid)")
+        if let auth = keys[lockbox] {
+            script.append(LostKeys.script(KeyRing([lockbox: auth]), name: "\(lockbox)", release: release))
+        }
+        for prefix in ["dm-crypt/osd/\(uuid)/", "daemon-private/osd.\(osd)/"] {
+            try ConfigHistory(reader: secrets.reader).forEachKey(from: prefix) { key, secret in
+                let file = RestoreScript.File(
+                    name: "\(key.dropFirst(prefix.count))-of-osd.\(osd)", bytes: secret)
+                script.ceph("config-key", "set", key, input: .bytes(file))
+            }
         }
         if !now.crush.itemExists(osd) { LostCrush.addToCrush(osd, before.crush, &script) }
         return script
@@ -70,14 +77,7 @@ enum LostOSDSettings {
 
     private static func flags(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
         let lost = before.flags.subtracting(now.flags)
-        let single: [OSDMapFlags] = [
-            .noUp, .noDown, .noOut, .noIn, .noBackfill, .noRebalance, .noRecover, .noScrub, .noDeepScrub,
-            .noTierAgent,
-            .noSnapTrim, .noAutoscale,
-        ]
-        let names =
-            (lost.isSuperset(of: [.pauseRead, .pauseWrite]) ? ["pause"] : [])
-            + single.filter(lost.contains).map { $0.names(at: .newest) }
+        let names = OSDMapFlags.settable(at: .newest).filter { lost.isSuperset(of: $0.flags) }.map(\.name)
         return names.map { thing(.flag, $0, isChanged: false, "was set", ["osd", "set", $0]) }
     }
 

@@ -18,6 +18,7 @@ enum LostPools {
         func add(_ setting: String, _ was: String, _ is: String, _ words: [[String]]) {
             var script = RestoreScript()
             for line in words { script.ceph(line) }
+            if words.isEmpty { script.remark("No command can undo this change.") }
             things.append(
                 LostThing(
                     .pool, name, setting, isChanged: true, summary: "was \(was), is \(`is`)", script: script))
@@ -30,14 +31,18 @@ enum LostPools {
             guard let value = present[setting.name], value != setting.value else { continue }
             // The autoscaler sets these.
             if scales, ["pg_num", "pgp_num"].contains(setting.name) { continue }
-            add(setting.name, setting.value, value, setting.commands(pool: name, flags: new.flags))
+            add(
+                setting.name, setting.value, value,
+                setting.isRestorable ? setting.commands(pool: name, flags: new.flags) : [])
         }
         for (application, pairs) in old.applicationMetadata
         where new.applicationMetadata[application] != pairs {
             let has = new.applicationMetadata[application]
+            let added = (has?.keys ?? []).filter { !pairs.contains($0) }
             add(
                 application, applicationText(pairs), has.map(applicationText) ?? "disabled",
-                applicationWords(application, pairs, of: name, isEnabled: has != nil))
+                applicationWords(application, pairs, of: name, isEnabled: has != nil)
+                    + added.map { ["osd", "pool", "application", "rm", name, application, $0] })
         }
         if oldName != name {
             add("name", "'\(oldName)'", "'\(name)'", [["osd", "pool", "rename", name, oldName]])

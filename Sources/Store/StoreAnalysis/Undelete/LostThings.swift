@@ -6,6 +6,8 @@ import MonitorStore
 public struct LostThings {
     /// The removed and changed items, in the order of ``LostThing/Kind``.
     public let all: [LostThing]
+    /// The other differences, for which there are no commands: additions, states of daemons and irreversible changes.
+    public let otherChanges: [String]
     /// The parts that could not be compared, with the reasons.
     public let problems: [String]
     /// The cluster that both states belong to; nil if neither has a readable monmap.
@@ -30,6 +32,7 @@ public struct LostThings {
         }
         var things: [LostThing] = []
         var problems: [String] = []
+        var others: [String] = []
         func find(_ what: String, _ search: () throws -> [LostThing]) {
             do {
                 things += try search()
@@ -42,11 +45,20 @@ public struct LostThings {
         find("config-keys") { try LostConfigKeys.find(before, now) }
         find("the OSD map") {
             let (old, new) = (try before.osdMap, try now.osdMap)
+            others += OtherChanges.inOSDMap(old, new)
             return LostCrush.find(old, new) + LostProfiles.find(old, new) + LostPools.find(old, new)
-                + LostOSDs.find(old, new, secrets: before) + LostOSDSettings.find(old, new)
+                + LostOSDSettings.find(old, new)
         }
+        find("removed OSDs") { try LostOSDs.find(before.osdMap, now.osdMap, secrets: before) }
         find("file systems") { try LostFilesystems.find(before, now) }
         find("modules and mutes") { try LostModules.find(before, now) + LostMutes.find(before, now) }
+        find("additions and daemons") {
+            others +=
+                try OtherChanges.inFSMap(before.fsMap, now.fsMap) + OtherChanges.inOtherMaps(before, now)
+            others += try OtherChanges.addedKeys(before, now)
+            return []
+        }
+        otherChanges = others.map(\.onOneLine)
         let order = Dictionary(
             uniqueKeysWithValues: LostThing.Kind.allCases.enumerated().map { ($0.element, $0.offset) })
         all = things.enumerated()
@@ -79,21 +91,23 @@ struct ClusterState {
         return version
     }
 
-    var fsid: CephUUID? {
-        (try? latest("monmap").map { try MonMap.decode(from: try reader.value(of: "monmap", $0)).fsid })
-            ?? nil
+    /// The newest map of a service that stores full maps.
+    func newest<Map: CephRecord>(_ service: String) throws -> Map? {
+        try latest(service).map { try Map.decode(from: try reader.value(of: service, $0)) }
     }
+
+    var fsid: CephUUID? { (try? newest("monmap") as MonMap?)?.fsid }
     var osdMap: OSDMap {
         get throws { try latest("osdmap").map { try versions.osdMap($0) } ?? OSDMap() }
     }
     var fsMap: FSMap {
         get throws {
-            try latest("mdsmap").map { try FSMap.decode(from: try reader.value(of: "mdsmap", $0)) } ?? FSMap()
+            try newest("mdsmap") ?? FSMap()
         }
     }
     var mgrMap: MgrMap {
         get throws {
-            try latest("mgr").map { try MgrMap.decode(from: try reader.value(of: "mgr", $0)) } ?? MgrMap()
+            try newest("mgr") ?? MgrMap()
         }
     }
     var keys: CephMap<AuthEntityName, EntityAuth> {

@@ -36,65 +36,40 @@ struct PoolSetting {
     /// All settings of a pool in the order in which they can be applied: `size` also sets `min_size`, and some
     /// flags forbid later changes.
     static func all(of pool: PGPool, in map: OSDMap) -> [PoolSetting] {
-        var list: [PoolSetting] = []
-        func add(_ name: String, _ value: String, _ way: Way = .set) {
-            list.append(PoolSetting(name: name, value: value, way: way))
+        let variables = PoolVariable.settings.filter { variable in
+            switch variable.name {
+            case "size": pool.isReplicated
+            case "fast_read": pool.isErasure
+            case "pg_autoscale_mode": PGPool.AutoscaleMode(rawValue: pool.autoscaleMode) != nil
+            case "erasure_code_profile", "use_gmt_hitset": false
+            case "hit_set_fpp": variable.text(pool, map) != nil
+            default: variable.applies(to: pool)
+            }
         }
-        add("crush_rule", map.ruleName(pool.crushRule))
-        if pool.isReplicated { add("size", "\(pool.size)") }
-        add("min_size", "\(pool.minSize)")
-        if pool.autoscaleMode <= 2 { add("pg_autoscale_mode", pool.autoscaleModeName) }
-        add("pg_num", "\(pool.pgNumTarget)")
-        add("pgp_num", "\(pool.pgpNumTarget)")
-        add("max_objects", "\(pool.quotaMaxObjects)", .quota)
-        add("max_bytes", "\(pool.quotaMaxBytes)", .quota)
-        if pool.isErasure {
-            add("fast_read", "\(pool.fastRead)")
-            add("allow_ec_overwrites", "\(pool.flags.contains(.ecOverwrites))")
-            add("allow_ec_optimizations", "\(pool.allowsECOptimizations)")
+        let first = ["crush_rule", "size", "min_size", "pg_autoscale_mode"]
+        func rank(_ variable: PoolVariable) -> Int {
+            first.firstIndex(of: variable.name) ?? first.count + (variable.flag == nil ? 0 : 1)
         }
-        for (name, key) in optionNames { add(name, text(pool.options[key], of: key, name: name, map)) }
-        for (name, flag) in flagNames { add(name, "\(pool.flags.contains(flag))") }
-        return list
+        return variables.sorted { rank($0) < rank($1) }.map {
+            PoolSetting(name: $0.name, value: $0.argument(pool, map))
+        } + [
+            PoolSetting(name: "max_objects", value: "\(pool.quotaMaxObjects)", way: .quota),
+            PoolSetting(name: "max_bytes", value: "\(pool.quotaMaxBytes)", way: .quota),
+        ]
+    }
+
+    /// Whether `osd pool set` can return to this value from another one.
+    var isRestorable: Bool {
+        !(name.hasPrefix("allow_ec_") && value == "false" || name == "dedup_tier" && value == "0")
     }
 
     /// Whether a new pool has this value by default.
     var isDefault: Bool {
         switch name {
         case "crush_rule", "size", "min_size", "pg_autoscale_mode", "pg_num", "pgp_num": false
+        case "hashpspool": value == "true"
         default: ["0", "false", "unset"].contains(value)
         }
     }
 
-    private static let flagNames: [(String, PGPool.Flags)] = [
-        ("bulk", .bulk), ("noscrub", .noScrub), ("nodeep-scrub", .noDeepScrub), ("eio", .eio),
-        ("write_fadvise_dontneed", .writeFadviseDontNeed), ("nopgchange", .noPGChange),
-        ("nosizechange", .noSizeChange),
-        ("nodelete", .noDelete),
-    ]
-
-    private static let optionNames: [(name: String, key: PoolOptions.Key)] = (Int32(0)..<64).compactMap {
-        number in
-        let key = PoolOptions.Key(rawValue: number)
-        guard let name = key.name else { return nil }
-        return (name: name, key: key)
-    }
-
-    private static let checksums = ["", "none", "xxhash32", "xxhash64", "crc32c", "crc32c_16", "crc32c_8"]
-
-    private static func text(
-        _ value: PoolOptions.Value?, of key: PoolOptions.Key, name: String, _ map: OSDMap
-    ) -> String {
-        switch value {
-        case .string(let text)?: return text
-        case .double(let number)?:
-            return number == number.rounded() && abs(number) < 1e9 ? "\(Int(number))" : "\(number)"
-        case .int(let number)?:
-            if name == "csum_type", number > 0, number < checksums.count { return checksums[Int(number)] }
-            if name == "dedup_tier" { return map.poolNames[number] ?? "\(number)" }
-            return "\(number)"
-        // 0 clears a numeric option, and "unset" clears a string option.
-        case nil: return key.kind == .string || name == "csum_type" ? "unset" : "0"
-        }
-    }
 }

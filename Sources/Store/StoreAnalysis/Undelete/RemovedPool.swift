@@ -81,6 +81,7 @@ extension LostPools {
                 + (name.hasPrefix(".") ? ["--yes-i-really-mean-it"] : []))
         for setting in PoolSetting.all(of: pool, in: map) where !setting.isDefault {
             if ["crush_rule", "pg_num", "pgp_num"].contains(setting.name) { continue }
+            if PoolVariable.named(setting.name)?.scope == .tiers { continue }
             script.ceph(setting.words(pool: name))
         }
         for (application, pairs) in pool.applicationMetadata {

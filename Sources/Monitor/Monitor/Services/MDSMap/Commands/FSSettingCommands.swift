@@ -107,7 +107,8 @@ struct FSSettingCommands: MDSMapCommands {
             return .done()
         case "allow_standby_replay": return try allowStandbyReplay(setting)
         case "min_compat_client": return try setMinCompatClient(setting)
-        case _ where setting.call.level >= .reef: return try setNewer(setting, variable)
+        case _ where FSVariable.all.contains { $0.name == variable && $0.since <= setting.call.level }:
+            return try setNewer(setting, variable)
         default: throw CommandError(.invalid, "unknown variable \(variable)")
         }
     }

@@ -41,13 +41,7 @@ struct OSDFlagCommands: OSDMapCommands {
 
     private static func namedFlags(_ call: CommandCall) throws -> OSDMapFlags {
         let key = try call.arguments.string("key") ?? ""
-        if key == "noautoscale", call.level >= .quincy { return .noAutoscale }
-        if key == "pause" { return [.pauseRead, .pauseWrite] }
-        let known: Set<String> = [
-            "noup", "nodown", "noout", "noin", "nobackfill", "norebalance", "norecover", "noscrub",
-            "nodeep-scrub", "notieragent", "nosnaptrim",
-        ]
-        guard known.contains(key), let flag = OSDMapFlags.named.first(where: { $0.name == key })?.flag else {
+        guard let flag = OSDMapFlags.settable(at: call.level).first(where: { $0.name == key })?.flags else {
             throw CommandError(.invalid, "unrecognized flag '\(key)'")
         }
         return flag

@@ -52,16 +52,19 @@ struct PoolReadCommands: OSDMapCommands {
                 throw CommandError(
                     .accessDenied, "pool '\(name)' is not a \(kind) pool: variable not applicable")
             }
-            if variable.isOption, variable.value(pool, map) == nil {
+            if variable.isOption, variable.text(pool, map) == nil {
                 throw CommandError(.noEntry, "option '\(wanted)' is not set on pool '\(name)'")
             }
-            if wanted == "hit_set_fpp", variable.value(pool, map) == nil {
+            if wanted == "hit_set_fpp", variable.text(pool, map) == nil {
                 throw CommandError(
                     .invalid, "hit set is not of type Bloom; invalid to get a false positive rate!")
             }
             chosen = [variable]
         }
-        return call.reply(plain: chosen.map { $0.text(pool, map) }.joined()) { formatter in
+        let lines = chosen.compactMap { variable in
+            variable.text(pool, map).map { "\(variable.name): \($0)\n" }
+        }
+        return call.reply(plain: lines.joined()) { formatter in
             formatter.object("pool") { fields in
                 fields.string("pool", name)
                 fields.int("pool_id", number)

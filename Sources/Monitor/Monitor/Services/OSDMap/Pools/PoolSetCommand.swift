@@ -10,21 +10,16 @@ struct PoolSetCommand: OSDMapCommands {
     private var pgCounts: PGCountSetter { PGCountSetter(service: service) }
     private var options: PoolOptionSetter { PoolOptionSetter(service: service) }
 
-    private static let tierVariables: Set<String> = [
-        "hit_set_type", "hit_set_period", "hit_set_count", "hit_set_fpp", "target_max_objects",
-        "target_max_bytes", "cache_target_full_ratio", "cache_target_dirty_ratio",
-        "cache_target_dirty_high_ratio", "use_gmt_hitset", "cache_min_flush_age", "cache_min_evict_age",
-        "hit_set_grade_decay_rate", "hit_set_search_last_n", "min_read_recency_for_promote",
-        "min_write_recency_for_promote",
-    ]
-
     private func setPoolVariable(_ call: CommandCall) throws -> RequestOutcome {
         let (number, committed, name) = try pool(call)
         let change = PoolChange(
             try call.arguments.required("var"), try call.arguments.required("val"),
             isSure: try call.isSure(), at: call.level)
         var pool = pending.newPools[number] ?? committed
-        if !pool.isTier, Self.tierVariables.contains(change.variable) {
+        // Every pool shows use_gmt_hitset, but only a tier can set it.
+        if !pool.isTier,
+            PoolVariable.named(change.variable)?.scope == .tiers || change.variable == "use_gmt_hitset"
+        {
             throw CommandError.plain(.accessDenied)
         }
         guard try set(change, of: &pool, number, named: name) else { return .reply("") }
@@ -40,7 +35,8 @@ struct PoolSetCommand: OSDMapCommands {
     private func set(
         _ change: PoolChange, of pool: inout PGPool, _ number: Int64, named name: String
     ) throws -> Bool {
-        let isKnown = PoolVariable.exists(change.variable, at: monitor.level)
+        let declared = PoolVariable.named(change.variable)
+        let isKnown = declared.map { $0.since <= monitor.level } ?? true
         guard isKnown else { throw CommandError(.invalid, "unrecognized variable '\(change.variable)'") }
         switch change.variable {
         case "size": try setSize(change, of: &pool, number)
@@ -51,9 +47,6 @@ struct PoolSetCommand: OSDMapCommands {
         case "pgp_num": try pgCounts.setPGPNum(change, of: &pool)
         case "pg_autoscale_mode": try setAutoscaleMode(change, of: &pool)
         case "crush_rule": try setRule(change, of: &pool)
-        case "nodelete", "nopgchange", "nosizechange", "write_fadvise_dontneed", "noscrub", "nodeep-scrub",
-            "bulk", "eio":
-            try setFlag(change, of: &pool)
         case "hashpspool":
             guard change.isSure else {
                 throw CommandError(
@@ -70,6 +63,7 @@ struct PoolSetCommand: OSDMapCommands {
                 throw CommandError(.invalid, "fast read is not supported in replication pool")
             }
             pool.fastRead = try change.bool()
+        case _ where declared?.flag != nil: try setFlag(change, of: &pool)
         default:
             if try options.setTierVariable(change, of: &pool) { break }
             guard let key = PoolOptions.Key(name: change.variable) else {
@@ -81,7 +75,7 @@ struct PoolSetCommand: OSDMapCommands {
     }
 
     private func setFlag(_ change: PoolChange, of pool: inout PGPool) throws {
-        guard let flag = PGPool.Flags(name: change.variable) else { return }
+        guard let flag = PoolVariable.named(change.variable)?.flag else { return }
         let isSet = try change.bool()
         // Crimson OSDs cannot split or merge PGs.
         guard isSet || flag != .noPGChange || !pool.flags.contains(.crimson) else {

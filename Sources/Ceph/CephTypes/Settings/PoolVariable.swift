@@ -1,9 +1,8 @@
 import CephEncoding
-import CephTypes
 
-/// A variable that `osd pool get` shows.
-struct PoolVariable: Sendable {
-    enum Scope: Sendable { case any, tiers, erasure, replicated }
+/// A setting of a pool. `osd pool get`, `osd pool set`, `history`, `blame` and `undelete` share these declarations.
+package struct PoolVariable: Sendable {
+    package enum Scope: Sendable { case any, tiers, erasure, replicated }
 
     enum Value {
         case number(Int64)
@@ -18,12 +17,14 @@ struct PoolVariable: Sendable {
         case micro(UInt32)
     }
 
-    let name: String
-    var scope = Scope.any
+    package let name: String
+    package var scope = Scope.any
     /// The first release whose monitors show it.
-    var since = CephRelease.unknown
+    package var since = CephRelease.unknown
     /// The last release that shows it at this position in the list, if there is one.
-    var until: CephRelease?
+    package var until: CephRelease?
+    /// The flag that stores the variable.
+    package private(set) var flag: PGPool.Flags?
     /// Reads the variable's value; returns nil if there is nothing to show.
     let value: @Sendable (PGPool, OSDMap) -> Value?
 
@@ -35,10 +36,11 @@ struct PoolVariable: Sendable {
         self.value = value
     }
 
-    static func flag(_ name: String) -> PoolVariable {
-        PoolVariable(name) { pool, _ in
-            PGPool.Flags(name: name).map { .flag(pool.flags.contains($0)) }
-        }
+    static func flag(_ name: String, _ scope: Scope = .any, as stored: PGPool.Flags? = nil) -> PoolVariable {
+        let flag = stored ?? PGPool.Flags(name: name)
+        var variable = PoolVariable(name, scope) { pool, _ in flag.map { .flag(pool.flags.contains($0)) } }
+        variable.flag = flag
+        return variable
     }
 
     func shown(since release: CephRelease) -> PoolVariable {
@@ -66,7 +68,7 @@ struct PoolVariable: Sendable {
         }
     }
 
-    func applies(to pool: PGPool) -> Bool {
+    package func applies(to pool: PGPool) -> Bool {
         switch scope {
         case .any: true
         case .tiers: pool.isTier
@@ -75,9 +77,9 @@ struct PoolVariable: Sendable {
         }
     }
 
-    var isOption: Bool { PoolOptions.Key(name: name) != nil }
+    package var isOption: Bool { PoolOptions.Key(name: name) != nil }
 
-    func dump(_ pool: PGPool, _ map: OSDMap, to formatter: inout CephFormatter) {
+    package func dump(_ pool: PGPool, _ map: OSDMap, to formatter: inout CephFormatter) {
         switch value(pool, map) {
         case .number(let number): formatter.int(name, number)
         case .unsigned(let number): formatter.int(name, number)
@@ -91,24 +93,39 @@ struct PoolVariable: Sendable {
         }
     }
 
-    func text(_ pool: PGPool, _ map: OSDMap) -> String {
+    /// The value as `osd pool get` prints it; nil if it is unset.
+    package func text(_ pool: PGPool, _ map: OSDMap) -> String? {
         switch value(pool, map) {
-        case .number(let number): "\(name): \(number)\n"
-        case .unsigned(let number): "\(name): \(number)\n"
-        case .text(let text): "\(name): \(text)\n"
-        case .flag(let value): "\(name): \(value)\n"
-        case .switched(let value): "\(name): \(value ? 1 : 0)\n"
-        case .float(let number): "\(name): \(CephNumber.general(number))\n"
-        case .micro(let millionths):
-            "\(name): \(CephNumber.general(Double(Float(millionths) / 1_000_000)))\n"
-        case nil: ""
+        case .number(let number): "\(number)"
+        case .unsigned(let number): "\(number)"
+        case .text(let text): text
+        case .flag(let value): "\(value)"
+        case .switched(let value): value ? "1" : "0"
+        case .float(let number): CephNumber.general(number)
+        case .micro(let millionths): CephNumber.general(Double(Float(millionths) / 1_000_000))
+        case nil: nil
+        }
+    }
+
+    /// The argument with which `osd pool set` restores the value exactly.
+    package func argument(_ pool: PGPool, _ map: OSDMap) -> String {
+        switch (name, value(pool, map)) {
+        case ("pg_num", _): "\(pool.pgNumTarget)"
+        case ("pgp_num", _): "\(pool.pgpNumTarget)"
+        case ("fast_read", _): "\(pool.fastRead)"
+        case ("dedup_tier", .number(let number)): map.poolNames[number] ?? "\(number)"
+        case (_, .float(let number)): Int32(exactly: number).map(String.init) ?? "\(number)"
+        // 0 clears a numeric option, and "unset" clears a string option.
+        default:
+            text(pool, map)
+                ?? (PoolOptions.Key(name: name)?.kind == .string || name == "csum_type" ? "unset" : "0")
         }
     }
 }
 
 extension PoolVariable {
     /// All variables, in the order in which `osd pool get POOL all` shows them.
-    static let all: [PoolVariable] = placement + hitSets + caching + options
+    package static let all: [PoolVariable] = placement + hitSets + caching + options
 
     private static let placement: [PoolVariable] = [
         PoolVariable("size") { pool, _ in .number(Int64(pool.size)) },
@@ -119,9 +136,7 @@ extension PoolVariable {
             .text(map.crush.ruleNames[Int32(pool.crushRule)] ?? String(pool.crushRule))
         },
         .flag("hashpspool"),
-        PoolVariable("allow_ec_overwrites", .erasure) { pool, _ in
-            .flag(pool.flags.contains(.ecOverwrites))
-        },
+        .flag("allow_ec_overwrites", .erasure, as: .ecOverwrites),
         .flag("nodelete"), .flag("nopgchange"), .flag("nosizechange"), .flag("write_fadvise_dontneed"),
         .flag("noscrub"), .flag("nodeep-scrub"),
     ]
@@ -181,19 +196,21 @@ extension PoolVariable {
             .option("pg_num_max").shown(until: .pacific), .flag("eio").shown(since: .quincy), .flag("bulk"),
             .option("pg_num_max").shown(since: .quincy),
             PoolVariable("read_ratio", .replicated, option("read_ratio").value).shown(since: .squid),
-            PoolVariable("allow_ec_optimizations", .erasure) { pool, _ in
-                .flag(pool.allowsECOptimizations)
-            }.shown(since: .tentacle),
+            .flag("allow_ec_optimizations", .erasure, as: .ecOptimizations).shown(since: .tentacle),
         ]
 
-    /// Whether `osd pool set` knows a variable that is newer than 16.2, or any older one.
-    static func exists(_ name: String, at level: CephRelease) -> Bool {
-        name == "pct_update_delay"
-            ? level >= .tentacle : all.first { $0.name == name }.map { $0.since <= level } ?? true
+    /// Each variable once, including those that `osd pool get` does not show.
+    package static let settings =
+        all.filter { $0.until == nil } + [.option("pct_update_delay").shown(since: .tentacle)]
+
+    package static func named(_ name: String) -> PoolVariable? {
+        all.first { $0.name == name } ?? settings.first { $0.name == name }
     }
 
     /// `Checksummer::get_csum_type_string`
-    static let checksumNames = ["", "none", "xxhash32", "xxhash64", "crc32c", "crc32c_16", "crc32c_8"]
+    package static let checksumNames = [
+        "", "none", "xxhash32", "xxhash64", "crc32c", "crc32c_16", "crc32c_8",
+    ]
 
     private static func checksumName(_ number: Int64) -> String {
         Int(exactly: number).flatMap {

@@ -1,0 +1,48 @@
+import CephEncoding
+import CephTypes
+
+extension LoggedCommand {
+    /// The command line, such as `ceph osd pool set rbd size 2`, with secrets masked.
+    public var text: String {
+        guard !isHidden else { return "(config set or config-key set: the log hides which)" }
+        var rest = arguments.filter { !["prefix", "target", "format"].contains($0.name) }
+        var line = ["ceph", prefix]
+        // After an omitted parameter, an optional value would take that parameter's position.
+        var needsNames = false
+        for parameter in Self.parameters[prefix] ?? [] {
+            guard let index = rest.firstIndex(where: { parameter.first == "name=\($0.name)" }) else {
+                needsNames = true
+                continue
+            }
+            let argument = rest.remove(at: index)
+            if parameter.contains("type=CephBool"), argument.values == ["false"] { continue }
+            let isNamed =
+                needsNames && parameter.contains("req=false") && !parameter.contains("n=N")
+                || parameter.contains("positional=false")
+            line += (isNamed && !argument.isFlag ? [argument.option] : []) + words(of: argument)
+            if argument.isFlag || isNamed { needsNames = true }
+        }
+        return (line + rest.flatMap(words)).joined(separator: " ").onOneLine
+    }
+
+    private func words(of argument: Argument) -> [String] {
+        if SecretText.isSecret(argument.name) || prefix.hasPrefix("config-key") && argument.name == "val" {
+            return [SecretText.mask]
+        }
+        return argument.isFlag ? [argument.option] : argument.values.map(ShellWord.quoted)
+    }
+
+    /// The attributes of each command's parameters, by prefix.
+    private static let parameters: [String: [[Substring]]] = Dictionary(
+        CommandTable.all[.newest].map { command in
+            let words = command.signature.split(separator: " ")
+            let prefix = words.prefix { !$0.contains("=") }
+            return (
+                prefix.joined(separator: " "), words.dropFirst(prefix.count).map { $0.split(separator: ",") }
+            )
+        }, uniquingKeysWith: { $0.count > $1.count ? $0 : $1 })
+}
+
+extension LoggedCommand.Argument {
+    fileprivate var option: String { "--" + name.replacing("_", with: "-") }
+}
