@@ -65,7 +65,14 @@ package final class Recovery {
         if directories.count == 1 { return directories[0] }
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let sources = directories.compactMap { try? context.openSource(at: $0, scratch: scratch.newPath()) }
+        let sources = directories.compactMap { path -> StoreSource? in
+            do {
+                return try context.openSource(at: path, scratch: scratch.newPath())
+            } catch {
+                context.report("cannot read \(path), so its store was not compared with the others: \(error)")
+                return nil
+            }
+        }
         // Copies such as ceph-a.old are skipped, because their names match no monitor in the monmap.
         let newest = StoreRanking(sources).entries.first { entry in
             entry.profile.monMap.map { Deployment.member(ofDirectory: entry.source.name, in: $0) != nil }

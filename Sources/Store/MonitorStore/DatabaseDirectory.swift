@@ -35,4 +35,14 @@ package enum DatabaseDirectory {
         }
         try? FileSystem.removeDirectory(path)
     }
+
+    /// Fails before a long copy whose final rename would fail.
+    static func refuseMountPoint(_ path: String) throws {
+        guard let own = try? FileStatus(of: path), let parent = try? FileStatus(of: "\(path)/.."),
+            own.identity.device != parent.identity.device
+        else { return }
+        throw StoreError(
+            .unsupported,
+            "cannot replace \(path): it is a mount point; keep the database in a directory below it")
+    }
 }

@@ -47,6 +47,7 @@ public final class StoreExchange {
         newDatabase = Self.newDatabase(of: database)
         oldDatabase = Self.freeName("\(database).before-\(reason)")
         try StoreHolder.refuse(database)
+        try DatabaseDirectory.refuseMountPoint(database)
         if directory.engine == engine { try DatabaseDirectory.refuseOther(than: engine, database) }
         lock = try Self.lock(database)
         // An interrupted exchange may have left a partial new database at these paths, but never the old

@@ -9,6 +9,8 @@ final class UnfinishedDirectory {
 
     /// - Parameter wanted: the final path, which must be absent or an empty directory.
     init(for wanted: String) throws {
+        let wanted = FileSystem.resolved(wanted) ?? wanted
+        try DatabaseDirectory.refuseMountPoint(wanted)
         self.wanted = wanted
         path = Self.path(for: wanted)
         guard DatabaseDirectory.names(wanted).isEmpty else {

@@ -53,6 +53,7 @@ public struct MonMapChange: Sendable {
         guard new.count > 0 else {
             throw Failure(description: "cannot remove all monitors: at least one must remain")
         }
+        new.dropUnusableSettings(of: map)
         new.epoch = map.epoch &+ 1
         return new
     }
@@ -103,6 +104,21 @@ public struct MonMapChange: Sendable {
 extension MonMap {
     /// The monitor names in rank order, such as `a, b, c`.
     public var nameList: String { ranks.joined(separator: ", ") }
+
+    /// Turns off the settings with which the remaining monitors could not serve the cluster.
+    fileprivate mutating func dropUnusableSettings(of old: MonMap) {
+        // In stretch mode a monitor refuses the OSDs of other sites, and ceph-mon aborts without a location or a tiebreaker.
+        let types = old.monitors[tiebreakerMonitor]?.crushLocation.keys ?? []
+        let spansSites = types.contains { type in
+            let sites = Set(monitors.values.map { $0.crushLocation[type] })
+            return sites.count == 3 && sites == Set(old.monitors.values.map { $0.crushLocation[type] })
+        }
+        if stretchModeEnabled, ranks != old.ranks, !spansSites || !contains(tiebreakerMonitor) {
+            disallowedLeaders.remove(tiebreakerMonitor)
+            (stretchModeEnabled, tiebreakerMonitor, stretchMarkedDownMonitors) = (false, "", [])
+        }
+        if ranks.allSatisfy(disallowedLeaders.contains) { disallowedLeaders = [] }
+    }
 }
 
 /// The monmap that a monitor loads from its store at startup (`obtain_monmap`, src/ceph_mon.cc).

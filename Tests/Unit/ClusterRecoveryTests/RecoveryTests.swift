@@ -140,4 +140,48 @@ import Testing
         #expect(Deployment(dataDirectory: path) == expected)
         #expect(Deployment.member(ofDirectory: path) == "a")
     }
+
+    @Test mutating func `A data directory that is a link to a new disk stays in place`() throws {
+        let (source, disk, link) = (try addStore("copy"), "\(host.path)/disk", "\(host.path)/ceph-a")
+        try FileManager.default.createDirectory(atPath: disk, withIntermediateDirectories: true)
+        try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: disk)
+        settings.dataDirectory = link
+        let recovery = try makeRecovery()
+        try recovery.collect(from: [source], hosts: [])
+        _ = try recovery.apply(recovery.makePlan())
+        #expect(try lastCommitted(in: disk) > 59)
+    }
+
+    @Test func `A store that cannot be compared is reported`() throws {
+        try addStore("ceph/mon/ceph-a")
+        let other = try addStore("ceph/mon/ceph-b")
+        try FileManager.default.removeItem(atPath: "\(other)/store.db")
+        var messages: [String] = []
+        _ = try Recovery(settings, context: RecoveryContext { messages.append($0) })
+        #expect(messages.count == 1 && messages[0].hasPrefix("cannot read \(other)"))
+    }
+
+    @Test(arguments: [
+        (["a"], false), (["e"], false), (["a", "c"], false), (["a", "b", "e"], false),
+        (["a", "c", "e"], true),
+    ])
+    func `Monitors stay in stretch mode only if they span all three locations`(kept: [String], stays: Bool)
+        throws
+    {
+        var (map, osdMap, change) = (MonMap(), OSDMap(), MonMapChange())
+        for (index, name) in ["a", "b", "c", "d", "e"].enumerated() {
+            _ = map.add(
+                MonInfo(
+                    name: name,
+                    publicAddresses: try #require(EntityAddressVector("[v2:10.0.0.\(index + 1):3300/0]"))))
+            map.update(name) { $0.crushLocation = ["datacenter": "dc\(index / 2)"] }
+        }
+        (map.stretchModeEnabled, map.tiebreakerMonitor, map.disallowedLeaders) = (true, "e", ["e"])
+        (osdMap.stretchModeEnabled, change.only) = (true, kept)
+        let new = try change.apply(to: map)
+        #expect(new.stretchModeEnabled == stays && new.disallowedLeaders.isEmpty != stays)
+        #expect(
+            (SuspendedStretchMode(new, osdMap)?.steps.last?.contains("enable_stretch_mode") ?? false) != stays
+        )
+    }
 }

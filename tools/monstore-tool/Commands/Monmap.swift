@@ -80,7 +80,7 @@ struct Monmap: ParsableCommand {
         let kept = try write(new, over: stored, directory)
         print("monmap updated; old database kept at \(kept)")
         print("to undo: monstore-tool \(ShellWord.quoted(store.path)) monmap --undo")
-        printSteps(stored.map, new, directory)
+        try printSteps(stored.map, new, directory)
     }
 
     /// Returns the monmap with which the cluster last ran. Offline edits are skipped, because no quorum has
@@ -178,9 +178,9 @@ struct Monmap: ParsableCommand {
         try output.line(
             "quorum requires \(new.majority) of \(new.count) monitors (was \(old.majority) of "
                 + "\(old.count))")
-        if new.stretchModeEnabled, !new.contains(new.tiebreakerMonitor) {
+        if old.stretchModeEnabled, !new.stretchModeEnabled {
             try output.line(
-                "stretch mode has no tiebreaker now; set one with `ceph mon set_new_tiebreaker NAME`")
+                "the monitors leave stretch mode; see 'Stretch clusters' in docs/monitors-are-dead.md")
         }
         try output.finish()
     }
@@ -209,7 +209,7 @@ struct Monmap: ParsableCommand {
         return exchange.oldDatabase
     }
 
-    private func printSteps(_ old: MonMap, _ new: MonMap, _ directory: MonitorDirectory) {
+    private func printSteps(_ old: MonMap, _ new: MonMap, _ directory: MonitorDirectory) throws {
         let dataDirectory = directory.path ?? store.path
         let member =
             Deployment.member(ofDirectory: dataDirectory, in: new) ?? (new.count == 1 ? new.ranks.first : nil)
@@ -225,6 +225,11 @@ struct Monmap: ParsableCommand {
                 "with all monitors stopped, make the same change in the stores of "
                     + "\(others.joined(separator: " and "))",
                 at: 0)
+        }
+        if old.stretchModeEnabled,
+            let osdMap = try StoreProfile(SnapshotStore(path: directory.database)).osdMap
+        {
+            steps += SuspendedStretchMode(new, osdMap)?.steps ?? []
         }
         for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
         let gone = old.ranks.filter { !new.contains($0) }

@@ -125,11 +125,22 @@ struct Repair: ParsableCommand {
                     + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
                     + "maps")
         }
+        try output.line("to use the copy, stop the monitor and run: \(exchangeCommand(path, target))")
+    }
+
+    /// The command moves the contents, because the directory may be a mount point or a symbolic link. The files of
+    /// deployment tools stay.
+    private func exchangeCommand(_ path: String, _ target: String) -> String {
         let (old, new) = (ShellWord.quoted(path), ShellWord.quoted(target))
-        let damaged = ShellWord.quoted("\(path).damaged")
-        try output.line(
-            "to use the copy, stop the monitor and run: mv -T \(old) \(damaged) && mv -T \(new) "
-                + "\(old) && chown -R --reference=\(damaged) \(old)")
+        let kept = ShellWord.quoted(StoreExchange.freeName("\(path).before-repair"))
+        let isInside = FileSystem.resolved("\(target)/..") == FileSystem.resolved(path)
+        let staying =
+            ["lost+found", "unit.*", "config", "done", "systemd"]
+            + (isInside ? target.split(separator: "/").suffix(1).map(String.init) : [])
+        let filter = staying.map { "! -name \(ShellWord.quoted($0))" }.joined(separator: " ")
+        return
+            "mkdir -m 700 \(kept) && find \(old)/ -mindepth 1 -maxdepth 1 \(filter) -exec mv -t \(kept) {} + "
+            + "&& mv -n \(new)/* \(old)/ && chown -R --reference=\(old)/ \(old)/ && sync -f \(old)/"
     }
 }
 

@@ -149,7 +149,10 @@ struct Recover: ParsableCommand {
         if !plan.contents.rescue.losses.isEmpty {
             steps.append("work through the list 'missing or changed' above")
         }
-        steps.append("add monitors until there are three, each with an empty data directory")
+        steps +=
+            plan.contents.rescue.suspendedStretchMode?.steps ?? [
+                "add monitors until there are three, each with an empty data directory"
+            ]
         print("\nnext:")
         for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
     }

@@ -98,13 +98,15 @@ struct RescueStore: ParsableCommand {
     private static func requireEmpty(_ target: String) throws {
         guard
             !FileSystem.exists(target)
-                || (try? FileManager.default.contentsOfDirectory(atPath: target))?.isEmpty == true
+                || (try? FileManager.default.contentsOfDirectory(atPath: target))?.allSatisfy({
+                    $0 == "lost+found"
+                }) == true
         else {
             throw ToolError(
                 status: 64,
                 description:
-                    "cannot create a store in \(target): the directory is not empty; rename it (mv \(target) \(target).old) "
-                    + "and pass it with --old")
+                    "cannot create a store in \(target): the directory is not empty; move its contents to another directory "
+                    + "and pass that with --old, or use `monstore-tool recover`")
         }
     }
 
@@ -122,6 +124,7 @@ struct RescueStore: ParsableCommand {
         if !rescue.losses.isEmpty {
             steps.append("once `ceph -s` works, work through the list 'missing or changed' above")
         }
+        steps += rescue.suspendedStretchMode?.steps ?? []
         for (number, step) in steps.enumerated() { try output.line("  \(number + 1). \(step)") }
         try output.line(
             "Never start an old monitor on its old store again. Redeploying it with an empty data directory is safe."

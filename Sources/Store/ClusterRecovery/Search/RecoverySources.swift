@@ -66,7 +66,10 @@ package struct RecoverySources {
     }
 
     private mutating func readKeyring(_ path: String) {
-        guard let bytes = FileManager.default.contents(atPath: path), bytes.count < 16 << 20 else { return }
+        guard FileSystem.exists(path) else { return }
+        guard let bytes = FileManager.default.contents(atPath: path), bytes.count < 16 << 20 else {
+            return warnings.append("skipping \(path): the file cannot be read, or is too large for a keyring")
+        }
         do {
             let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
             monitorKey = monitorKey ?? ring.keys[AuthEntityName(.mon)]?.key

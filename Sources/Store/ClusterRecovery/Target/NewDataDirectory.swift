@@ -16,9 +16,16 @@ package struct NewDataDirectory {
 
     private var rescue: Rescue { plan.rescue }
 
-    /// Creates a data directory. It is built under another name, and renamed to `path` once it is complete.
+    /// Creates a data directory, or completes one that has no store. The store is built under another name first.
     package func create(at path: String, engine: StoreEngine) throws {
-        let unfinished = "\(path).unfinished"
+        guard !FileSystem.exists("\(path)/store.db/CURRENT") else {
+            throw RecoveryError(
+                .refused,
+                "cannot create a store in \(path): it has one that cannot be opened; move store.db away")
+        }
+        // An existing directory may be a mount point or a symbolic link, which a rename cannot replace.
+        let exists = FileSystem.isDirectory(path)
+        let unfinished = exists ? "\(path)/recovery.unfinished" : "\(path).unfinished"
         guard !FileSystem.exists(unfinished) else {
             throw RecoveryError(
                 .usage,
@@ -30,14 +37,28 @@ package struct NewDataDirectory {
             try writeDatabase(at: directory.database, engine: engine)
             try writeFiles(to: unfinished)
             try MonitorDirectory.sync(path: unfinished)
-            try adoptOwner(unfinished)
-            try? FileSystem.removeDirectory(path)
+            try adoptOwner(unfinished, for: path)
+            if exists { return try moveContents(of: unfinished, to: path) }
             try translated { try FileSystem.rename(unfinished, to: path) }
             try translated { try FileSystem.syncDirectory("\(path)/..") }
         } catch {
             try? FileManager.default.removeItem(atPath: unfinished)
             throw error
         }
+    }
+
+    private func moveContents(of unfinished: String, to path: String) throws {
+        func move(_ name: String) throws {
+            try translated { try FileSystem.rename("\(unfinished)/\(name)", to: "\(path)/\(name)") }
+        }
+        for name in try FileManager.default.contentsOfDirectory(atPath: unfinished) where name != "store.db" {
+            if name != "keyring" || !FileSystem.exists("\(path)/keyring") { try move(name) }
+        }
+        // The directory counts as a store once it has a database, so the other files must be durable first.
+        try MonitorDirectory.sync(path: path)
+        try move("store.db")
+        try FileManager.default.removeItem(atPath: unfinished)
+        try MonitorDirectory.sync(path: path)
     }
 
     func writeDatabase(at path: String, engine: StoreEngine) throws {
@@ -81,10 +102,14 @@ package struct NewDataDirectory {
         }
     }
 
-    /// Gives a directory tree the owner of its parent, which is the user that the monitor runs as (`ceph`).
-    private func adoptOwner(_ directory: String) throws {
-        guard let owner = try? FileStatus(of: "\(directory)/..").owner, owner.user != FileOwner.ofProcess.user
-        else { return }
+    /// Gives the new files to the user that the monitor runs as (`ceph`). That user owns the data directory or, if it is a
+    /// new file system, its parent.
+    private func adoptOwner(_ directory: String, for path: String) throws {
+        let owners = [path, FileSystem.parent(of: path)].compactMap { try? FileStatus(of: $0).owner }
+        guard FileOwner.ofProcess.user == 0, let owner = owners.first(where: { $0.user != 0 }) else { return }
+        if let existing = FileSystem.resolved(path) {
+            try translated { try FileSystem.setOwner(of: existing, to: owner) }
+        }
         let names = try FileManager.default.subpathsOfDirectory(atPath: directory)
         for name in [directory] + names.map({ "\(directory)/\($0)" }) {
             try translated { try FileSystem.setOwner(of: name, to: owner) }

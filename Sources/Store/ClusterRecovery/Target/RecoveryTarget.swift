@@ -22,7 +22,7 @@ package struct RecoveryTarget {
     /// - Returns: the path at which the old store is kept, or nil if there was none.
     func install(_ new: NewDataDirectory, engine: StoreEngine?) throws -> String? {
         guard let directory else {
-            try create(new, engine: engine ?? .rocksdb)
+            try new.create(at: path, engine: engine ?? .rocksdb)
             return nil
         }
         let engine = engine ?? directory.engine
@@ -36,24 +36,6 @@ package struct RecoveryTarget {
         try exchange.run()
         try new.writeFiles(to: path, keepingKeyring: true)
         return exchange.oldDatabase
-    }
-
-    /// Creates the data directory, or completes one that has lost its store but still has other files.
-    private func create(_ new: NewDataDirectory, engine: StoreEngine) throws {
-        let existing = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
-        guard !existing.isEmpty else { return try new.create(at: path, engine: engine) }
-        let staging = "\(path).recovered"
-        try? FileManager.default.removeItem(atPath: staging)
-        try new.create(at: staging, engine: engine)
-        // store.db moves last, because the directory counts as a store once it has a database.
-        let names = try FileManager.default.contentsOfDirectory(atPath: staging).sorted {
-            ($0 == "store.db" ? 1 : 0, $0) < ($1 == "store.db" ? 1 : 0, $1)
-        }
-        for name in names where name != "keyring" || !existing.contains(name) {
-            try translated { try FileSystem.rename("\(staging)/\(name)", to: "\(path)/\(name)") }
-        }
-        try? FileManager.default.removeItem(atPath: staging)
-        try MonitorDirectory.sync(path: path)
     }
 
     /// Restores the store from before the last recovery, provided that the new monitor has committed nothing.

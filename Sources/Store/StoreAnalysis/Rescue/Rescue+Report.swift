@@ -230,7 +230,10 @@ extension Rescue {
                     "ceph fs new \(name) \(metadata) \(data) --force --recover",
                     "ceph fs set \(name) joinable true",
                 ]
-                commands += pools.data.dropFirst().map { "ceph fs add_data_pool \(name) \($0)" }
+                commands += pools.data.dropFirst().flatMap {
+                    LostFilesystems.addition(of: $0, to: name, in: osdMap)
+                }
+                .map { "ceph " + $0.joined(separator: " ") }
             }
             return RescueLoss(
                 what: "the map of file system '\(name)'",
@@ -310,7 +313,7 @@ extension Rescue {
     }
 
     private var missingRest: [RescueLoss] {
-        var losses: [RescueLoss] = []
+        var losses = suspendedStretchMode.map { [$0.loss] } ?? []
         if !has("mgr") {
             losses.append(
                 RescueLoss(
