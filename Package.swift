@@ -347,7 +347,8 @@ let package = Package(
         .testTarget(
             name: "ClusterPlanTests",
             dependencies: [
-                "CephEncoding", "CephTypes", "ClusterPlan", "Monitor", "MonitorStore", "TestSupport", nio,
+                "CephEncoding", "CephTypes", "ClusterPlan", "Monitor", "MonitorStore", "SeededRandom",
+                "StoreAnalysis", "TestSupport", nio,
             ],
             path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(

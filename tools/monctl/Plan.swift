@@ -34,7 +34,7 @@ struct Plan: AsyncParsableCommand {
                 timeout: connection.effectiveTimeout, callbacks: .standard)
             let report = try Planner.plan(request, on: source)
             try printer.print(report.rendered(as: request.format))
-            if report.result != .noRisk { throw ExitCode(report.result.rawValue) }
+            if report.exitStatus != 0 { throw ExitCode(report.exitStatus) }
         } catch let error as PlanError where error.isUsageError {
             throw ValidationError(error.description)
         }

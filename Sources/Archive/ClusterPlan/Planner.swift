@@ -2,21 +2,26 @@ import CephEncoding
 import CephTypes
 import Monitor
 
-/// Runs a plan's commands on a sandboxed monitor, and compares the cluster's state before and after them.
+/// Runs a plan's steps on a sandboxed monitor, and assesses the cluster's state after each of them.
 package struct Planner {
     private let source: PlanSource
     private let sandbox: MonitorSandbox
+    private let before: SandboxState
+    private var runner: CommandRunner
+    private var assessment: RiskAssessment
     private var steps: [PlanStep] = []
     private var notes: [String] = []
-    /// The PGs that commands replace with empty ones. The maps do not show that.
-    private var recreatedPGs: [String] = []
+    /// The OSDs that commands have created. Each boots once it has a CRUSH location.
+    private var newOSDs: Set<Int32> = []
+
+    /// The PG mappings that the steps of a plan may take together, which is about a minute of CPU time.
+    private static let mappingBudget = 5_000_000
 
     /// - Throws: ``PlanError``, or the errors of a corrupt store.
     package static func plan(_ request: PlanRequest, on source: PlanSource) throws -> PlanReport {
         var planner = try Planner(source)
-        let before = planner.sandbox.state
         try planner.run(request)
-        return try planner.report(from: before, to: planner.sandbox.state)
+        return try planner.report(gate: request.gate)
     }
 
     private init(_ source: PlanSource) throws {
@@ -29,136 +34,125 @@ package struct Planner {
                 usage:
                     "invalid --\(name)=\(value): the cluster's release does not accept this option or value")
         }
+        before = sandbox.state
+        runner = CommandRunner(source, sandbox)
+        assessment = RiskAssessment(from: before, source)
     }
 
-    // MARK: Running
-
-    private var hasStopped: Bool { steps.last.map { $0.verdict.stopsPlan || $0.verdict == .notRun } ?? false }
+    private var hardware: HardwareEvents { HardwareEvents(sandbox: sandbox) }
+    private var hasStopped: Bool { steps.last.map { $0.verdict.isRefusal || $0.verdict == .notRun } ?? false }
 
     private mutating func run(_ request: PlanRequest) throws {
-        let matcher = sandbox.matcher
+        let pgs = before.osdMap.pools.reduce(1) { $0 + Int($1.value.pgNum) }
+        let isLong = request.commands.count > Self.mappingBudget / pgs
+        var previous: [String] = []
         for command in request.commands {
-            let epoch = sandbox.osdMap.epoch
-            let (verdict, message) = hasStopped ? (.notRun, "") : try outcome(of: command, matcher)
-            var step = PlanStep(command: command.text, line: command.line, verdict: verdict, message: message)
-            step.changedNothing =
-                verdict == .accepted && command.words.first == "osd" && sandbox.osdMap.epoch == epoch
-            steps.append(step)
+            // Scripts of balancers have thousands of similar lines.
+            let family = Array(command.words.prefix { $0.allSatisfy { $0.isLetter || $0 == "-" } })
+            let isGrouped = isLong && family == previous && command.kind == .ceph
+            if isGrouped {
+                notes.append(
+                    "In this long plan, PGs were checked only after each series of similar commands.")
+            }
+            try assessLastStep(withPlacement: !isGrouped)
+            previous = family
+            let map = sandbox.osdMap
+            steps.append(hasStopped ? PlanStep(command, .notRun) : try run(command))
+            assessment.noteStep(from: map, to: sandbox.osdMap)
         }
         guard !request.failures.isEmpty else { return }
-        let text = request.failures.map { "--fail \($0.type) \($0.name)" }.joined(separator: " ")
-        let (verdict, message): (PlanStep.Verdict, String) =
-            hasStopped ? (.notRun, "") : (.simulated, try OSDFailure(request.failures, sandbox).simulate())
-        steps.append(PlanStep(command: text, line: nil, verdict: verdict, message: message))
-        notes.append("Not modelled: the monitors, managers and MDS daemons that fail together with the OSDs.")
+        try assessLastStep(withPlacement: true)
+        let command = PlannedCommand(request.failures.flatMap { ["--fail", $0.type, $0.name] })
+        assessment.noteStep(from: sandbox.osdMap, to: sandbox.osdMap)
+        steps.append(
+            hasStopped
+                ? PlanStep(command, .notRun) : PlanStep(command, .simulated, try fail(request.failures)))
     }
 
-    private mutating func outcome(
-        of command: PlannedCommand, _ matcher: CommandLineMatcher
-    ) throws -> (PlanStep.Verdict, String) {
-        if command.words.first == "tell" || command.words.first == "daemon" {
-            return (
-                .unsupported, "'\(command.words[0])' goes to a daemon; only monitor commands can be planned"
-            )
-        }
-        do {
-            let arguments = try (source.commands ?? matcher).match(command.words).asRelayedByManager
-            if let obstacle = obstacle(to: arguments) { return obstacle }
-            for part in StatePart.allCases where part.isUsed(by: arguments.prefix) {
-                guard let reason = source.missing[part] else { continue }
-                notes.append("Could not read \(part.name) (\(reason)), so changes to them are not listed.")
+    private mutating func assessLastStep(withPlacement: Bool) throws {
+        guard let step = steps.last, [.accepted, .simulated].contains(step.verdict) else { return }
+        try assessment.assess(
+            sandbox, after: step.line.map { "line \($0)" } ?? "step \(steps.count)",
+            withPlacement: withPlacement)
+    }
+
+    private mutating func run(_ command: PlannedCommand) throws -> PlanStep {
+        switch command.kind {
+        case .idle: return PlanStep(command, .skipped)
+        case .shell:
+            return PlanStep(command, .unsupported, "the line needs a shell; write out plain commands")
+        case .unknownEvent:
+            var step = PlanStep(
+                command, .skipped, "unknown event; expected fail, start, add or 'wait until clean'")
+            step.coverage = .notJudged
+            return step
+        case .event(let event): return PlanStep(command, .simulated, try simulate(event))
+        case .ceph, .bare:
+            let map = sandbox.osdMap
+            let (step, accepted) = try runner.run(command)
+            if let accepted {
+                try assessment.noteCommand(accepted)
+                try simulateDaemons(after: accepted, on: map)
             }
-            let reply = try sandbox.run(arguments, input: command.input)
-            // The output is dropped: it may hold keys, either real ones or ones that will never exist.
-            guard reply.code == 0 else { throw CommandError(code: reply.code, status: reply.status) }
-            if arguments.prefix == "osd down" {
-                notes.append("Not modelled: a running OSD boots again after 'osd down'.")
-            }
-            if arguments.prefix == "osd force-create-pg" {
-                recreatedPGs.append(try arguments.required("pgid"))
-            }
-            return (.accepted, reply.status)
-        } catch let error as CommandError {
-            if source.commands == nil, error.status.hasPrefix("no valid command found") {
-                notes.append("Commands of manager modules, such as orch and balancer, cannot be planned.")
-            }
-            return (.refused(code: error.code), "Error \(error.name): \(error.status)")
-        } catch MonitorSandbox.Failure.noReply {
-            return (.unsupported, "the monitor waits for other daemons before it replies")
+            return step
         }
     }
 
-    /// The outcome of a command that the sandbox must not run; nil for all others.
-    private func obstacle(to arguments: CommandArguments) -> (PlanStep.Verdict, String)? {
-        let prefix = arguments.prefix
-        guard !CommandArguments.relayed.contains(prefix) else {
-            return (
-                .unsupported, "the manager first checks 'osd safe-to-destroy'; add --force to plan the rest"
-            )
+    /// New OSDs boot, and down OSDs that lose the protection of `noout` are marked out.
+    private mutating func simulateDaemons(after command: CommandArguments, on old: OSDMap) throws {
+        let map = sandbox.osdMap
+        if ["osd new", "osd create"].contains(command.prefix) {
+            newOSDs.formUnion(
+                map.osdNumbers.filter {
+                    map.exists($0) && !map.isDestroyed($0) && (!old.exists($0) || old.isDestroyed($0))
+                })
         }
-        guard !arguments.has("target") else {
-            return (.unsupported, "the manager handles '\(prefix)'; only monitor commands can be planned")
+        let ready = newOSDs.filter(map.crush.isHeld)
+        if !ready.isEmpty {
+            try sandbox.boot(ready.sorted())
+            newOSDs = newOSDs.filter { !sandbox.osdMap.isUp($0) }
         }
-        guard let command = sandbox.commands[prefix] else {
-            return (.unsupported, "this version does not implement '\(prefix)'")
+        let flags =
+            command.prefix.hasPrefix("osd unset") ? try command.string("key") ?? command.string("flags") : nil
+        if command.prefix == "osd rm-noout" || flags?.contains("noout") == true {
+            try sandbox.markDownOSDsOut()
         }
-        if command.flags.contains(.obsolete) { return nil }
-        guard command.changesSomething else { return (.readOnly, "") }
-        guard command.changesMaps else {
-            return (.unsupported, "'\(prefix)' acts on a monitor process and changes no map")
-        }
-        for part in StatePart.allCases where part.isRequired(by: prefix) {
-            guard let reason = source.missing[part] else { continue }
-            return (.unsupported, "cannot plan '\(prefix)' without \(part.name): \(reason)")
-        }
-        return nil
     }
 
-    // MARK: Comparing
-
-    private func report(from before: SandboxState, to after: SandboxState) throws -> PlanReport {
-        let values = try sandbox.changedConfigKeys()
-        var report = PlanReport(fsid: before.monMap.fsid, epoch: before.osdMap.epoch, steps: steps)
-        let usage = ClusterUsage(of: before.osdMap, statistics: source.statistics, digest: before.digest)
-        var notes = notes
-        let hasNewMap = before.osdMap.epoch != after.osdMap.epoch
-        if hasNewMap || after.pgLimit != before.pgLimit {
-            let movement = try Movement(from: before.osdMap, to: after.osdMap, usage)
-            if hasNewMap { report.movement = movement }
-            report.risks = PlacementRisks(movement, before: before, after: after).all
-            notes += movement.notes
-            if !movement.remaps.isEmpty, steps.count(where: { $0.verdict == .accepted }) > 1 {
-                notes.append(
-                    "Only the first and the last map are compared. OSDs may move or delete data in between.")
-            }
+    private mutating func simulate(_ event: PlanEvent) throws -> String {
+        switch event {
+        case .fail(let target): return try fail([target])
+        case .start(let target):
+            assessment.note(monitors: hardware.monitors(in: [target]), areRunning: true)
+            return try hardware.start(hardware.osds(of: [target]))
+        case .add(let disks): return try hardware.add(disks)
+        case .waitUntilClean:
+            try sandbox.markDownOSDsOut()
+            return try assessment.waitUntilClean(sandbox.osdMap).map { "never ends: \($0)" } ?? ""
         }
-        let health = HealthChanges(from: before.health, to: after.health)
-        report.risks += [PlanRisk("PG_RECREATED", recreatedPGs, "PG", "recreated without data")].compactMap(
-            \.self)
-        report.risks += RemovalRisks(before: before, after: after, configKeys: values, usage).all
-        report.risks += PoolRisks(before: before.osdMap, after: after.osdMap, usage).all
-        report.risks += AccessRisks(before: before, after: after, clients: source.clients ?? []).all
-        report.risks += health.raised
-        report.clearedChecks = health.cleared
-        report.changes = MapChange.all(from: before, to: after, configKeys: values)
+    }
+
+    private mutating func fail(_ targets: [PlanEvent.Target]) throws -> String {
+        let (osds, monitors) = (try hardware.osds(of: targets), hardware.monitors(in: targets))
+        notes.append(
+            "Not modelled: failing managers and MDS daemons, and monitors that neither name nor location ties to a host."
+        )
+        assessment.noteUndetectedFailure(
+            of: osds.filter { sandbox.osdMap.isUp($0) && !sandbox.mayMarkDown($0) })
+        assessment.note(monitors: monitors, areRunning: false)
+        return try hardware.fail(osds) + monitors.map { ", mon.\($0) down" }.joined()
+    }
+
+    private mutating func report(gate: Severity?) throws -> PlanReport {
+        let after = sandbox.state
+        var report = PlanReport(
+            fsid: before.monMap.fsid, epoch: before.osdMap.epoch, steps: steps, gate: gate)
+        try assessment.finish(sandbox, into: &report)
+        report.changes = MapChange.all(from: before, to: after, configKeys: try sandbox.changedConfigKeys())
         var seen: Set<String> = []
-        report.notes = (source.notes + notes).filter { seen.insert($0).inserted }
-        return report
-    }
-}
-
-extension CommandArguments {
-    /// The manager commands that only make a safety check, and then send `PREFIX-actual` to the monitors.
-    fileprivate static let relayed = ["osd purge", "osd destroy"]
-
-    /// The command that reaches the monitors if the manager's safety check is overridden; otherwise this command.
-    fileprivate var asRelayedByManager: CommandArguments {
-        get throws {
-            guard Self.relayed.contains(prefix), try bool("force") || bool("yes_i_really_mean_it"),
-                let id = self["id"]
-            else { return self }
-            return CommandArguments(
-                prefix: "\(prefix)-actual", ["id": id, "yes_i_really_mean_it": .bool(true)])
+        report.notes = (source.notes + runner.notes + notes + (report.movement?.notes ?? [])).filter {
+            seen.insert($0).inserted
         }
+        return report
     }
 }

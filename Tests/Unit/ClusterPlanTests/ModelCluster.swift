@@ -1,7 +1,10 @@
 import CephEncoding
 import CephTypes
+import Foundation
 import Monitor
+import MonitorStore
 import NIOCore
+import TestSupport
 
 @testable import ClusterPlan
 
@@ -16,6 +19,7 @@ struct ModelCluster {
     var map = OSDMap()
     var keys = KeyRing()
     var configKeys: [String: String] = [:]
+    var quorum: Set<String>? = ["a", "b", "c"]
     var clients: [ClientGroup] = []
     var options: [(name: String, value: String)] = []
     /// The capacity of each OSD.
@@ -26,15 +30,15 @@ struct ModelCluster {
     var adjust: (PGID, inout PGStat) -> Void = { _, _ in }
     var basis = ClusterUsage.Basis.pgStatistics
 
-    init() throws {
-        (monMap.epoch, monMap.minMonRelease, monMap.fsid) = (1, .reef, CephUUID(high: 1, low: 2))
-        monMap.persistentFeatures = .supported(by: .reef)
+    init(release: CephRelease = .reef) throws {
+        (monMap.epoch, monMap.minMonRelease, monMap.fsid) = (1, release, CephUUID(high: 1, low: 2))
+        monMap.persistentFeatures = .supported(by: release)
         for (index, name) in ["a", "b", "c"].enumerated() {
             let addresses = EntityAddressVector("[v2:10.0.0.\(index + 1):3300/0]") ?? EntityAddressVector()
             _ = monMap.add(MonInfo(name: name, publicAddresses: addresses))
         }
         (map.epoch, map.fsid, map.requireOSDRelease, map.requireMinCompatClient) = (
-            10, monMap.fsid, .reef, .luminous
+            10, monMap.fsid, release, .luminous
         )
         map.flags = [.sortBitwise, .recoveryDeletes, .purgedSnapDirs, .pgLogHardLimit]
         (map.nearFullRatio, map.backfillFullRatio, map.fullRatio) = (0.85, 0.9, 0.95)
@@ -42,7 +46,7 @@ struct ModelCluster {
         map.setMaxOSD(8)
         for osd in 0..<8 {
             (map.osdStates[osd], map.osdWeights[osd]) = ([.exists, .up], OSDWeight.in)
-            map.osdXInfos[osd].features = CephFeatures.all(of: .reef).rawValue
+            map.osdXInfos[osd].features = CephFeatures.all(of: release).rawValue
         }
         map.erasureCodeProfiles["shards"] = [
             "k": "2", "m": "1", "plugin": "jerasure", "technique": "reed_sol_van",
@@ -51,7 +55,7 @@ struct ModelCluster {
         addPool("shards", .erasure, rule: 1)
     }
 
-    private static let crushText =
+    static let crushText =
         """
         tunable choose_local_tries 0
         tunable choose_local_fallback_tries 0
@@ -118,14 +122,25 @@ struct ModelCluster {
         return try PGMap.decode(from: statistics.encoded())
     }
 
+    /// Commands that run before the plan.
+    var setup: [String] = []
+
     func source() throws -> PlanSource {
         var state = try ExportedState(
             monMap: monMap, osdMap: map.encodedWithCRC(features: map.encodingFeatures).bytes)
         let statistics = try statistics()
         (state.keys, state.configKeys) = (keys, configKeys)
         if basis != .unknown { state.digest = statistics.digest }
-        var source = PlanSource(store: try state.makeStore())
-        (source.clients, source.options) = (clients, options)
+        var store = try state.makeStore()
+        if !setup.isEmpty {
+            let sandbox = try MonitorSandbox(on: store)
+            for command in try PlanScript.commands(in: Array(setup.joined(separator: "\n").utf8)) {
+                try sandbox.require(command.words)
+            }
+            store = sandbox.store
+        }
+        var source = PlanSource(store: store)
+        (source.clients, source.options, source.quorum) = (clients, options, quorum)
         if basis == .pgStatistics { source.statistics = statistics }
         return source
     }
@@ -140,6 +155,21 @@ struct ModelCluster {
         try Planner.plan(
             PlanRequest(arguments: arguments.split(separator: " ").map(String.init)), on: source())
     }
+}
+
+extension MonitorSandbox {
+    convenience init(on store: any KeyValueReader) throws {
+        try self.init(store: store, now: UTime(seconds: 1_700_000_000), options: [], clients: [])
+    }
+
+    func require(_ words: [String], input: ByteBuffer = ByteBuffer()) throws {
+        let reply = try run(commands.match(words), input: input)
+        guard reply.code >= 0 else { throw PlanError("\(words.joined(separator: " ")): \(reply.status)") }
+    }
+}
+
+func planFixture(_ name: String) throws -> String {
+    try String(contentsOfFile: "\(Fixtures.folder)/plan/\(name)", encoding: .utf8)
 }
 
 extension PlanReport {

@@ -47,9 +47,8 @@ struct PlanScriptTests {
     }
 
     @Test(arguments: [
-        ("osd out $id", "needs a shell"), ("osd out \"$(cat ids)\"", "needs a shell"),
-        ("osd out osd.{1..3}", "needs a shell"),
-        ("osd tree | less", "needs a shell"), ("osd out 'one\nosd in 2", "not closed"),
+        ("# plan: fail h3", "a type and a name"), ("# plan: add host h9 12x16", "12x16TB"),
+        ("osd out 'one\nosd in 2", "not closed"),
         ("ceph", "missing command"),
         ("osd pool create \u{201c}a\u{201d}", "typographic"), ("osd setcrushmap -i", "requires a value"),
         ("osd setcrushmap -i /nonexistent", "cannot read /nonexistent"),

@@ -24,8 +24,10 @@ final class PlannerTests {
     }
 
     @Test(arguments: [
-        ("osd reweight-by-utilization", "the manager handles"), ("osd ok-to-stop 1", "the manager handles"),
-        ("tell osd.1 compact", "goes to a daemon"), ("mon scrub", "changes no map"),
+        ("osd reweight-by-utilization", "the manager handles"), ("osd out $id", "needs a shell"),
+        ("osd out \"$(cat ids)\"", "needs a shell"), ("osd out osd.{1..3}", "needs a shell"),
+        ("osd tree | less", "needs a shell"), ("sed -i s/a/b/ c", "not a command"),
+        ("tell osd.1 compact", "goes to a daemon"),
         ("osd purge 1", "add --force"),
     ])
     func `a command that the monitors do not commit is unsupported`(command: String, reason: String) throws {
@@ -48,7 +50,7 @@ final class PlannerTests {
         cluster.keys = KeyRing([AuthEntityName(.osd, "1"): key])
         #expect(try cluster.plan("osd purge 1 --force").verdicts == [.refused(code: -16)])
         let report = try cluster.plan("osd down 1", "osd purge osd.1 --yes-i-really-mean-it")
-        #expect(report.codes == ["PG_DEGRADED", "KEY_DELETED"])
+        #expect(report.risks.filter { $0.onlyAfter == nil }.map(\.code) == ["PG_DEGRADED", "KEY_DELETED"])
     }
 
     @Test func `any monitor can be removed, except the last`() throws {
@@ -103,7 +105,8 @@ final class PlannerTests {
         let script = (0..<16).map { "osd crush reweight osd.\($0 % 8) 1.\($0)" }.joined(separator: "\n")
         let text = try cluster.plan(script).rendered(as: .text)
         #expect(
-            text.hasPrefix("accepted: 16 commands\n") && text.split(separator: "\n").count <= 32, "\(text)")
+            text.hasPrefix("I/O continues.\n\naccepted: 16 commands\n")
+                && text.split(separator: "\n").count <= 33, "\(text)")
     }
 
     @Test func `a long plan still shows the commands that change nothing`() throws {

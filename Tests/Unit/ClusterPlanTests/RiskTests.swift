@@ -29,7 +29,7 @@ final class RiskTests {
     @Test func `with noout a failed host leaves its PGs undersized, and nothing moves`() throws {
         let report = try cluster.plan(arguments: "osd set noout --fail host h0")
         #expect(report.steps.last?.message == "2 OSDs down, 2 not marked out (noout is set)")
-        #expect(report.codes == ["PG_UNDERSIZED", "OSDMAP_FLAGS", "OSD_DOWN", "OSD_HOST_DOWN"])
+        #expect(report.codes == ["PG_UNDERSIZED", "OSD_DOWN", "OSD_HOST_DOWN", "OSDMAP_FLAGS"])
         #expect(report.movement?.size.bytes == 0)
     }
 
@@ -199,7 +199,7 @@ final class RiskTests {
             "auth caps client.old osd 'allow r'", "config-key set disk hunter2",
             "config-key put --val=hunter2 new",
             "config set global rgw_keystone_admin_password hunter2")
-        #expect(report.codes == ["CONFIG_KEY_REPLACED", "CAPS_REPLACED"])
+        #expect(report.codes == ["CAPS_REPLACED", "CONFIG_KEY_REPLACED"])
         for format in [PlanFormat.text, .html, .structured(.json)] {
             #expect(!report.rendered(as: format).contains("hunter2"))
         }

@@ -42,14 +42,7 @@ extension MapBench {
         @Argument(parsing: .captureForPassthrough, help: "the arguments of 'monctl plan'") var words: [String]
 
         func run() throws {
-            var monMap = MonMap()
-            (monMap.epoch, monMap.minMonRelease, monMap.persistentFeatures) = (
-                1, .pacific, .supported(by: .pacific)
-            )
-            monMap.fsid = try MapBench.read(path).fsid
-            let addresses = EntityAddressVector("[v2:10.0.0.1:3300/0]") ?? EntityAddressVector()
-            _ = monMap.add(MonInfo(name: "a", publicAddresses: addresses))
-            var state = try ExportedState(monMap: monMap, osdMap: MapBench.bytes(of: path))
+            var state = try ExportedState(osdMap: MapBench.bytes(of: path))
             let reports = try PGMap.decode(from: MapBench.bytes(of: statistics))
             state.digest = reports.digest
             var source = PlanSource(store: try state.makeStore())

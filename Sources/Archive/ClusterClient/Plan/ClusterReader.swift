@@ -50,6 +50,7 @@ package struct ClusterReader {
         let prefixes = request.commands.compactMap { try? matcher.match($0.words).prefix }
         let clients = try await readClients()
         try await readMaps(maps, isAllowed: clients != nil)
+        let quorum = try await readQuorum()
         try await readConfiguration()
         try await readObjectStores()
         try await readPoolTotals()
@@ -63,11 +64,18 @@ package struct ClusterReader {
         (source.commands, source.clients, source.options, source.statistics) = (
             matcher, clients, options, statistics
         )
-        (source.missing, source.notes) = (missing, notes)
+        (source.missing, source.notes, source.quorum) = (missing, notes, quorum)
         return source
     }
 
     // MARK: From the monitors
+
+    private mutating func readQuorum() async throws -> Set<String>? {
+        struct Status: Decodable { let quorumNames: Set<String> }
+        return try await optional("the quorum") {
+            try await $0.json(Status.self, "quorum_status").quorumNames
+        }
+    }
 
     private mutating func readClients() async throws -> [ClientGroup]? {
         struct Group: Decodable {

@@ -25,6 +25,19 @@ package struct ExportedState {
         osdMap = try CephDecoder.decode(OSDMap.self, from: bytes, named: "osdmap")
     }
 
+    /// The state of a cluster of which only the OSD map is known. A placeholder monitor has the OSDs' release.
+    package init(osdMap bytes: ByteBuffer) throws {
+        osdMap = try CephDecoder.decode(OSDMap.self, from: bytes, named: "osdmap")
+        var map = MonMap()
+        (map.epoch, map.fsid, map.minMonRelease) = (1, osdMap.fsid, max(osdMap.requireOSDRelease, .pacific))
+        map.persistentFeatures = .supported(by: map.minMonRelease)
+        _ = map.add(
+            MonInfo(
+                name: "a",
+                publicAddresses: EntityAddressVector("[v2:192.0.2.1:3300/0]") ?? EntityAddressVector()))
+        (monMap, osdMapBytes) = (map, bytes)
+    }
+
     /// A store with the newest version of each map. The monitor creates the missing services when it starts.
     package func makeStore() throws -> any KeyValueReader {
         let level = monMap.level

@@ -23,6 +23,13 @@ struct OptionReader {
         return nil
     }
 
+    /// Takes the following words that satisfy a condition.
+    mutating func values(while isValue: (String) -> Bool) -> [String] {
+        let values = rest.prefix(while: isValue)
+        rest = rest.dropFirst(values.count)
+        return Array(values)
+    }
+
     mutating func value(of option: String, expecting what: String = "a value") throws(PlanError) -> String {
         guard let value = rest.popFirst() else { throw PlanError(usage: "\(option) requires \(what)") }
         return value

@@ -3,14 +3,11 @@ import NIOCore
 
 /// The question that a plan answers: commands to run, in order, and then hardware that fails.
 package struct PlanRequest: Sendable {
-    /// A CRUSH bucket or an OSD whose OSDs all stop.
-    package struct Failure: Sendable, Equatable {
-        let type: String
-        let name: String
-    }
 
     package private(set) var commands: [PlannedCommand] = []
-    package private(set) var failures: [Failure] = []
+    private(set) var failures: [PlanEvent.Target] = []
+    /// The lowest severity that gives exit status 2; nil for any risk.
+    private(set) var gate: Severity?
     package private(set) var format = PlanFormat.text
 
     /// The help on the options and exit statuses, which both programs share.
@@ -18,6 +15,10 @@ package struct PlanRequest: Sendable {
         Options, before or after the command:
           --file FILE          plan the commands in FILE, one per line; - is stdin
           --fail TYPE NAME     then fail an OSD or a CRUSH bucket, such as 'host h3'
+          --add host NAME DISKS [TYPE=NAME …]
+                               then add OSDs, such as 'host h9 12x16TB rack=r2 class=hdd'
+          --gate LEVEL         exit with 2 only for risks of this level or above, and for steps
+                               that are not judged: notice, degraded, outage or data-loss
           -i, --in-file FILE   the command's input data
           -f, --format FORMAT  json, json-pretty, xml or xml-pretty
           --html               print a page with the fill of each host before and after
@@ -31,11 +32,16 @@ package struct PlanRequest: Sendable {
     package init(arguments: [String]) throws(PlanError) {
         var options = OptionReader(arguments)
         var (files, input): ([String], ByteBuffer?) = ([], nil)
-        let names: Set = ["--file", "--fail", "--html", "-f", "--format", "-i", "--in-file"]
+        var additions: [PlannedCommand] = []
+        let names: Set = [
+            "--file", "--fail", "--add", "--gate", "--html", "-f", "--format", "-i", "--in-file",
+        ]
         while let option = options.next(among: names) {
             switch option {
             case "--file": files.append(try options.value(of: option))
             case "--fail": failures.append(try Self.failure(&options))
+            case "--add": additions += try Self.addition(&options)
+            case "--gate": gate = try Severity(argument: options.value(of: option))
             case "--html": try choose(.html)
             case "-f", "--format": try choose(PlanFormat(named: options.value(of: option)))
             default: input = ByteBuffer(bytes: try PlannedCommand.contents(of: options.value(of: option)))
@@ -48,6 +54,7 @@ package struct PlanRequest: Sendable {
         guard input == nil || !words.isEmpty else { throw PlanError(usage: "--in-file requires a command") }
         if !words.isEmpty { commands = [PlannedCommand(words, input: input ?? ByteBuffer())] }
         for file in files { commands += try Self.commands(inFile: file) }
+        commands += additions
         guard !commands.isEmpty || !failures.isEmpty else {
             throw PlanError(usage: "nothing to plan: give a command such as 'osd out 3', --file or --fail")
         }
@@ -60,11 +67,21 @@ package struct PlanRequest: Sendable {
         if new != .text || format != .html { format = new }
     }
 
-    private static func failure(_ options: inout OptionReader) throws(PlanError) -> Failure {
+    private static func addition(_ options: inout OptionReader) throws(PlanError) -> [PlannedCommand] {
+        var words = ["add"]
+        for _ in 0..<3 {
+            words.append(
+                try options.value(of: "--add", expecting: "a host and its disks, as in 'host h9 12x16TB'"))
+        }
+        words += options.values { $0.contains("=") && !$0.hasPrefix("-") }
+        return try PlanEvent(words).map { [PlannedCommand(.event($0), words)] } ?? []
+    }
+
+    private static func failure(_ options: inout OptionReader) throws(PlanError) -> PlanEvent.Target {
         let expected = "a type and a name, as in '--fail host h3'"
         let type = try options.value(of: "--fail", expecting: expected)
-        if type.hasPrefix("osd.") { return Failure(type: "osd", name: type) }
-        return Failure(type: type, name: try options.value(of: "--fail", expecting: expected))
+        if type.hasPrefix("osd.") { return PlanEvent.Target(type: "osd", name: type) }
+        return PlanEvent.Target(type: type, name: try options.value(of: "--fail", expecting: expected))
     }
 
     private static func commands(inFile path: String) throws(PlanError) -> [PlannedCommand] {

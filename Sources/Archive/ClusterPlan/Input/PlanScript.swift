@@ -1,3 +1,4 @@
+import CephEncoding
 import CephTypes
 import NIOCore
 
@@ -8,7 +9,7 @@ enum PlanScript {
         var commands: [PlannedCommand] = []
         for line in try ShellLines.split(String(decoding: SavedText.utf8(bytes), as: UTF8.self)) {
             do {
-                commands.append(try command(line))
+                commands += try steps(line)
             } catch {
                 throw PlanError(usage: "line \(line.number): \(error)")
             }
@@ -18,12 +19,42 @@ enum PlanScript {
 
     /// Removes the name of the program, which users keep when they paste a command.
     static func withoutProgram(_ words: [String]) -> [String] {
-        let rest = words.dropFirst(words.first == "sudo" ? 1 : 0)
+        var rest = words.dropFirst(words.first == "sudo" ? 1 : 0)
+        if rest.first?.hasSuffix("cephadm") == true, rest.dropFirst().first == "shell" {
+            rest = rest.dropFirst(2)
+            if rest.first != "ceph" { rest = rest.drop { $0 != "--" }.dropFirst() }
+        }
         let program = rest.first?.split(separator: "/").last
         return program == "ceph" || program == "monctl" ? Array(rest.dropFirst()) : words
     }
 
+    /// A comment such as `# plan: fail host h3` is an event. It stands for the rest of its line, if that cannot be planned.
+    private static func steps(_ line: ShellLines.Line) throws(PlanError) -> [PlannedCommand] {
+        guard line.comment.first == "plan:" else { return line.words.isEmpty ? [] : [try command(line)] }
+        let words = Array(line.comment.dropFirst())
+        let event = try PlanEvent(words)
+        let step = PlannedCommand(event.map { .event($0) } ?? .unknownEvent, words, line: line.number)
+        guard !line.words.isEmpty else { return [step] }
+        var first = try command(line)
+        first.isDescribedByEvent = event != nil
+        return [first, step]
+    }
+
     private static func command(_ line: ShellLines.Line) throws(PlanError) -> PlannedCommand {
+        let isBare = withoutProgram(line.words) == line.words
+        if line.needsShell { return PlannedCommand(.shell, line.words, line: line.number) }
+        if line.words == ["wait", "until", "clean"] {
+            return PlannedCommand(.event(.waitUntilClean), line.words, line: line.number)
+        }
+        if ["sleep", "wait", "echo", "set"].contains(line.words.first) {
+            return PlannedCommand(.idle, line.words, line: line.number)
+        }
+        // The options of other programs must not be read as those of `ceph`.
+        if isBare, let first = line.words.first, !first.hasPrefix("-"),
+            !CommandTable.all[.newest].contains(where: { $0.signature.hasPrefix(first) })
+        {
+            return PlannedCommand(.bare, line.words, line: line.number)
+        }
         var options = OptionReader(withoutProgram(line.words))
         var input = ByteBuffer()
         while let option = options.next(among: ["-i", "--in-file", "-o", "--out-file", "-f", "--format"]) {
@@ -36,7 +67,8 @@ enum PlanScript {
             input = ByteBuffer(bytes: try PlannedCommand.contents(of: value))
         }
         guard !options.words.isEmpty else { throw PlanError(usage: "missing command") }
-        let words = options.words == ["-s"] || options.words == ["--status"] ? ["status"] : options.words
+        let words =
+            [["-s"], ["--status"], ["-w"], ["--watch"]].contains(options.words) ? ["status"] : options.words
         return PlannedCommand(words, input: input, line: line.number)
     }
 }

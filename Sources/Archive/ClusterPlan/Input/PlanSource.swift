@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Monitor
 import MonitorStore
+import NIOCore
 import SystemSupport
 
 /// What is known of the cluster that a plan is for.
@@ -12,6 +13,8 @@ package struct PlanSource {
     package var options: [(name: String, value: String)] = []
     /// The connected clients; nil if they are unknown.
     package var clients: [ClientGroup]?
+    /// The names of the monitors in the quorum; nil if they are unknown.
+    package var quorum: Set<String>?
     /// The manager's statistics of each PG and OSD; nil if they are unknown.
     package var statistics: PGMap?
     /// The cluster's commands, including those of manager modules; nil to take them from the store.
@@ -38,11 +41,23 @@ package struct PlanSource {
         ]
         return source
     }
+
+    /// The source for the output of `ceph osd getmap`, which has no secrets.
+    /// - Throws: `CephDecodingError`
+    package static func offline(osdMap bytes: ByteBuffer, options: [(name: String, value: String)]) throws
+        -> PlanSource
+    {
+        var source = PlanSource(store: try ExportedState(osdMap: bytes).makeStore())
+        source.options = options
+        for part in StatePart.allCases { source.missing[part] = "the input is only an osdmap" }
+        source.notes = ["An osdmap has no sizes, clients, monitors or options; pass options as --NAME=VALUE."]
+        return source
+    }
 }
 
 /// A part of the monitors' state that only some commands use, and that a client may be unable to read.
 package enum StatePart: Sendable, CaseIterable {
-    case keys, configKeys, configuration, fileSystems, managers
+    case keys, configKeys, configuration, fileSystems, managers, monitors
     /// The history of the configuration, health mutes and NVMe-oF gateways, which no command exports in full.
     case internalState
 
@@ -53,6 +68,7 @@ package enum StatePart: Sendable, CaseIterable {
         case .configuration: "the configuration database"
         case .fileSystems: "the FSMap"
         case .managers: "the mgrmap"
+        case .monitors: "the monmap"
         case .internalState: "the state that it changes"
         }
     }
@@ -66,6 +82,7 @@ package enum StatePart: Sendable, CaseIterable {
             case .configuration: ["config "]
             case .fileSystems: ["fs ", "mds ", "osd pool rm", "osd pool delete", "osd tier "]
             case .managers: ["mgr "]
+            case .monitors: ["mon "]
             case .internalState: ["config reset", "health ", "nvme-gw "]
             }
         return starts.contains(where: prefix.hasPrefix)
@@ -74,6 +91,7 @@ package enum StatePart: Sendable, CaseIterable {
     /// Whether the command needs this part, or may change it.
     package func isUsed(by prefix: String) -> Bool {
         let changesSecrets = ["osd new", "osd purge", "osd destroy"].contains(where: prefix.hasPrefix)
-        return isRequired(by: prefix) || changesSecrets && (self == .keys || self == .configKeys)
+        return isRequired(by: prefix) || prefix == "mon set" && self == .keys
+            || changesSecrets && (self == .keys || self == .configKeys)
     }
 }

@@ -1,15 +1,19 @@
 /// Splits text into commands and words, with the quoting, comments and line continuations of a POSIX shell.
 ///
-/// Everything that a shell would expand or interpret is rejected, because the plan would differ from what the shell runs.
+/// Everything that a shell would expand or interpret is marked, because the plan would differ from what the shell runs.
 struct ShellLines {
     struct Line {
         /// The number of the line on which the command starts, from 1.
         let number: Int
-        let words: [String]
+        var words: [String] = []
+        var needsShell = false
+        /// The words of a comment at the end.
+        var comment: [String] = []
     }
 
     private var rest: ArraySlice<Unicode.Scalar>
     private var number = 1
+    private var line = Line(number: 1)
 
     /// - Parameter text: lines may end with LF, CRLF or CR.
     static func split(_ text: String) throws(PlanError) -> [Line] {
@@ -17,8 +21,10 @@ struct ShellLines {
         var reader = ShellLines(rest: ArraySlice(unix.flatMap(\.unicodeScalars)))
         var lines: [Line] = []
         while !reader.rest.isEmpty {
-            let line = Line(number: reader.number, words: try reader.readCommand())
-            if !line.words.isEmpty { lines.append(line) }
+            reader.line = Line(number: reader.number)
+            let words = try reader.readCommand()
+            reader.line.words = words
+            lines.append(reader.line)
         }
         return lines
     }
@@ -30,14 +36,20 @@ struct ShellLines {
             switch scalar {
             case " ", "\t":
                 if let finished = word.take() { words.append(finished) }
-            case "#" where word == nil: rest = rest.drop { $0 != "\n" }
+            case "#" where word == nil:
+                let text = rest.prefix { $0 != "\n" }
+                line.comment = String(String.UnicodeScalarView(text)).split(whereSeparator: \.isWhitespace)
+                    .map(String.init)
+                rest = rest.dropFirst(text.count)
             case "'", "\"": word.append(try readQuoted(until: scalar))
             case "\\":
                 if let escaped = next(), escaped != "\n" { word.append(String(escaped)) }
             // Commands copied from a terminal or a manual start with the prompt.
             case "$" where words.isEmpty && word == nil && rest.first == " ": break
-            case "$", "`", "|", "&", "<", ">", "(", ")": throw shellSyntax(scalar)
-            case "{" where isBraceExpansion: throw shellSyntax(scalar)
+            case "&" where isAtEndOfLine: break
+            case "$", "`", "|", "&", "<", ">", "(", ")", "{":
+                if scalar != "{" || isBraceExpansion { line.needsShell = true }
+                word.append(String(scalar))
             case "\u{2018}", "\u{2019}", "\u{201c}", "\u{201d}":
                 throw failure("\(scalar) is a typographic quotation mark; replace it with ' or \"")
             case "\0": throw failure("the file is not text")
@@ -52,7 +64,7 @@ struct ShellLines {
         var text = ""
         while let scalar = next() {
             if scalar == quote { return text }
-            if quote == "\"", scalar == "$" || scalar == "`" { throw shellSyntax(scalar) }
+            if quote == "\"", scalar == "$" || scalar == "`" { line.needsShell = true }
             if quote == "\"", scalar == "\\", let escaped = rest.first,
                 "$`\"\\\n".unicodeScalars.contains(escaped)
             {
@@ -76,9 +88,7 @@ struct ShellLines {
         return scalar
     }
 
-    private func shellSyntax(_ scalar: Unicode.Scalar) -> PlanError {
-        failure("'\(scalar)' needs a shell; write out plain commands, or put the character in single quotes")
-    }
+    private var isAtEndOfLine: Bool { [nil, "\n", "#"].contains(rest.first { $0 != " " && $0 != "\t" }) }
 
     private func failure(_ reason: String) -> PlanError { PlanError(usage: "line \(number): \(reason)") }
 }

@@ -76,12 +76,12 @@ struct ClusterUsage: Sendable {
     /// The number of PGs for which the manager has no statistics.
     var unreportedPGs: Int { statistics.map { Int($0.digest.numPGUnknown) } ?? 0 }
 
-    /// Whether the statistics show every PG as active and clean.
-    var areAllPGsClean: Bool {
-        let clean = digest.numPGByState.hashOrder.reduce(0) {
-            $0 + (PGState(rawValue: $1.key).isSuperset(of: [.active, .clean]) ? Int($1.value) : 0)
+    /// Whether the statistics show every PG in these states.
+    func areAllPGs(_ states: PGState) -> Bool {
+        let count = digest.numPGByState.hashOrder.reduce(0) {
+            $0 + (PGState(rawValue: $1.key).isSuperset(of: states) ? Int($1.value) : 0)
         }
-        return clean >= map.pools.reduce(0) { $0 + Int($1.value.pgNum) }
+        return count >= map.pools.reduce(0) { $0 + Int($1.value.pgNum) }
     }
 
     /// The OSDs that have all objects of a degraded PG; nil if the PG is not known to be degraded.

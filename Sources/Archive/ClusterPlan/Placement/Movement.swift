@@ -34,6 +34,10 @@ struct Movement: Sendable {
     let osds: [OSD]
     let remaps: [PlacementTally.Remap]
     let problems: [PlacementTally.Problem: Set<PGID>]
+    let undersizedPGs: Int
+    /// The share of all stored bytes that moves; without known bytes, the share of all PG copies.
+    let fraction: Double
+    let hasBytes: Bool
     /// The limits of the prediction, as sentences for the report.
     private(set) var notes: [String] = []
 
@@ -47,7 +51,11 @@ struct Movement: Sendable {
         pools = Self.pools(tally, maps)
         osds = Self.osds(tally, maps)
         remaps = tally.remaps.sorted { $0.pg < $1.pg }
-        problems = tally.problems
+        (problems, undersizedPGs, hasBytes) = (tally.problems, tally.undersizedPGs, tally.totalBytes > 0)
+        fraction =
+            hasBytes
+            ? tally.pools.values.reduce(0) { $0 + $1.size.bytes } / tally.totalBytes
+            : tally.movedCopies / max(1, tally.totalCopies)
         if !remaps.isEmpty || !pools.isEmpty { notes = sizeNotes(usage, tally) + modelNotes(maps.after) }
     }
 
@@ -67,13 +75,24 @@ struct Movement: Sendable {
         return tally.osds.enumerated().compactMap { index, sums in
             let id = Int32(index)
             guard maps.before.exists(id) || maps.after.exists(id) else { return nil }
-            let space = maps.usage.space(of: id, holding: sums.held, of: total).map {
-                ($0.capacity, $0.used, max(0, $0.used + sums.pending + sums.gained - sums.lost))
-            }
+            let space = (maps.usage.space(of: id, holding: sums.held, of: total) ?? spaceOfNewOSD(id, maps))
+                .map {
+                    ($0.capacity, $0.used, max(0, $0.used + sums.pending + sums.gained - sums.lost))
+                }
             return OSD(
                 id: id, host: newHosts[id] ?? oldHosts[id] ?? "-", isUp: maps.after.isUp(id), sums: sums,
                 space: space)
         }
+    }
+
+    /// A new OSD is empty, and its CRUSH weight is its size in TiB.
+    private static func spaceOfNewOSD(_ osd: Int32, _ maps: PlacementComparison) -> (
+        capacity: Double, used: Double
+    )? {
+        guard maps.usage.basis != .unknown, !maps.before.exists(osd),
+            let weight = maps.after.crush.weight(of: osd), weight > 0
+        else { return nil }
+        return (Double(weight) * 0x1p24, 0)
     }
 
     /// The name of each OSD's host, or of its parent bucket if there is no host above it.
@@ -121,7 +140,7 @@ struct Movement: Sendable {
         }
         if map.pools.contains(where: \.value.isStretchPool) {
             notes.append(
-                "Not modelled: stretch pools need copies in both sites until degraded stretch mode begins.")
+                "Not modelled: degraded stretch mode, which resumes I/O after the loss of an entire site.")
         }
         return notes
     }

@@ -33,13 +33,22 @@ extension OSDMap {
         return max(1, profile["k"].flatMap { Int($0) } ?? profile["mapping"]?.count { $0 == "D" } ?? 1)
     }
 
-    /// The lowest bucket type over which a pool's rule spreads copies; nil if the rule only picks distinct OSDs.
-    func failureDomain(of pool: PGPool) -> Int32? {
+    func steps(of pool: PGPool) -> [CrushRule.Step] {
+        ruleNumber(of: pool).flatMap(crush.rule(_:))?.steps ?? []
+    }
+
+    /// The bucket types over which a pool's rule spreads copies; none if the rule only picks distinct OSDs.
+    func failureDomains(of pool: PGPool) -> [Int32] {
         let choices: [CrushRule.Operation] = [
             .chooseFirstN, .chooseIndep, .chooseLeafFirstN, .chooseLeafIndep, .chooseMSR,
         ]
-        let steps = ruleNumber(of: pool).flatMap(crush.rule(_:))?.steps ?? []
-        return steps.filter { choices.contains($0.operation) && $0.argument2 > 0 }.map(\.argument2).min()
+        let steps = steps(of: pool)
+        // A rule may also name each site in a step of its own.
+        let starts = steps.filter { $0.operation == .take }.compactMap {
+            crush.splitShadow($0.argument1).flatMap { crush.bucket($0.item) }
+        }
+        let named = Set(starts.map(\.id)).count > 1 ? starts.map { Int32($0.type) } : []
+        return named + steps.filter { choices.contains($0.operation) && $0.argument2 > 0 }.map(\.argument2)
     }
 
     /// The bucket of a type above each OSD, by OSD id; 0 for an OSD without one.

@@ -85,8 +85,10 @@ private struct FailureDomains {
     /// The domains of a pool's old and new rule. A new pool has no old rule, so it is checked against hosts.
     mutating func ofPool(_ id: Int64) -> [FailureDomain] {
         guard let pool = maps.after.pools[id] else { return [] }
-        let old = maps.before.pools[id].map(maps.before.failureDomain) ?? maps.after.crush.type(named: "host")
-        return Set([old, maps.after.failureDomain(of: pool)].compactMap(\.self)).sorted().map { type in
+        let old =
+            maps.before.pools[id].map(maps.before.failureDomains)
+            ?? [maps.after.crush.type(named: "host")].compactMap(\.self)
+        return Set(old + maps.after.failureDomains(of: pool)).sorted().map { type in
             let domain =
                 known[type]
                 ?? FailureDomain(

@@ -47,6 +47,12 @@ struct PlacementTally: Sendable {
     var problems: [Problem: Set<PGID>] = [:]
     /// The number of PGs whose data is not on their up set even without the plan.
     var backfillingPGs = 0
+    /// The number of PGs with an incomplete up set after the plan.
+    var undersizedPGs = 0
+    /// The bytes of all copies and shards, their number, and the number that moves.
+    var totalBytes = 0.0
+    var totalCopies = 0.0
+    var movedCopies = 0.0
 
     init(maxOSD: Int32) { osds = Array(repeating: OSD(), count: Int(max(0, maxOSD))) }
 
@@ -71,5 +77,9 @@ struct PlacementTally: Sendable {
         remaps += other.remaps
         problems.merge(other.problems) { $0.union($1) }
         backfillingPGs += other.backfillingPGs
+        undersizedPGs += other.undersizedPGs
+        totalBytes += other.totalBytes
+        totalCopies += other.totalCopies
+        movedCopies += other.movedCopies
     }
 }

@@ -35,6 +35,9 @@ struct PoolComparison: Sendable {
     private let isStepping: Bool
     private let domains: [FailureDomain]
     private let usage: ClusterUsage
+    private let rules: (before: PeeringRules, after: PeeringRules)
+    /// Whether the plan clears the flags that hold back pending backfill.
+    private let releasesBackfill: Bool
     /// Whether each OSD is up after the plan.
     private let isUp: [Bool]
 
@@ -46,6 +49,12 @@ struct PoolComparison: Sendable {
         dataShards = (current == nil ? maps.after : maps.current).dataShards(of: finest)
         allocationRatio = usage.allocationRatio(ofPool: id)
         isErasure = finest.isErasure
+        rules = (
+            PeeringRules(before ?? finest, in: maps.before), PeeringRules(after ?? finest, in: maps.after)
+        )
+        releasesBackfill =
+            !maps.before.flags.isDisjoint(with: .pausingBackfill)
+            && maps.after.flags.isDisjoint(with: .pausingBackfill)
         isStepping = current?.pgNum != before?.pgNum || current?.pgpNum != before?.pgpNum
         isUp = maps.after.osdNumbers.map(maps.after.isUp)
     }
@@ -71,6 +80,7 @@ struct PoolComparison: Sendable {
         if existed { for osd in piece.before { tally.update(osd) { $0.pgsBefore += 1 } } }
         guard piece.pg.seed < after?.pgNum ?? 0 else { return }
         for osd in piece.after { tally.update(osd) { $0.pgsAfter += 1 } }
+        if copies(in: piece.after) < after?.size ?? 0 { tally.undersizedPGs += 1 }
         if !existed || piece.before != piece.after {
             tally.remaps.append(.init(pg: piece.pg, before: existed ? piece.before : [], after: piece.after))
         }
@@ -85,12 +95,15 @@ struct PoolComparison: Sendable {
         copy.bytes /= Double(dataShards)
         let allocated = copy.bytes * allocationRatio
         for osd in piece.holders { tally.update(osd) { $0.held += allocated } }
+        let share = finest.share(of: piece.pg.seed) * Double(current.pgNum)
+        tally.totalBytes += copy.bytes * Double(current.size)
+        tally.totalCopies += share * Double(current.size)
         guard piece.holders != piece.after else { return }
         let gaining = osds(in: piece.after, notIn: piece.holders)
         // An OSD keeps its copy until the PG is complete elsewhere.
         let isPlaced = after.map { copies(in: piece.after) >= Int($0.size) } ?? true
         let losing = isPlaced ? osds(in: piece.holders, notIn: piece.after) : []
-        guard piece.before != piece.after else {
+        guard piece.before != piece.after || releasesBackfill else {
             for osd in gaining { tally.update(osd) { $0.pending += allocated } }
             for osd in losing { tally.update(osd) { $0.pending -= allocated } }
             if !gaining.isEmpty { tally.backfillingPGs += 1 }
@@ -101,6 +114,7 @@ struct PoolComparison: Sendable {
         for osd in gaining { tally.update(osd) { $0.gained += allocated } }
         for osd in losing { tally.update(osd) { $0.lost += allocated } }
         guard let after, !gaining.isEmpty else { return }
+        tally.movedCopies += share * Double(gaining.count)
         tally.pools[id, default: .init()].pgs.insert(after.actualPG(piece.pg).seed)
         tally.pools[id, default: .init()].size += copy * Double(gaining.count)
     }
@@ -127,9 +141,14 @@ struct PoolComparison: Sendable {
         if let problem = availabilityProblem(piece, after) { tally.problems[problem, default: []].insert(pg) }
         for domain in domains {
             let most = FailureDomain.mostCopies(of: piece.after, in: domain.after)
-            guard most > 1, most > FailureDomain.mostCopies(of: piece.before, in: domain.before) else {
-                continue
-            }
+            guard most > 1, case let old = FailureDomain.mostCopies(of: piece.before, in: domain.before),
+                most > old
+            else { continue }
+            // Upper levels hold several copies on purpose. There, only the copies that survive the loss of a bucket count.
+            guard
+                domain.type == domains.first?.type
+                    || copies(in: piece.after) - most < copies(in: piece.before) - old
+            else { continue }
             tally.problems[.sharedDomain(type: domain.type), default: []].insert(pg)
         }
     }
@@ -138,14 +157,21 @@ struct PoolComparison: Sendable {
     private func availabilityProblem(_ piece: Piece, _ after: PGPool) -> PlacementTally.Problem? {
         let placed = copies(in: piece.after)
         guard let current, let before else {
-            return placed < Int(after.minSize) ? .inactive : placed < Int(after.size) ? .undersized : nil
+            return placed < Int(after.minSize) || !rules.after.spansSites(piece.after)
+                ? .inactive : placed < Int(after.size) ? .undersized : nil
         }
         let isUnchanged = piece.holders == piece.after && piece.before == piece.after
-        if isUnchanged, before.size == after.size, before.minSize == after.minSize { return nil }
+        if isUnchanged, !after.isStretchPool, before.size == after.size, before.minSize == after.minSize {
+            return nil
+        }
         // OSDs that are out but running keep serving their PGs until backfill has finished.
-        let complete = usage.completeCopies(of: current.actualPG(piece.pg)) ?? piece.holders
-        let (had, has) = (copies(in: complete), complete.count(where: runs))
-        if has < dataShards, has < had { return .down }
+        let reported = usage.completeCopies(of: current.actualPG(piece.pg))
+        let complete = piece.holders.map { reported?.contains($0) == false ? CrushMapper.none : $0 }
+        let remaining = complete.map { runs($0) ? $0 : CrushMapper.none }
+        let (had, has) = (copies(in: complete), copies(in: remaining))
+        if has < had, !rules.after.canRecover(from: remaining) { return .down }
+        if !rules.after.spansSites(remaining), rules.before.spansSites(complete) { return .inactive }
+        if !rules.after.spansSites(piece.after), rules.before.spansSites(piece.before) { return .inactive }
         if has < Int(after.minSize), has < had || had >= Int(before.minSize) { return .inactive }
         if placed == 0, copies(in: piece.before) > 0 { return .inactive }
         if Int(after.size) - placed > max(0, Int(before.size) - copies(in: piece.before)) {

@@ -25,7 +25,8 @@ struct MapChange: Sendable {
         func compare<Map: CephDumpable & Equatable>(_ name: String, _ old: Map, _ new: Map) -> [MapChange] {
             guard old != new else { return [] }
             return ValueDifference.all(
-                from: ValueTree(of: old, level: level), to: ValueTree(of: new, level: level)
+                from: ValueTree(of: ComparedMap(old), level: level),
+                to: ValueTree(of: ComparedMap(new), level: level)
             )
             .filter { !bookkeeping.contains($0.path.split(separator: ".").last ?? "") }
             .map { MapChange(map: name, difference: $0) }

@@ -10,10 +10,10 @@ struct PlanPage {
         """
         <!DOCTYPE html>
         <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
-        <title>Plan: \(report.result.name)</title><style>\(Self.style)</style></head><body>
-        <h1>Plan: <span class="\(report.result)">\(report.result.name)</span></h1>
+        <title>Plan: \(report.headline)</title><style>\(Self.style)</style></head><body>
+        <h1>Plan: <span class="\(report.notJudged.isEmpty ? report.result : .risk)">\(report.headline)</span></h1>
         <p>Cluster \(report.fsid), osdmap e\(report.epoch). Nothing was changed.</p>
-        \(steps)\(risks)\(movement)\(list("Changes", report.changes.map { "\($0.map): \($0.difference)" }, style: "code"))
+        \(steps)\(risks)\(list("Not judged", report.notJudged))\(movement)\(list("Changes", report.changes.map { "\($0.map): \($0.difference)" }, style: "code"))
         \(list("Notes", report.notes))</body></html>
 
         """
@@ -28,15 +28,17 @@ struct PlanPage {
     }
 
     private var risks: String {
-        var rows = PlanTable(headings: ["CODE", "RISK"], numbersFrom: 2)
-        rows.rows = report.risks.map { [$0.code, $0.message] }
-        return "<h2>Risks</h2>\n" + (rows.rows.isEmpty ? "<p>None found.</p>\n" : table(rows))
+        var rows = PlanTable(headings: ["SEVERITY", "CODE", "RISK"], numbersFrom: 3)
+        rows.rows = report.risks.map { [$0.severity.name, $0.code, $0.text] }
+        let none = report.result == .noRisk && report.notJudged.isEmpty ? "None found" : "Unknown"
+        return "<h2>Risks</h2>\n" + (rows.rows.isEmpty ? "<p>\(none).</p>\n" : table(rows))
             + list("Health checks that clear", report.clearedChecks)
     }
 
     private var movement: String {
         guard let movement = report.movement else { return "" }
-        return "<h2>Data movement: \(movement.summary)</h2>\n" + table(movement.poolTable) + hosts(movement)
+        return "<h2>Data movement: \(report.movementSummary)</h2>\n" + table(movement.poolTable)
+            + hosts(movement)
             + table(movement.osdTable(limit: 20))
     }
 

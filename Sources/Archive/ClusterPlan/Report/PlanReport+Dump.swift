@@ -4,6 +4,8 @@ import CephTypes
 extension PlanReport: CephDumpable {
     package func dump(to formatter: inout CephFormatter) {
         formatter.string("result", result.name)
+        formatter.string("summary", headline)
+        formatter.strings("not_judged", each: "part", notJudged)
         formatter.stream("fsid", fsid)
         formatter.int("osdmap_epoch", epoch)
         formatter.dump("steps", each: "step", steps)
@@ -29,12 +31,17 @@ extension PlanStep: CephDumpable {
         formatter.string("verdict", verdict.name)
         if case .refused(let code) = verdict { formatter.int("code", code) }
         formatter.string("message", message)
+        if case .judged(let checks) = coverage {
+            formatter.strings("checks", each: "check", checks.map(\.rawValue))
+        }
     }
 }
 
 extension PlanRisk: CephDumpable {
     func dump(to formatter: inout CephFormatter) {
         formatter.string("code", code)
+        formatter.string("severity", severity.name)
+        if let onlyAfter { formatter.string("only_after", onlyAfter) }
         formatter.string("message", message)
         formatter.strings("items", each: "item", items)
     }
@@ -44,6 +51,7 @@ extension Movement: CephDumpable {
     func dump(to formatter: inout CephFormatter) {
         formatter.string("sizes_from", basis.rawValue)
         dump(pgs: pgs, size, to: &formatter)
+        formatter.float("percent", fraction * 100)
         formatter.array("pools") { list in
             for pool in pools { list.object("pool") { dump(pool, to: &$0) } }
         }

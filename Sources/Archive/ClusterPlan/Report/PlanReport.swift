@@ -3,7 +3,7 @@ import CephTypes
 
 /// The predicted effects of a plan.
 package struct PlanReport: Sendable {
-    /// The overall result. The raw value is the program's exit status.
+    /// The overall result. The raw value is the program's exit status without `--gate`.
     package enum Result: Int32, Sendable {
         case noRisk = 0
         case risk = 2
@@ -22,8 +22,13 @@ package struct PlanReport: Sendable {
     /// The epoch of the OSD map that the plan starts from.
     let epoch: UInt32
     let steps: [PlanStep]
+    let gate: Severity?
     /// The risks, the worst first.
     var risks: [PlanRisk] = []
+    /// The checks that lacked information.
+    var gaps: [String] = []
+    /// Whether some I/O may be blocked without the plan.
+    var mayBeBlockedAlready = false
     /// The codes of the health checks that clear.
     var clearedChecks: [String] = []
     /// Nil if the OSD map does not change.
@@ -33,7 +38,29 @@ package struct PlanReport: Sendable {
     var notes: [String] = []
 
     package var result: Result {
-        steps.contains(where: \.verdict.stopsPlan) ? .refused : risks.isEmpty ? .noRisk : .risk
+        isRefused || steps.contains { $0.verdict == .unsupported }
+            ? .refused : risks.isEmpty ? .noRisk : .risk
+    }
+
+    package var exitStatus: Int32 {
+        guard let gate, !isRefused else { return result.rawValue }
+        return (notJudged.isEmpty && risks.allSatisfy { $0.severity < gate } ? Result.noRisk : .risk).rawValue
+    }
+
+    private var isRefused: Bool { steps.contains(where: \.verdict.isRefusal) }
+
+    /// The steps and the checks about which the report says nothing.
+    var notJudged: [String] { steps.filter { $0.coverage == .notJudged }.map(\.title) + gaps }
+
+    /// States whether I/O continues.
+    var headline: String {
+        let severity = risks.first?.severity
+        if severity == .dataLoss { return "Data is lost, and I/O to that data stops." }
+        if severity == .outage { return "I/O stops for some or all clients." }
+        if isRefused { return "Unknown whether I/O continues: a command is refused." }
+        if !notJudged.isEmpty { return "Unknown whether I/O continues: parts of the plan are not judged." }
+        let start = mayBeBlockedAlready ? "I/O that works now continues" : "I/O continues"
+        return start + (severity == .degraded ? ", but the cluster is degraded." : ".")
     }
 
     package func rendered(as format: PlanFormat) -> String {
@@ -45,61 +72,6 @@ package struct PlanReport: Sendable {
             formatter.dump("plan", self)
             return formatter.text + (style == .jsonPretty ? "" : "\n")
         }
-    }
-}
-
-/// One command or failure of a plan, and the monitor's reply.
-struct PlanStep: Sendable {
-    enum Verdict: Equatable, Sendable {
-        case accepted
-        /// The monitor, or the parser of `ceph`, rejects the command with this negative error number.
-        case refused(code: Int32)
-        /// The effect of the command cannot be predicted.
-        case unsupported
-        case readOnly
-        case simulated
-        /// An earlier step has stopped the plan.
-        case notRun
-
-        var stopsPlan: Bool {
-            if case .refused = self { true } else { self == .unsupported }
-        }
-
-        var name: String {
-            switch self {
-            case .accepted: "accepted"
-            case .refused: "refused"
-            case .unsupported: "unsupported"
-            case .readOnly: "read-only"
-            case .simulated: "simulated"
-            case .notRun: "not run"
-            }
-        }
-    }
-
-    let command: String
-    let line: Int?
-    let verdict: Verdict
-    let message: String
-    /// Whether an accepted `osd` command left the OSD map as it was, which often means a mistyped name.
-    var changedNothing = false
-}
-
-/// A harmful consequence of a plan.
-struct PlanRisk: Sendable {
-    /// A name for scripts to match: one of `docs/plan.md`, or the code of a health check.
-    let code: String
-    let message: String
-    /// The affected PGs, OSDs, pools or keys.
-    var items: [String] = []
-}
-
-extension PlanRisk {
-    /// A risk with a message such as `2 pools deleted: a, b`; nil if there are no items.
-    init?(_ code: String, _ items: [String], _ noun: String, _ fate: String) {
-        guard !items.isEmpty else { return nil }
-        self.init(
-            code: code, message: "\(counted(items.count, noun)) \(fate): \(abbreviated(items))", items: items)
     }
 }
 

@@ -30,13 +30,15 @@ struct PlanTable {
 }
 
 extension Movement {
-    /// The totals, such as `12 PGs, 3.40k objects, 13 GiB`.
+    /// The totals, such as `12 PGs, 3.40k objects, 13 GiB, 4.2% of all data`.
     var summary: String {
         guard pgs > 0 else { return "none" }
         let sizes =
             basis == .unknown
             ? "" : ", \(CephUnits.count(size.objects.asCount)) objects, \(size.bytes.asBytes)"
-        return counted(pgs, "PG") + sizes + (basis == .poolTotals ? " (estimated)" : "")
+        return counted(pgs, "PG") + sizes
+            + ", \(fraction.asPercent) of all \(hasBytes ? "data" : "PG copies")"
+            + (basis == .poolTotals ? " (estimated)" : "")
     }
 
     var poolTable: PlanTable {
@@ -72,4 +74,15 @@ extension Movement {
     private func known(_ text: String) -> String { basis == .unknown ? "?" : text }
 
     private func change(_ old: String, _ new: String) -> String { old == new ? new : "\(old) -> \(new)" }
+}
+
+extension PlanReport {
+    var movementSummary: String {
+        guard let movement else { return "" }
+        if risks.contains(where: { $0.code == "AUTOSCALER_MAY_ACT" }) {
+            return "\(movement.summary), until the autoscaler acts"
+        }
+        return movement.summary
+            + (risks.contains { $0.onlyAfter != nil } ? ", between the first and the last map" : "")
+    }
 }

@@ -10,7 +10,10 @@ struct PlanText {
     private static let lineLimit = 160
 
     var text: String {
-        let sections = [steps, risks, movement, changes, section("Notes", report.notes)].filter {
+        let sections = [
+            [report.headline], steps, risks, section("Not judged", report.notJudged.map(cut)), movement,
+            changes, section("Notes", report.notes),
+        ].filter {
             !$0.isEmpty
         }
         return sections.map { $0.map { $0.onOneLine + "\n" }.joined() }.joined(separator: "\n")
@@ -23,29 +26,30 @@ struct PlanText {
     private var steps: [String] {
         let isLong = report.steps.count > Self.listLimit
         let shown = report.steps.filter {
-            !isLong || $0.verdict.stopsPlan || $0.verdict == .simulated || $0.changedNothing
+            !isLong || $0.verdict.isRefusal || $0.verdict == .unsupported || $0.verdict == .simulated
+                || $0.changedNothing
         }
         func summary(_ verdict: PlanStep.Verdict) -> [String] {
             let count = report.steps.count { $0.verdict == verdict }
             return isLong && count > 0 ? ["\(verdict.name): \(counted(count, "command"))"] : []
         }
         let lines = shown.flatMap { step in
-            ["\(step.verdict.name): \(step.line.map { "line \($0): " } ?? "")\(step.command)"]
+            ["\(step.verdict.name): \(step.title)"]
                 + step.message.split(separator: "\n").map {
-                    "  " + (step.verdict.stopsPlan ? String($0) : cut($0))
+                    "  " + (step.verdict.isRefusal ? String($0) : cut($0))
                 }
         }
-        return summary(.accepted) + summary(.readOnly) + lines + summary(.notRun)
+        return summary(.accepted) + summary(.readOnly) + summary(.skipped) + lines + summary(.notRun)
     }
 
     private var risks: [String] {
-        var table = PlanTable(headings: ["", ""], numbersFrom: 2)
-        table.rows = report.risks.map { [$0.code, $0.message] }
+        var table = PlanTable(headings: ["", "", ""], numbersFrom: 3)
+        table.rows = report.risks.map { [$0.severity.name, $0.code, $0.text] }
         let cleared =
             report.clearedChecks.isEmpty
             ? [] : ["Health checks that clear: " + report.clearedChecks.joined(separator: ", ")]
         guard report.risks.isEmpty else { return section("Risks", Array(table.lines.dropFirst())) + cleared }
-        return (report.result == .refused ? [] : ["No risks found."]) + cleared
+        return (report.result == .refused || !report.notJudged.isEmpty ? [] : ["No risks found."]) + cleared
     }
 
     private var movement: [String] {
@@ -53,7 +57,7 @@ struct PlanText {
         let pools = movement.poolTable.limited(to: Self.listLimit)
         let osds = movement.osdTable(limit: Self.listLimit / 2)
         let lines = pools.lines + (pools.rows.isEmpty || osds.rows.isEmpty ? [] : [""]) + osds.lines
-        return ["Data movement: \(movement.summary)"] + lines.map { $0.isEmpty ? "" : "  " + $0 }
+        return ["Data movement: \(report.movementSummary)"] + lines.map { $0.isEmpty ? "" : "  " + $0 }
     }
 
     private var changes: [String] {

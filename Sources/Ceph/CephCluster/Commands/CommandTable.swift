@@ -9,24 +9,47 @@ import CephEncoding
 ///
 ///     [+RELEASE] [-RELEASE] [!FLAG]… WORDS [PARAMETER]…
 ///      MODULE PERMISSIONS HELP
+///      [plan: CHECK…]
 ///
 /// `+reef` marks something that exists since release 18, and `-reef` something that was removed by then. A
 /// mark can apply to a command, a parameter or a choice (`+reef:eio`). A parameter is `NAME:TYPE`, with `*`
 /// for a list and `?` if it is optional, and then further attributes of Ceph's grammar:
 /// `pg_num:Int?,range=0`.
 ///
-/// Everything but the help must equal Ceph's. The help is written for this project and must not be empty,
+/// A command that writes also names the checks by which `plan` assesses it, or `harmless`, or `none` if its effects are not
+/// judged (docs/plan.md).
+///
+/// Everything but that line and the help must equal Ceph's. The help is written for this project and must not be empty,
 /// because `ceph -h` omits commands without help.
 public enum CommandTable {
     /// All commands of a release, starting with the manager's.
     public static let all = PerRelease { level in
-        [managers, cluster, fileSystems, monitorMap, placement, osds, settings, tellCommands].flatMap {
+        tables.flatMap {
             parse($0, at: level)
         }
     }
 
     /// The commands that every manager has. They are used until a manager reports its own list.
     public static let ofManagers = PerRelease { level in parse(managers, at: level) }
+
+    private static let tables = [
+        managers, cluster, fileSystems, monitorMap, placement, osds, settings, tellCommands,
+    ]
+
+    /// The words of each command's `plan:` line, by prefix.
+    package static let planChecks: [String: [String]] = {
+        var (checks, prefix) = ([String: [String]](), "")
+        for line in tables.flatMap({ $0[...].splitBytes(at: "\n") }) {
+            let words = line.splitBytes(at: " ")
+            if line.hasPrefix(" plan:") {
+                checks[prefix] = words.dropFirst().map(String.init)
+            } else if !line.hasPrefix(" ") {
+                prefix = words.drop { $0.first?.isLetter != true }.prefix { !$0.contains(":") }.joined(
+                    separator: " ")
+            }
+        }
+        return checks
+    }()
 
     private static func parse(_ text: String, at level: CephRelease) -> [CommandDescription] {
         var commands: [CommandDescription] = []
@@ -36,7 +59,7 @@ public enum CommandTable {
                 let declared = declaration(line, at: level)
                 exists = declared != nil
                 if let declared { commands.append(declared) }
-            } else if exists {
+            } else if exists, !line.hasPrefix(" plan:") {
                 describe(&commands[commands.endIndex - 1], line.dropFirst())
             }
         }

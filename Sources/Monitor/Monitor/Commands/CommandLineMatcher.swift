@@ -37,6 +37,16 @@ public struct CommandLineMatcher: Sendable {
         throw CommandError(.invalid, complaint(about: words))
     }
 
+    /// Whether any command starts with this word.
+    package func hasFamily(_ word: String) -> Bool {
+        signatures.contains { ($0.prefix + " ").hasPrefix(word + " ") }
+    }
+
+    /// Whether a command's description asks for the permission to write.
+    package func mayWrite(_ prefix: String) -> Bool {
+        zip(commands, signatures).contains { $1.prefix == prefix && $0.requiredPermissions.contains("w") }
+    }
+
     private struct Candidate {
         let signature: CommandSignature
         let flags: CommandDescription.Flags

@@ -76,6 +76,9 @@ package final class MonitorSandbox {
     package var state: SandboxState { SandboxState(of: monitor) }
     package var osdMap: OSDMap { monitor.osdMap }
 
+    /// The store with all changes so far.
+    package var store: any KeyValueReader { environment.store }
+
     /// The commands that the monitor implements.
     package var commands: CommandRegistry { monitor.commands }
 
@@ -123,13 +126,31 @@ package final class MonitorSandbox {
         monitor = try Self.start(among: others, in: environment, options)
     }
 
+    /// Lets OSDs boot, unless `noup` forbids it.
+    package func boot(_ osds: [Int32]) throws {
+        let service = monitor.service(OSDMapService.self)
+        try commit {
+            for osd in osds { OSDBootHandler(service: service).simulateBoot(of: osd) }
+            service.proposeNow()
+        }
+    }
+
+    /// Whether failure reports can mark an OSD down, which `nodown` and `mon_osd_min_up_ratio` prevent.
+    package func mayMarkDown(_ osd: Int32) -> Bool {
+        monitor.service(OSDMapService.self).policy.mayMarkDown(osd)
+    }
+
     /// Lets `mon_osd_down_out_interval` pass, and marks out the down OSDs that a monitor would.
     package func markDownOSDsOut() throws {
         let service = monitor.service(OSDMapService.self)
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))
-        monitor.turn { if service.timeouts.markDownOSDsOut() { service.proposeNow() } }
+        try commit { if service.timeouts.markDownOSDsOut() { service.proposeNow() } }
+    }
+
+    private func commit(_ change: () -> Void) throws {
+        monitor.turn(change)
         try environment.run(for: Self.settlingTime)
         if let failure = environment.failure { throw MonitorStartError(failure) }
     }

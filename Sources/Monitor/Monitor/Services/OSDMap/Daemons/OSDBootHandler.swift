@@ -159,6 +159,20 @@ struct OSDBootHandler: OSDMapComponent {
         markInIfWanted(osd)
     }
 
+    /// Marks an OSD up as if it had booted, for a ``MonitorSandbox``.
+    func simulateBoot(of osd: Int32) {
+        guard map.exists(osd), !map.isUp(osd), !map.isDestroyed(osd), service.policy.mayMarkUp(osd) else {
+            return
+        }
+        let addresses = EntityAddressVector()
+        pending.newUpClient[osd] = addresses
+        pending.newHeartbeatBackUp[osd] = addresses
+        pending.newHeartbeatFrontUp[osd] = addresses
+        let features = CephFeatures.all(of: monitor.level).rawValue
+        pending.withXInfo(of: osd, in: map) { if $0.features == 0 { $0.features = features } }
+        markInIfWanted(osd)
+    }
+
     /// Updates an OSD's laggy statistics. An OSD that boots again without having restarted was only slow, and gets a
     /// longer grace period.
     private func updateLagginess(of osd: Int32, isFirstBoot: Bool) {

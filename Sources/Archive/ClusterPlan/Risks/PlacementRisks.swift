@@ -4,18 +4,24 @@ import Monitor
 
 /// The risks for PGs and OSDs that follow from a change of placement.
 struct PlacementRisks {
-    private let movement: Movement
-    private let before: SandboxState
-    private let after: SandboxState
+    let movement: Movement
+    let problems: [PlacementTally.Problem: Set<PGID>]
+    let before: SandboxState
+    let after: SandboxState
 
-    init(_ movement: Movement, before: SandboxState, after: SandboxState) {
-        (self.movement, self.before, self.after) = (movement, before, after)
+    var gaps: [String] {
+        let mayFill = movement.pgs > 0 || after.osdMap.fullRatio < before.osdMap.fullRatio
+        return movement.basis == .unknown && mayFill
+            ? ["whether OSDs become full: there are no statistics"] : []
     }
 
     var all: [PlanRisk] {
         let worst = [
             pgRisk(.down, "PG_DOWN", "with too few copies on running OSDs to recover the data"),
-            pgRisk(.inactive, "PG_INACTIVE", "below min_size, which blocks I/O"),
+            pgRisk(
+                .inactive, "PG_INACTIVE",
+                "below min_size\(after.osdMap.pools.contains(where: \.value.isStretchPool) ? " or in too few sites" : ""), which blocks I/O"
+            ),
         ]
         let others = [
             pgRisk(.undersized, "PG_UNDERSIZED", "for which CRUSH finds too few running OSDs"),
@@ -25,10 +31,11 @@ struct PlacementRisks {
     }
 
     private func pgRisk(_ problem: PlacementTally.Problem, _ code: String, _ text: String) -> PlanRisk? {
-        guard let pgs = movement.problems[problem]?.sorted() else { return nil }
+        guard let pgs = problems[problem]?.sorted() else { return nil }
         let names = Set(pgs.map(\.pool)).sorted().map { after.osdMap.poolNames[$0] ?? "\($0)" }
         return PlanRisk(
-            code: code, message: "\(counted(pgs.count, "PG")) \(text), in \(abbreviated(names))",
+            severity: problem == .down || problem == .inactive ? .outage : .degraded, code: code,
+            message: "\(counted(pgs.count, "PG")) \(text), in \(abbreviated(names))",
             items: pgs.map(\.description))
     }
 
@@ -57,7 +64,7 @@ struct PlacementRisks {
             guard !osds.isEmpty else { return nil }
             let list = abbreviated(osds.map { "osd.\($0.id) \($0.fill.asPercent)" })
             return PlanRisk(
-                code: code,
+                severity: name == "full" ? .outage : name == "nearfull" ? .notice : .degraded, code: code,
                 message: "\(counted(osds.count, "OSD")) above the \(name) ratio of \(new.asPercent): \(list)",
                 items: osds.map { "osd.\($0.id)" })
         }
@@ -71,8 +78,10 @@ struct PlacementRisks {
         }.sorted { $0.sums.pgsAfter > $1.sums.pgsAfter }
         guard !osds.isEmpty else { return nil }
         let list = abbreviated(osds.map { "osd.\($0.id) \($0.sums.pgsAfter)" })
+        // Above the hard limit, an OSD does not activate new PGs.
+        let hardLimit = Double(limit) * after.options.float("osd_max_pg_per_osd_hard_ratio")
         return PlanRisk(
-            code: "OSD_TOO_MANY_PGS",
+            severity: Double(osds[0].sums.pgsAfter) > hardLimit ? .outage : .notice, code: "OSD_TOO_MANY_PGS",
             message: "\(counted(osds.count, "OSD")) above mon_max_pg_per_osd of \(limit): \(list)",
             items: osds.map { "osd.\($0.id)" })
     }

@@ -12,9 +12,24 @@ struct HealthChanges {
             check.severity != .ok && before.checks[code].map { Self.isWorse(check, than: $0, code) } ?? true
         }.map {
             PlanRisk(
-                code: $0.key, message: "\($0.value.severity): \($0.value.summary)", items: $0.value.detail)
+                severity: Self.severity(of: $0.value, $0.key, before.checks[$0.key]), code: $0.key,
+                message: "\($0.value.severity): \($0.value.summary)", items: $0.value.detail)
         }
         cleared = before.checks.filter { $0.value.severity != .ok && !after.checks.contains($0.key) }.keys
+    }
+
+    private static func severity(of check: HealthCheck, _ code: String, _ old: HealthCheck?) -> Severity {
+        switch code {
+        case "OSDMAP_FLAGS":
+            mapFlags(check).subtracting(old.map(mapFlags) ?? []).contains { $0.hasPrefix("pause") }
+                ? .outage : .notice
+        case "POOL_FULL": .outage
+        case "OSD_OUT_OF_ORDER_FULL": .notice
+        // Other checks decide whether these stop I/O.
+        case "POOL_NO_REDUNDANCY", "DEGRADED_STRETCH_MODE", "FS_DEGRADED", "FS_WITH_FAILED_MDS": .degraded
+        case _ where code.hasSuffix("_DOWN"): .degraded
+        default: check.severity == .warning ? .notice : .outage
+        }
     }
 
     private static func isWorse(_ new: HealthCheck, than old: HealthCheck, _ code: String) -> Bool {

@@ -1,0 +1,127 @@
+import CephEncoding
+import CephTypes
+import Monitor
+
+/// Collects the risks of a plan: those of its end state, and those that exist only between two steps.
+struct RiskAssessment {
+    private let before: SandboxState
+    private let source: PlanSource
+    private let usage: ClusterUsage
+    private var data: DataLocation
+    private var stoppedMonitors: Set<String> = []
+    /// The risks of commands and events that the maps do not show.
+    private var direct: [PlanRisk?] = []
+    private var intermediate: [PlanRisk] = []
+    /// The checks that lacked information.
+    private var gaps: Set<String> = []
+    /// The comparison for the latest OSD map, which many steps do not change.
+    private var cached: (epoch: UInt32, movement: Movement)?
+
+    init(from before: SandboxState, _ source: PlanSource) {
+        (self.before, self.source) = (before, source)
+        usage = ClusterUsage(of: before.osdMap, statistics: source.statistics, digest: before.digest)
+        data = DataLocation(before.osdMap, usage)
+    }
+
+    // MARK: Steps
+
+    mutating func noteStep(from old: OSDMap, to new: OSDMap) { data.noteStep(from: old, to: new) }
+
+    mutating func note(monitors: [String], areRunning: Bool) {
+        if areRunning { stoppedMonitors.subtract(monitors) } else { stoppedMonitors.formUnion(monitors) }
+    }
+
+    mutating func noteUndetectedFailure(of osds: [Int32]) {
+        direct.append(
+            PlanRisk(
+                .outage, "OSD_STAYS_UP", osds.map { "osd.\($0)" }, "failed OSD",
+                "kept up by nodown or mon_osd_min_up_ratio"))
+    }
+
+    mutating func noteCommand(_ command: CommandArguments) throws {
+        direct.append(try RemovalRisks.risk(of: command, in: before.osdMap, usage))
+    }
+
+    /// - Returns: the reason why the wait never ends, if there is one.
+    mutating func waitUntilClean(_ map: OSDMap) throws -> String? {
+        let obstacle = try data.recover(to: map)
+        direct.append(
+            obstacle.map {
+                PlanRisk(severity: .degraded, code: "NEVER_CLEAN", message: "the wait never ends: \($0)")
+            })
+        return obstacle
+    }
+
+    /// Assesses the state between two steps. Notices, such as a flag that is set for a while, count only at the end.
+    mutating func assess(_ sandbox: MonitorSandbox, after step: String, withPlacement: Bool) throws {
+        for var risk in try risks(in: sandbox, withPlacement: withPlacement) where risk.severity > .notice {
+            guard !intermediate.contains(where: { $0.covers(risk) }) else { continue }
+            risk.onlyAfter = step
+            intermediate.removeAll(where: risk.covers)
+            intermediate.append(risk)
+        }
+    }
+
+    mutating func finish(_ sandbox: MonitorSandbox, into report: inout PlanReport) throws {
+        let (last, after) = (try risks(in: sandbox, withPlacement: true), sandbox.state)
+        let all =
+            last + direct.compactMap(\.self)
+            + intermediate.filter { risk in !last.contains { $0.covers(risk) } }
+        report.risks = all.sorted { $0.severity > $1.severity }
+        report.gaps = gaps.sorted()
+        report.clearedChecks = HealthChanges(from: before.health, to: after.health).cleared
+        if after.osdMap.epoch != before.osdMap.epoch { report.movement = try movement(to: after.osdMap) }
+        let isFull = after.osdMap.pools.contains { !$0.value.flags.isDisjoint(with: [.full, .eio]) }
+        report.mayBeBlockedAlready =
+            after.osdMap.flags.contains(.pauseWrite) || !data.areAllPGsActive || isFull
+            || after.fsMap.filesystems.contains {
+                $0.value.mdsMap.isDegraded && before.fsMap.filesystems[$0.key]?.mdsMap.isDegraded == true
+            }
+    }
+
+    // MARK: Checks
+
+    private mutating func movement(to map: OSDMap) throws -> Movement {
+        if let cached, cached.epoch == map.epoch { return cached.movement }
+        let movement = try Movement(from: before.osdMap, to: map, usage)
+        cached = (map.epoch, movement)
+        return movement
+    }
+
+    private mutating func risks(in sandbox: MonitorSandbox, withPlacement: Bool) throws -> [PlanRisk] {
+        let after = sandbox.state
+        var risks = withPlacement ? try placementRisks(after) : []
+        let pools = PoolRisks(before: before.osdMap, after: after.osdMap, usage)
+        let access = AccessRisks(
+            before: before, after: after, clients: source.clients, hasKeys: source.missing[.keys] == nil)
+        let monitors = MonitorRisks(
+            before: before, after: after, quorum: source.quorum, stopped: stoppedMonitors)
+        let hasDownPGs = risks.contains { $0.code == "PG_DOWN" }
+        risks +=
+            RemovalRisks(
+                before: before, after: after, configKeys: try sandbox.changedConfigKeys(), usage: usage,
+                data: data, hasDownPGs: hasDownPGs
+            ).all
+        risks += pools.all + monitors.all + FilesystemRisks(before: before, after: after).all + access.all
+        risks +=
+            DaemonRisks(before: before, after: after).all
+            + HealthChanges(from: before.health, to: after.health).raised
+        gaps.formUnion(pools.gaps + access.gaps + monitors.gaps)
+        return risks
+    }
+
+    private mutating func placementRisks(_ after: SandboxState) throws -> [PlanRisk] {
+        guard before.osdMap.epoch != after.osdMap.epoch || after.pgLimit != before.pgLimit else { return [] }
+        let total = try movement(to: after.osdMap)
+        var problems = total.problems
+        if !data.isInitial {
+            problems = problems.filter { if case .sharedDomain = $0.key { true } else { false } }
+            problems.merge(try Movement(from: data.map, to: after.osdMap, data.usage).problems) {
+                $0.union($1)
+            }
+        }
+        let placement = PlacementRisks(movement: total, problems: problems, before: before, after: after)
+        gaps.formUnion(placement.gaps)
+        return placement.all + CrushRisks(before: before.osdMap, after: after.osdMap).all
+    }
+}

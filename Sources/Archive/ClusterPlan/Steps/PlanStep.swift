@@ -1,0 +1,50 @@
+/// One command or failure of a plan, and the monitor's reply.
+struct PlanStep: Sendable {
+    enum Verdict: Equatable, Sendable {
+        case accepted
+        /// The monitor, or the parser of `ceph`, rejects the command with this negative error number.
+        case refused(code: Int32)
+        /// The effect of the command cannot be predicted.
+        case unsupported
+        case readOnly
+        /// The step is harmless, and changes no map.
+        case skipped
+        case simulated
+        /// An earlier step has stopped the plan.
+        case notRun
+
+        var isRefusal: Bool { if case .refused = self { true } else { false } }
+
+        var name: String {
+            switch self {
+            case .accepted: "accepted"
+            case .refused: "refused"
+            case .unsupported: "unsupported"
+            case .readOnly: "read-only"
+            case .skipped: "skipped"
+            case .simulated: "simulated"
+            case .notRun: "not run"
+            }
+        }
+    }
+
+    let command: String
+    let line: Int?
+    let verdict: Verdict
+    let message: String
+    /// Whether an accepted `osd` command left the OSD map as it was, which often means a mistyped name.
+    var changedNothing = false
+    /// Nil for a step that needs no checks of its own.
+    var coverage: Coverage?
+
+    init(_ planned: PlannedCommand, _ verdict: Verdict, _ message: String = "") {
+        command = [.shell, .bare, .idle].contains(planned.kind) ? planned.program : planned.text
+        line = planned.line
+        let isForeign = verdict == .unsupported || message.contains("no valid command found")
+        (self.verdict, self.message) =
+            isForeign && planned.isDescribedByEvent ? (.skipped, "") : (verdict, message)
+        if self.verdict == .unsupported { coverage = .notJudged }
+    }
+
+    var title: String { (line.map { "line \($0): " } ?? "") + command }
+}
