@@ -18,9 +18,9 @@ extension MonMap {
         }
 
         self.init()
-        fsid = options.uuid("fsid")
+        fsid = options.fsid
         guard !fsid.isZero else { throw unusable("no fsid in [global]") }
-        let hosts = try MonHost.resolve(options.string("mon_host"), forNewCluster: true)
+        let hosts = try MonHost.resolve(options.string(.mon_host), forNewCluster: true)
         guard !hosts.isEmpty else { throw unusable("no mon_host in [global]") }
         guard names.isEmpty || names.count == hosts.count else {
             throw unusable("mon_host lists \(hosts.count) monitors, but \(names.count) names were given")

@@ -71,7 +71,7 @@ package final class TimeCheck {
         guard message.op == .lease || message.op == .leaseAck else { return }
         let (lead, now) = (message.sentTimestamp.since(environment.now), environment.monotonicTime)
         guard lead > member.tunables.clockDriftAllowed else { return }
-        let factor = max(member.tunables.options.float("mon_clock_drift_warn_backoff"), 1)
+        let factor = max(member.tunables.options.float(.mon_clock_drift_warn_backoff), 1)
         let pause = repeatElement(factor, count: min(futureWarnings.count, 64)).reduce(1, *)
         guard (now - futureWarnings.last).inSeconds > pause else { return }
         futureWarnings = (futureWarnings.count + 1, now)

@@ -9,8 +9,8 @@ import SystemSupport
 extension MonitorDaemon {
     /// Makes `ms_bind_retry_count` attempts, because an address may not be ready yet when the host boots.
     func bind(_ messenger: Messenger, to addresses: OwnAddresses, _ options: MonitorOptions) async throws {
-        var attemptsLeft: Int = options.int("ms_bind_retry_count")
-        let delay: UInt16 = options.int("ms_bind_retry_delay")
+        var attemptsLeft: Int = options.int(.ms_bind_retry_count)
+        let delay: UInt16 = options.int(.ms_bind_retry_delay)
         while true {
             do {
                 return try await messenger.bind(addresses.bound, announcing: addresses.announced)

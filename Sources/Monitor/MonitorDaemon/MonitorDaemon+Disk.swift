@@ -14,8 +14,8 @@ extension MonitorDaemon {
                 task.cancel()
                 return loop.makeSucceededVoidFuture()
             }
-            let size: UInt64 = monitor.options.int("mon_data_reserve")
-            let warning: Int = monitor.options.int("mon_data_avail_warn")
+            let size: UInt64 = monitor.options.int(.mon_data_reserve)
+            let warning: Int = monitor.options.int(.mon_data_avail_warn)
             let check = NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
                 watch.check(size: size, warning: warning)
             }

@@ -7,8 +7,8 @@ extension MonitorDaemon {
     /// Updates the time of `heartbeat_file` for a watchdog. The timer is on the monitor's loop, so the updates stop if
     /// the monitor hangs.
     func touchHeartbeatFile(_ options: MonitorOptions) {
-        let path = options.string("heartbeat_file")
-        let interval: Int32 = options.int("heartbeat_interval")
+        let path = options.string(.heartbeat_file)
+        let interval: Int32 = options.int(.heartbeat_interval)
         guard !path.isEmpty, interval > 0 else { return }
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(Int64(interval))) {
             [loop, log] _ in

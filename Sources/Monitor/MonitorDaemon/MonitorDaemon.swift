@@ -105,8 +105,8 @@ public final class MonitorDaemon: @unchecked Sendable {
         let isEngineSetting =
             store.counters.engine == .rocksdb
             ? StoreOptions(options).rocksdb.isOn("compact_on_mount")
-            : options.bool("leveldb_compact_on_mount")
-        guard isEngineSetting || options.bool("mon_compact_on_start") || configuration.commandLine.compact
+            : options.bool(.leveldb_compact_on_mount)
+        guard isEngineSetting || options.bool(.mon_compact_on_start) || configuration.commandLine.compact
         else { return }
         note("compacting monitor store ...")
         try store.compactAll()
@@ -181,7 +181,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         try monitor.load()
         monitor.changeOptions { $0.isRunning = true }
         snapshot.update(auth.keyServer)
-        if monitor.options.isSet("auth_supported"), monitor.level >= .tentacle {
+        if monitor.options.isSet(.auth_supported), monitor.level >= .tentacle {
             log.note(
                 "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)
@@ -213,7 +213,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             return try TransactionDump(configuration.options)
         } catch {
             log.note(
-                "cannot open mon_debug_dump_location \(configuration.path("mon_debug_dump_location")): \(error)",
+                "cannot open mon_debug_dump_location \(configuration.path(.mon_debug_dump_location)): \(error)",
                 level: -1)
             return nil
         }
@@ -251,7 +251,7 @@ public final class MonitorDaemon: @unchecked Sendable {
             }
         }.get()
         guard let (commands, metrics) = sources else { return }
-        let path = configuration.path("admin_socket")
+        let path = configuration.path(.admin_socket)
         if !path.isEmpty {
             do {
                 adminSocket = try await AdminSocket.open(
@@ -281,7 +281,7 @@ public final class MonitorDaemon: @unchecked Sendable {
     }
 
     private func adminSocketMode() -> UInt32? {
-        let text = configuration.options.string("admin_socket_mode")
+        let text = configuration.options.string(.admin_socket_mode)
         guard !text.isEmpty else { return nil }
         if let mode = UInt32(text, radix: 8), mode <= 0o777 { return mode }
         log.note(
@@ -333,8 +333,8 @@ public final class MonitorDaemon: @unchecked Sendable {
     /// The number of event loops. The first loop runs the monitor and serves a few sockets. The second loop
     /// serves the other sockets while the monitor works.
     private static func loops(_ options: MonitorOptions) -> Int {
-        let name = "ms_async_op_threads"
-        return options.namesSet.contains(name) ? options.int(name) : min(System.coreCount, 2)
+        let name = IntOption.ms_async_op_threads
+        return options.namesSet.contains(name.rawValue) ? options.int(name) : min(System.coreCount, 2)
     }
 
     /// Shuts everything down in order. The monitor first gives up its lease and leadership, so that the

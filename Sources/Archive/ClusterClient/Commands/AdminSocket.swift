@@ -29,7 +29,7 @@ package struct AdminSocket {
         }
         let options = try MonClientConfiguration.options(
             file: configuration, of: name, cluster: cluster, isDaemon: true)
-        let standard = options.expand(options.string("admin_socket"))
+        let standard = options.expand(options.string(.admin_socket))
         path = FileSystem.exists(standard) ? standard : Self.cephadmPath(standard) ?? standard
     }
 

@@ -79,7 +79,7 @@ struct PlacementRisks {
         guard !osds.isEmpty else { return nil }
         let list = abbreviated(osds.map { "osd.\($0.id) \($0.sums.pgsAfter)" })
         // Above the hard limit, an OSD does not activate new PGs.
-        let hardLimit = Double(limit) * after.options.float("osd_max_pg_per_osd_hard_ratio")
+        let hardLimit = Double(limit) * after.options.float(.osd_max_pg_per_osd_hard_ratio)
         return PlanRisk(
             severity: Double(osds[0].sums.pgsAfter) > hardLimit ? .outage : .notice, code: "OSD_TOO_MANY_PGS",
             message: "\(counted(osds.count, "OSD")) above mon_max_pg_per_osd of \(limit): \(list)",
@@ -90,7 +90,7 @@ struct PlacementRisks {
 extension SandboxState {
     /// The most PGs that an OSD should have.
     var pgLimit: Int {
-        let limit: Int = options.int("mon_max_pg_per_osd")
+        let limit: Int = options.int(.mon_max_pg_per_osd)
         return limit > 0 ? limit : .max
     }
 }

@@ -55,7 +55,7 @@ struct HardwareEvents {
         var parts = ["\(counted(osds.count, "OSD")) down"]
         if stayIn < wereIn.count {
             parts.append(
-                "\(wereIn.count - stayIn) marked out after \(options.string("mon_osd_down_out_interval")) s")
+                "\(wereIn.count - stayIn) marked out after \(options.string(.mon_osd_down_out_interval)) s")
         }
         if stayIn > 0 {
             let reason =

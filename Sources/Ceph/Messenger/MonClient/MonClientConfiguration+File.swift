@@ -23,9 +23,9 @@ extension MonClientConfiguration {
         }
         var options = try Self.options(file: path, of: entity, cluster: cluster, isDaemon: false)
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
-        var monitors = try MonHost.resolve(options.string("mon_host"))
+        var monitors = try MonHost.resolve(options.string(.mon_host))
         if monitors.isEmpty {
-            monitors = MonHost.discover(options.string("mon_dns_srv_name")).map(\.addresses)
+            monitors = MonHost.discover(options.string(.mon_dns_srv_name)).map(\.addresses)
         }
         guard !monitors.isEmpty else {
             throw ClusterFileError(
@@ -72,7 +72,7 @@ extension MonClientConfiguration {
         _ options: MonitorOptions, _ path: String?, of entity: AuthEntityName
     ) throws -> KeyRing {
         let directory = URL(fileURLWithPath: path ?? "./ceph.conf").deletingLastPathComponent().path
-        let names = options.expand(options.string("keyring")).split(separator: ",").map(String.init)
+        let names = options.expand(options.string(.keyring)).split(separator: ",").map(String.init)
         for name in names {
             let file = name.hasPrefix("/") ? name : "\(directory)/\(name)"
             guard FileSystem.exists(file) else { continue }

@@ -16,12 +16,12 @@ public struct CompressionPolicy: Hashable, Sendable {
     public init() {}
 
     public init(options: MonitorOptions) {
-        if options.string("ms_osd_compress_mode") == "force" {
-            methods = options.string("ms_osd_compression_algorithm")
+        if options.string(.ms_osd_compress_mode) == "force" {
+            methods = options.string(.ms_osd_compression_algorithm)
                 .split { ";,= \t".contains($0) }.compactMap { FrameCompression(name: $0) }
         }
-        minimumSize = options.int("ms_osd_compress_min_size")
-        includesSecure = options.bool("ms_compress_secure")
+        minimumSize = options.int(.ms_osd_compress_min_size)
+        includesSecure = options.bool(.ms_compress_secure)
     }
 
     func methods(for peer: EntityType?, mode: ConnectionMode) -> [FrameCompression] {

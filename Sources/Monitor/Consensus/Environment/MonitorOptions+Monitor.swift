@@ -17,5 +17,5 @@ extension MonitorOptions {
     }
 
     /// The value of a time option as a duration, including fractions of a second.
-    public func duration(_ name: String) -> Duration { Duration(seconds: float(name)) }
+    package func duration(_ name: FloatOption) -> Duration { Duration(seconds: float(name)) }
 }

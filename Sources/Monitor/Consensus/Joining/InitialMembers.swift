@@ -17,7 +17,7 @@ struct InitialMembers: MemberComponent {
     /// Restricts a new cluster's monmap to `mon_initial_members`. The other monitors in the initial monmap
     /// may join later, and are still probed for an existing quorum (`MonMap::set_initial_members`).
     func restrictToConfigured() {
-        let members = member.tunables.options.string("mon_initial_members").split { " ,;=\t".contains($0) }
+        let members = member.tunables.options.string(.mon_initial_members).split { " ,;=\t".contains($0) }
             .map(
                 String.init)
         guard !member.hasEverJoined, monmap.epoch == 0, !members.isEmpty else { return }

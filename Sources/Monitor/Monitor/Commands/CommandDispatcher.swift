@@ -105,7 +105,7 @@ struct CommandDispatcher: MonitorComponent {
     /// `mon_debug_deprecated_as_obsolete` is set.
     func isObsolete(_ command: Command) -> Bool {
         command.flags.contains(.obsolete)
-            || command.flags.contains(.deprecated) && monitor.options.bool("mon_debug_deprecated_as_obsolete")
+            || command.flags.contains(.deprecated) && monitor.options.bool(.mon_debug_deprecated_as_obsolete)
     }
 
     /// The error for an unknown prefix. In Ceph an incomplete prefix reaches the service that its first word

@@ -12,7 +12,7 @@ enum MaintenanceCommands {
                     if let error { return call.reply(CommandReply(CommandError(.input, "\(error)"))) }
                     let seconds = (monitor.environment.monotonicTime - began).inSeconds
                     let text = CephNumber.general(seconds)
-                    let engine = monitor.options.string("mon_keyvaluedb")
+                    let engine = monitor.options.string(.mon_keyvaluedb)
                     call.reply(CommandReply(text: "compacted \(engine) in \(text) seconds\n"))
                 }
             }

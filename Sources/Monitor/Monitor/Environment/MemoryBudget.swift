@@ -9,13 +9,13 @@ package struct MemoryBudget {
     package let daemonBytes: Int
 
     package init(_ options: MonitorOptions) {
-        let target = min(max(options.int("mon_memory_target"), 128 << 20), 8 << 30)
-        func limit(_ name: String, perDefaultTarget megabytes: Int) -> Int {
+        let target = min(max(options.int(.mon_memory_target), 128 << 20), 8 << 30)
+        func limit(_ name: IntOption, perDefaultTarget megabytes: Int) -> Int {
             options.isSet(name) ? options.int(name) : target / 2048 * megabytes
         }
         self.target = target
-        clientBytes = limit("mon_client_bytes", perDefaultTarget: 100)
-        daemonBytes = limit("mon_daemon_bytes", perDefaultTarget: 400)
+        clientBytes = limit(.mon_client_bytes, perDefaultTarget: 100)
+        daemonBytes = limit(.mon_daemon_bytes, perDefaultTarget: 400)
     }
 
     /// The number of unanswered requests of each of those groups. Even the smallest request takes a kilobyte.

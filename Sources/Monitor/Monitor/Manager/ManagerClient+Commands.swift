@@ -39,8 +39,8 @@ extension ManagerClient {
     private var mostBytes: Int {
         let options = monitor.options
         let share =
-            Double(options.int("mon_client_bytes"))
-            * options.float("mon_mgr_proxy_client_bytes_ratio")
+            Double(options.int(.mon_client_bytes))
+            * options.float(.mon_mgr_proxy_client_bytes_ratio)
         return share.isNaN ? 0 : Int(min(max(share, 0), 1e18))
     }
 

@@ -63,7 +63,7 @@ extension ManagerClient {
     /// The number of requests that have waited for too long, and the oldest one's age
     /// (`Monitor::get_health_metrics`).
     private var slowOperations: MMgrReport.HealthMetric {
-        let limit = monitor.options.duration("mon_op_complaint_time")
+        let limit = monitor.options.duration(.mon_op_complaint_time)
         let (count, oldest) = monitor.operations.slow(longerThan: limit)
         let seconds = UInt32(clamping: oldest.components.seconds)
         return MMgrReport.HealthMetric(

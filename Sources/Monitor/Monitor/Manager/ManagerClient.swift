@@ -63,7 +63,7 @@ public final class ManagerClient {
         endSession()
         guard map.isAvailable, monitor.state != .shutdown else { return }
         let now = environment.monotonicTime
-        let interval = monitor.options.duration("mgr_connect_retry_interval")
+        let interval = monitor.options.duration(.mgr_connect_retry_interval)
         if let due = lastAttempt.map({ $0 + interval }), now < due {
             guard retryTimer == nil else { return }
             retryTimer = monitor.schedule(after: due - now) { [weak self] in

@@ -46,11 +46,11 @@ public final class OperationTracker {
         /// Reads the limits. `mon_enable_op_tracker` turns off only the history, because the monitor itself
         /// needs the list of requests in flight.
         init(_ options: MonitorOptions) {
-            let isEnabled = options.bool("mon_enable_op_tracker")
-            recent = isEnabled ? options.int("mon_op_history_size") : 0
-            duration = options.duration("mon_op_history_duration")
-            slow = isEnabled ? options.int("mon_op_history_slow_op_size") : 0
-            slowThreshold = options.duration("mon_op_history_slow_op_threshold")
+            let isEnabled = options.bool(.mon_enable_op_tracker)
+            recent = isEnabled ? options.int(.mon_op_history_size) : 0
+            duration = options.duration(.mon_op_history_duration)
+            slow = isEnabled ? options.int(.mon_op_history_slow_op_size) : 0
+            slowThreshold = options.duration(.mon_op_history_slow_op_threshold)
         }
     }
 

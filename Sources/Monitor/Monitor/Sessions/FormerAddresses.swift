@@ -81,7 +81,7 @@ final class FormerAddressKeeper: MonitorComponent {
     /// Takes over the addresses that an earlier process saved.
     func restore(_ saved: FormerAddresses) { formerAddresses = saved }
 
-    private var grace: Duration { monitor.options.duration("mon_old_address_grace") }
+    private var grace: Duration { monitor.options.duration(.mon_old_address_grace) }
 
     /// Records the old addresses after the monitor has moved.
     func keep(_ old: EntityAddressVector, insteadOf new: EntityAddressVector) {

@@ -42,11 +42,11 @@ final class CounterCollection {
 
     private var counted: [PerfCounter] {
         var counters = (messenger?.counters ?? []) + store.counters + monitor.perfCounters
-        if !monitor.options.bool("throttler_perf_counter") {
+        if !monitor.options.bool(.throttler_perf_counter) {
             counters.removeAll { $0.group.hasPrefix("throttle-") }
         }
         // ceph-exporter reads the ID from the counter's name.
-        let id = monitor.options.string("service_unique_id")
+        let id = monitor.options.string(.service_unique_id)
         if !id.isEmpty {
             counters.append(
                 PerfCounter(

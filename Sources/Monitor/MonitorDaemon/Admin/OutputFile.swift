@@ -29,7 +29,7 @@ struct OutputFile {
     }
 
     private static func template(_ options: MonitorOptions) -> String {
-        options.expand(options.string("tmp_file_template"))
+        options.expand(options.string(.tmp_file_template))
     }
 
     /// Writes the command's output to the file.

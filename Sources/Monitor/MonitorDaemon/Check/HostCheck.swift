@@ -19,10 +19,10 @@ struct HostCheck {
     func checkFiles() throws -> String {
         try StoreTasks.requireFreeSpace(configuration)
         var paths = [configuration.dataDirectory, database] + ["\(database)/LOCK"].filter(FileSystem.exists)
-        let pidFile = configuration.path("pid_file")
+        let pidFile = configuration.path(.pid_file)
         // A start creates `run_dir` if it is missing, and the running monitor removes its pid file.
         let parent = FileSystem.parent(of: pidFile)
-        if !pidFile.isEmpty, FileSystem.exists(parent) || parent != configuration.path("run_dir") {
+        if !pidFile.isEmpty, FileSystem.exists(parent) || parent != configuration.path(.run_dir) {
             paths.append(parent)
         }
         for path in paths where faccessat(AT_FDCWD, path, W_OK, 0) != 0 {

@@ -17,29 +17,29 @@ struct ClusterLogSettings: Equatable, Sendable {
     private let graylogPorts: ChannelValues
 
     init(_ options: MonitorOptions) {
-        paths = Self.channels(options.expand(options.string("mon_cluster_log_file")))
-        if !options.bool("mon_cluster_log_to_file") { paths = [:] }
-        toStandardError = options.bool("mon_cluster_log_to_stderr")
-        journal = ChannelValues(options.string("mon_cluster_log_to_journald"))
-        syslog = ChannelValues(options.string("mon_cluster_log_to_syslog"))
-        facilities = ChannelValues(options.string("mon_cluster_log_to_syslog_facility"))
-        graylog = ChannelValues(options.string("mon_cluster_log_to_graylog"))
-        graylogHosts = ChannelValues(options.string("mon_cluster_log_to_graylog_host"))
-        graylogPorts = ChannelValues(options.string("mon_cluster_log_to_graylog_port"))
+        paths = Self.channels(options.expand(options.string(.mon_cluster_log_file)))
+        if !options.bool(.mon_cluster_log_to_file) { paths = [:] }
+        toStandardError = options.bool(.mon_cluster_log_to_stderr)
+        journal = ChannelValues(options.string(.mon_cluster_log_to_journald))
+        syslog = ChannelValues(options.string(.mon_cluster_log_to_syslog))
+        facilities = ChannelValues(options.string(.mon_cluster_log_to_syslog_facility))
+        graylog = ChannelValues(options.string(.mon_cluster_log_to_graylog))
+        graylogHosts = ChannelValues(options.string(.mon_cluster_log_to_graylog_host))
+        graylogPorts = ChannelValues(options.string(.mon_cluster_log_to_graylog_port))
         let isNew = options.level >= .reef
-        levels = ChannelValues(options.string(isNew ? "mon_cluster_log_level" : "mon_cluster_log_file_level"))
-        syslogLevels = ChannelValues(isNew ? "" : options.string("mon_cluster_log_to_syslog_level"))
+        levels = ChannelValues(options.string(isNew ? .mon_cluster_log_level : .mon_cluster_log_file_level))
+        syslogLevels = ChannelValues(isNew ? "" : options.string(.mon_cluster_log_to_syslog_level))
     }
 
     /// The destinations to which this monitor sends its own entries directly, from the `clog_to_…` options.
     init(ownEntries options: MonitorOptions) {
         (paths, toStandardError, journal, levels) = ([:], false, ChannelValues(""), ChannelValues(""))
-        syslog = ChannelValues(options.string("clog_to_syslog"))
-        syslogLevels = ChannelValues(options.string("clog_to_syslog_level"))
-        facilities = ChannelValues(options.string("clog_to_syslog_facility"))
-        graylog = ChannelValues(options.string("clog_to_graylog"))
-        graylogHosts = ChannelValues(options.string("clog_to_graylog_host"))
-        graylogPorts = ChannelValues(options.string("clog_to_graylog_port"))
+        syslog = ChannelValues(options.string(.clog_to_syslog))
+        syslogLevels = ChannelValues(options.string(.clog_to_syslog_level))
+        facilities = ChannelValues(options.string(.clog_to_syslog_facility))
+        graylog = ChannelValues(options.string(.clog_to_graylog))
+        graylogHosts = ChannelValues(options.string(.clog_to_graylog_host))
+        graylogPorts = ChannelValues(options.string(.clog_to_graylog_port))
     }
 
     /// Whether any channel goes to syslog or Graylog.

@@ -14,7 +14,7 @@ struct CrashReports {
 
     /// Fails if `crash_dir` is empty, which turns reports off.
     init?(_ configuration: DaemonConfiguration) {
-        directory = configuration.path("crash_dir")
+        directory = configuration.path(.crash_dir)
         guard !directory.isEmpty else { return nil }
         facts =
             [

@@ -46,7 +46,7 @@ final class SelfRepair {
     ) throws -> MonMap {
         let options = configuration.options
         let isEnabled =
-            options.isSet("mon_self_repair") ? options.bool("mon_self_repair") : !files.isTurnedOff
+            options.isSet(.mon_self_repair) ? options.bool(.mon_self_repair) : !files.isTurnedOff
         guard isEnabled || configuration.commandLine.forceSync else {
             throw refusal("mon_self_repair is off")
         }

@@ -64,7 +64,7 @@ struct DaemonConfiguration {
     /// Names the cluster after its configuration file, unless this monitor's store exists only under the default name.
     private static func adopt(cluster name: String, in options: inout MonitorOptions) {
         func hasStore(_ options: MonitorOptions) -> Bool {
-            FileSystem.exists("\(options.string("mon_data"))/store.db")
+            FileSystem.exists("\(options.string(.mon_data))/store.db")
         }
         var named = options
         named.identity.cluster = name
@@ -139,6 +139,6 @@ struct DaemonConfiguration {
     /// The Ceph version of this process before it has read a store.
     var version: ProgramVersion { InstalledCeph.shownVersion(with: installed) }
 
-    func path(_ option: String) -> String { options.expand(options.string(option)) }
-    var dataDirectory: String { path("mon_data") }
+    func path(_ option: StringOption) -> String { options.expand(options.string(option)) }
+    var dataDirectory: String { path(.mon_data) }
 }

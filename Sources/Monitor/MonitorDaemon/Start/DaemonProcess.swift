@@ -29,8 +29,8 @@ final class DaemonProcess: Sendable {
             "\(configuration.version.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
         )
         crashes = CrashReports(configuration)
-        if configuration.options.bool("fatal_signal_handlers") { crashes?.watch(log: log.path) }
-        let directory = configuration.path("chdir")
+        if configuration.options.bool(.fatal_signal_handlers) { crashes?.watch(log: log.path) }
+        let directory = configuration.path(.chdir)
         if !directory.isEmpty, !FileManager.default.changeCurrentDirectoryPath(directory) {
             log.note("chdir: cannot enter \(directory); keeping the current directory", level: -1)
         }
@@ -89,7 +89,7 @@ final class DaemonProcess: Sendable {
         return outcome
     }
 
-    private var pidFile: String { configuration.path("pid_file") }
+    private var pidFile: String { configuration.path(.pid_file) }
 
     private func announce() throws {
         guard !state.withLockedValue({ $0.isAnnounced }) else { return }

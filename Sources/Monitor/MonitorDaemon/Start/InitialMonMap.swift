@@ -14,7 +14,7 @@ enum InitialMonMap {
     ///   replaces.
     static func make(_ configuration: DaemonConfiguration, for engine: StoreEngine) throws -> MonMap {
         var map = try given(configuration) ?? fromHosts(configuration)
-        let fsid = configuration.options.uuid("fsid")
+        let fsid = configuration.options.fsid
         if !fsid.isZero { map.fsid = fsid }
         guard !map.fsid.isZero else {
             throw UsageError(
@@ -33,7 +33,7 @@ enum InitialMonMap {
             map.minMonRelease = release
         } else if engine == .rocksdb, isNew {
             // If the monmap's release has selected the engine, the cluster keeps that release.
-            let isImplied = !configuration.options.isSet("mon_keyvaluedb") && map.minMonRelease >= .quincy
+            let isImplied = !configuration.options.isSet(.mon_keyvaluedb) && map.minMonRelease >= .quincy
             map.minMonRelease = min(
                 configuration.replacedRelease ?? (isImplied ? map.minMonRelease : .newest), .newest)
         }
@@ -48,7 +48,7 @@ enum InitialMonMap {
 
     /// The map of `--monmap FILE` or of the option `monmap`; nil without either.
     static func given(_ configuration: DaemonConfiguration) throws -> MonMap? {
-        let path = configuration.commandLine.monMap ?? configuration.path("monmap")
+        let path = configuration.commandLine.monMap ?? configuration.path(.monmap)
         guard !path.isEmpty else { return nil }
         let data = try Files.contents(of: path, for: "the monmap")
         do {
@@ -63,20 +63,20 @@ enum InitialMonMap {
     /// else those that DNS names.
     static func fromHosts(_ configuration: DaemonConfiguration) throws -> MonMap {
         var map = MonMap()
-        let other = configuration.path("mon_host_override")
-        let text = other.isEmpty ? configuration.path("mon_host") : other
+        let other = configuration.path(.mon_host_override)
+        let text = other.isEmpty ? configuration.path(.mon_host) : other
         for (index, addresses) in try MonHost.resolve(text, forNewCluster: true).enumerated() {
             _ = map.add(MonInfo(name: MonMap.placeholder(index), publicAddresses: addresses))
         }
         if map.count == 0 { try addSections(of: configuration, to: &map) }
         if map.count == 0 {
-            let service = configuration.options.string("mon_dns_srv_name")
+            let service = configuration.options.string(.mon_dns_srv_name)
             for monitor in MonHost.discover(service, forNewCluster: true) {
                 _ = map.add(MonInfo(name: monitor.name, publicAddresses: monitor.addresses))
             }
         }
         map.strategy = MonMap.ElectionStrategy(
-            rawValue: configuration.options.int("mon_election_default_strategy"))
+            rawValue: configuration.options.int(.mon_election_default_strategy))
         map.calculateLegacyRanks()
         return map
     }
@@ -101,7 +101,7 @@ enum InitialMonMap {
     /// The placeholder member at the same index as this monitor's name in `mon_initial_members`, if both
     /// lists have the same length. This is the fallback if the monitor does not know its own address.
     static func namesake(of id: String, in map: MonMap, _ options: MonitorOptions) -> String? {
-        let names = options.string("mon_initial_members").split { " ,;=\t".contains($0) }.map(String.init)
+        let names = options.string(.mon_initial_members).split { " ,;=\t".contains($0) }.map(String.init)
         guard names.count == map.count, let index = names.firstIndex(of: id) else { return nil }
         let member = MonMap.placeholder(index)
         return map.contains(member) ? member : nil
@@ -113,7 +113,7 @@ enum InitialMonMap {
     private static func addOwnEntry(in map: inout MonMap, _ configuration: DaemonConfiguration) throws {
         guard !map.contains(configuration.id) else { return }
         let given =
-            try configuration.addresses("public_addrv")
+            try configuration.addresses(.public_addrv)
             ?? configuration.publicAddress?.asMonitors
         let here = members(of: map, at: given)
         let namesake = namesake(of: configuration.id, in: map, configuration.options)

@@ -45,7 +45,7 @@ public enum Launcher {
             let privileges = try Privileges(configuration)
             if let warning = privileges.warning { StandardError.write("\(warning)\n") }
             if case .run = commandLine.task {
-                privileges.makeRunDirectory(configuration.path("run_dir"))
+                privileges.makeRunDirectory(configuration.path(.run_dir))
                 privileges.handOver(configuration)
             }
             try privileges.take()
@@ -91,7 +91,7 @@ public enum Launcher {
         case .extractMonMap(let path): try StoreTasks.extractMonMap(path, configuration)
         case .injectMonMap(let path): try StoreTasks.injectMonMap(path, configuration)
         case .run:
-            guard configuration.commandLine.isForeground || !configuration.options.bool("daemonize") else {
+            guard configuration.commandLine.isForeground || !configuration.options.bool(.daemonize) else {
                 return try Background.start(job.arguments)
             }
             return try await DaemonProcess(job).serve()

@@ -14,9 +14,9 @@ extension MonitorOptions {
 
     /// The settings with which some peers could not connect: transports other than TCP, and Kerberos.
     var unsupported: [String] {
-        let transport = string("ms_public_type").isEmpty ? "ms_type" : "ms_public_type"
+        let transport: StringOption = string(.ms_public_type).isEmpty ? .ms_type : .ms_public_type
         var names = ["rdma", "dpdk"].contains { string(transport).contains($0) } ? [transport] : []
-        names += ["auth_cluster_required", "auth_service_required"].filter {
+        names += [StringOption.auth_cluster_required, .auth_service_required].filter {
             AuthPolicy.methods(parsing: string($0)).unknown.contains("gss")
         }
         return names.map { "\($0) = \(string($0))" }

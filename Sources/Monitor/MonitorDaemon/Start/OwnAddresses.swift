@@ -38,7 +38,7 @@ struct OwnAddresses: Equatable {
     static func bound(
         for announced: EntityAddressVector, _ configuration: DaemonConfiguration
     ) throws -> EntityAddressVector {
-        try configuration.address("public_bind_addr").map { addresses($0, for: announced) } ?? announced
+        try configuration.address(.public_bind_addr).map { addresses($0, for: announced) } ?? announced
     }
 
     /// The addresses to bind. Without a port, they get those of the announced ones.
@@ -58,7 +58,7 @@ struct OwnAddresses: Equatable {
     private static func configured(
         _ configuration: DaemonConfiguration, _ monmap: MonMap
     ) throws -> EntityAddressVector {
-        if let all = try configuration.addresses("public_addrv") { return all }
+        if let all = try configuration.addresses(.public_addrv) { return all }
         if let one = try configuration.publicAddress { return one.asMonitors }
         if let host = try PublicNetwork(configuration.options)?.pick(from: HostAddress.all()) {
             return EntityAddress(kind: .any, socket: host).asMonitors
@@ -82,19 +82,21 @@ struct OwnAddresses: Equatable {
 
 extension DaemonConfiguration {
     /// The value of an address vector option; nil if it is not set.
-    func addresses(_ option: String) throws -> EntityAddressVector? {
-        guard case .addresses(let vector)? = options[option] else { return nil }
+    func addresses(_ option: StringOption) throws -> EntityAddressVector? {
+        guard case .addresses(let vector)? = options[option.rawValue] else { return nil }
         let set = vector.addresses.filter { $0.socket.family != 0 }
         return set.isEmpty ? nil : EntityAddressVector(set)
     }
 
     /// `public_addr`; nil if it is not set, or is the wildcard address, which no peer could reach.
     var publicAddress: EntityAddress? {
-        get throws { try address("public_addr").flatMap { $0.socket.host.allSatisfy { $0 == 0 } ? nil : $0 } }
+        get throws { try address(.public_addr).flatMap { $0.socket.host.allSatisfy { $0 == 0 } ? nil : $0 } }
     }
 
-    func address(_ option: String) throws -> EntityAddress? {
-        guard case .address(let address)? = options[option], address.socket.family != 0 else { return nil }
+    func address(_ option: StringOption) throws -> EntityAddress? {
+        guard case .address(let address)? = options[option.rawValue], address.socket.family != 0 else {
+            return nil
+        }
         return address
     }
 }
@@ -143,12 +145,12 @@ struct PublicNetwork {
 
     /// Fails if `public_network` is not set.
     init?(_ options: MonitorOptions) throws {
-        text = options.string("public_network")
+        text = options.string(.public_network)
         func list(_ text: String) -> [String] {
             text.split(whereSeparator: { ", ;\t\n".contains($0) }).map(String.init)
         }
-        interfaces = Set(list(options.string("public_network_interface")))
-        (takesIPv4, takesIPv6) = (options.bool("ms_bind_ipv4"), options.bool("ms_bind_ipv6"))
+        interfaces = Set(list(options.string(.public_network_interface)))
+        (takesIPv4, takesIPv6) = (options.bool(.ms_bind_ipv4), options.bool(.ms_bind_ipv6))
         let parts = list(text)
         guard !parts.isEmpty else { return nil }
         networks = try parts.map(Self.network)

@@ -18,7 +18,7 @@ struct Privileges: Equatable {
 
     /// - Throws: ``UsageError`` if there is no such user or group.
     init(_ configuration: DaemonConfiguration) throws {
-        let (user, group) = (configuration.path("setuser"), configuration.path("setgroup"))
+        let (user, group) = (configuration.path(.setuser), configuration.path(.setgroup))
         guard !user.isEmpty || !group.isEmpty else { return }
         if !user.isEmpty {
             let account = Accounts.user(named: user)
@@ -45,7 +45,7 @@ struct Privileges: Equatable {
             )
             return
         }
-        try match(configuration.path("setuser_match_path"))
+        try match(configuration.path(.setuser_match_path))
     }
 
     private init(warning: String?) { self.warning = warning }

@@ -40,7 +40,7 @@ enum StoreTasks {
     /// The engine that `mon_keyvaluedb` names. By default that is LevelDB, unless the store may have to go back to a
     /// `ceph-mon` of 17.2 or later, which aborts on LevelDB.
     static func engineOfNewStore(_ configuration: DaemonConfiguration) throws -> StoreEngine {
-        let option = "mon_keyvaluedb"
+        let option = StringOption.mon_keyvaluedb
         // The option accepts only engine names, so the fallback is never used.
         let named = StoreEngine(rawValue: configuration.options.string(option)) ?? .leveldb
         guard !configuration.options.isSet(option) else { return named }
@@ -58,7 +58,7 @@ enum StoreTasks {
 
     /// The initial keyring of the new store; nil if none is given and cephx is disabled.
     private static func firstKeys(_ configuration: DaemonConfiguration) throws -> ByteBuffer? {
-        let list = configuration.commandLine.keyring ?? configuration.path("keyring")
+        let list = configuration.commandLine.keyring ?? configuration.path(.keyring)
         let path = configuration.paths(in: list).first(where: FileSystem.exists) ?? list
         let policy = AuthPolicy(options: configuration.options)
         let areNeeded = (policy.clusterMethods + policy.serviceMethods).contains(.cephx)
@@ -153,7 +153,7 @@ enum StoreTasks {
     static func requireFreeSpace(_ configuration: DaemonConfiguration) throws {
         let directory = configuration.dataDirectory
         let stats = DataStats(dataDirectory: directory, at: .zero)
-        let least: Int = configuration.options.int("mon_data_avail_crit")
+        let least: Int = configuration.options.int(.mon_data_avail_crit)
         guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else { return }
         throw UsageError(
             "the file system of \(directory) has only \(stats.availablePercent)% free "

@@ -11,10 +11,10 @@ final class TransactionDump {
 
     /// Fails if the option is off.
     init?(_ options: MonitorOptions) throws {
-        guard options.bool("mon_debug_dump_transactions") else { return nil }
+        guard options.bool(.mon_debug_dump_transactions) else { return nil }
         // Transactions contain the cluster's keys.
-        file = try LogFile(options.string("mon_debug_dump_location"), mode: 0o600)
-        isJSON = options.bool("mon_debug_dump_json")
+        file = try LogFile(options.string(.mon_debug_dump_location), mode: 0o600)
+        isJSON = options.bool(.mon_debug_dump_json)
         if isJSON { file.write("[\n".utf8) }
     }
 

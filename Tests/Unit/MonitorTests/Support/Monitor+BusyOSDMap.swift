@@ -16,7 +16,7 @@ extension Monitor {
             osdMaps.proposeNow()
         }
         try #require(osdMaps.isProposing)
-        try environment.advance(by: options.duration("mon_tick_interval"))
+        try environment.advance(by: options.duration(.mon_tick_interval))
         try #require(osdMaps.isProposing)
         environment.holdsWrites = false
         try environment.completeWrites()

@@ -25,7 +25,7 @@ extension AuthCommands {
         let firsts = pairs.filter { services.insert($0[0]).inserted }
         let isTentacle = monitor.level >= .tentacle
         do throws(CapSyntaxError) {
-            let all = monitor.options.bool("mon_auth_validate_all_caps")
+            let all = monitor.options.bool(.mon_auth_validate_all_caps)
             try CapsValidation.validate(
                 isTentacle ? firsts.flatMap(\.self) : list, release: monitor.level, allServices: all)
         } catch {

@@ -25,7 +25,7 @@ extension AuthService {
     /// Whether commands may create keys of an insecure type. Unless the option is set, they may as long as clients may
     /// use such keys.
     private func allowsInsecureKeys(_ ciphers: CipherSettings) -> Bool {
-        let option = "mon_auth_allow_insecure_key"
+        let option = BoolOption.mon_auth_allow_insecure_key
         guard !monitor.options.isSet(option) else { return monitor.options.bool(option) }
         return ciphers.allowed.contains { !$0.isSecure }
     }

@@ -264,7 +264,7 @@ public final class AuthService: ServiceState, PaxosService {
     /// `mon_globalid_prealloc`, clamped. With too few ids no client could authenticate, even to reset the option; with
     /// too many the id space would run out.
     private var preallocated: UInt64 {
-        min(max(monitor.options.int("mon_globalid_prealloc"), 100), 1 << 32)
+        min(max(monitor.options.int(.mon_globalid_prealloc), 100), 1 << 32)
     }
 
     /// Allocates an unused global id from this monitor's share. The call may wait until more ids are committed; `use`

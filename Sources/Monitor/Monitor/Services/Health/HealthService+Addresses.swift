@@ -7,7 +7,7 @@ extension HealthService {
         guard !former.all.isEmpty, !former.visitors.isEmpty else { return }
         let addresses = former.all.map(\.description).joined(separator: " or ")
         let advice = "set in its ceph.conf: mon_host = \(monitor.monmap.hostsText)"
-        let limit = max(1, monitor.options.int("mon_health_max_detail"))
+        let limit = max(1, monitor.options.int(.mon_health_max_detail))
         var detail = former.visitors.keys.sorted().prefix(limit).map {
             "\($0) connected to mon.\(monitor.name) at its old address \(addresses); \(advice)"
         }

@@ -33,17 +33,17 @@ extension HealthService {
         if stats.bytesTotal > 0 {
             let percent = Int(stats.availablePercent)
             let detail = ["mon.\(monitor.name) has \(percent)% avail"]
-            if percent <= options.int("mon_data_avail_crit") {
+            if percent <= options.int(.mon_data_avail_crit) {
                 next.add(
                     "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
                     count: 1, detail: detail)
-            } else if percent <= options.int("mon_data_avail_warn") {
+            } else if percent <= options.int(.mon_data_avail_warn) {
                 next.add(
                     "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space",
                     count: 1, detail: detail)
             }
         }
-        let limit: UInt64 = options.int("mon_data_size_warn")
+        let limit: UInt64 = options.int(.mon_data_size_warn)
         let size = stats.storeStats.bytesTotal
         if size >= limit {
             let detail =
@@ -57,17 +57,17 @@ extension HealthService {
 
     private func checkOptions(_ next: inout HealthCheckMap) {
         let options = monitor.options
-        if options.bool("mon_warn_on_osd_down_out_interval_zero"),
-            options.int("mon_osd_down_out_interval") == 0
+        if options.bool(.mon_warn_on_osd_down_out_interval_zero),
+            options.int(.mon_osd_down_out_interval) == 0
         {
             next.add(
                 "OSD_NO_DOWN_OUT_INTERVAL", .warning,
                 "mon%plurals% %names% %hasorhave% mon_osd_down_out_interval set to 0", count: 1,
                 detail: ["mon.\(monitor.name) has mon_osd_down_out_interval set to 0"])
         }
-        guard options.bool("auth_allow_insecure_global_id_reclaim") else { return }
-        if options.bool("mon_warn_on_insecure_global_id_reclaim") { checkReclaims(&next) }
-        if options.bool("mon_warn_on_insecure_global_id_reclaim_allowed") {
+        guard options.bool(.auth_allow_insecure_global_id_reclaim) else { return }
+        if options.bool(.mon_warn_on_insecure_global_id_reclaim) { checkReclaims(&next) }
+        if options.bool(.mon_warn_on_insecure_global_id_reclaim_allowed) {
             next.add(
                 "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED", .warning,
                 "mon%plurals% %isorare% allowing insecure global_id reclaim", count: 1,
@@ -83,7 +83,7 @@ extension HealthService {
             $0.authentication.session?.globalIDStatus == .reclaimInsecure
         }.map { "\($0.authName) at \($0.addresses) is using insecure global_id reclaim" }
         guard !detail.isEmpty else { return }
-        let limit = max(1, monitor.options.int("mon_health_max_detail"))
+        let limit = max(1, monitor.options.int(.mon_health_max_detail))
         if detail.count >= limit { detail = detail.prefix(limit) + ["..."] }
         next.add(
             "AUTH_INSECURE_GLOBAL_ID_RECLAIM", .warning,
@@ -115,13 +115,13 @@ extension HealthService {
     /// to each new monitor, and to all monitors after the leader starts.
     private func checkQuorum(_ next: inout HealthCheckMap, without missing: [Int]) {
         let (monmap, options, level) = (monitor.monmap, monitor.options, monitor.level)
-        let grace = options.duration("mon_down_mkfs_grace")
+        let grace = options.duration(.mon_down_mkfs_grace)
         guard !missing.isEmpty, environment.now > monmap.created.advanced(by: grace) else { return }
         if level >= .reef, let runningSince {
             let running = environment.monotonicTime - runningSince
-            guard running > options.duration("mon_down_uptime_grace") else { return }
+            guard running > options.duration(.mon_down_uptime_grace) else { return }
         }
-        let graceOfNew = monitor.has(.newMonitorGrace) ? options.duration("mon_down_added_grace") : .zero
+        let graceOfNew = monitor.has(.newMonitorGrace) ? options.duration(.mon_down_added_grace) : .zero
         let detail: [String] = missing.compactMap { rank in
             let info = monmap.info(ofRank: rank)
             if let info, environment.now < info.added.advanced(by: graceOfNew) { return nil }
@@ -137,7 +137,7 @@ extension HealthService {
 
     private func checkMessenger(_ next: inout HealthCheckMap) {
         let options = monitor.options
-        guard options.bool("mon_warn_on_msgr2_not_enabled"), options.bool("ms_bind_msgr2"),
+        guard options.bool(.mon_warn_on_msgr2_not_enabled), options.bool(.ms_bind_msgr2),
             monitor.monmap.persistentFeatures.union(monitor.monmap.optionalFeatures).contains(.nautilus)
         else { return }
         let detail = monitor.monmap.monitors.filter {
@@ -153,11 +153,11 @@ extension HealthService {
 
     /// Warns of daemons with different versions once that has lasted for `mon_warn_older_version_delay`.
     private func checkVersions(_ next: inout HealthCheckMap) {
-        guard monitor.options.bool("mon_warn_on_older_version") else { return }
+        guard monitor.options.bool(.mon_warn_on_older_version) else { return }
         let now = environment.monotonicTime
         let since = oldVersionsSince ?? now
         oldVersionsSince = since
-        guard now - since > monitor.options.duration("mon_warn_older_version_delay") else { return }
+        guard now - since > monitor.options.duration(.mon_warn_older_version_delay) else { return }
         let versions = monitor.daemonsByVersion()
         guard versions.count > 1 else {
             oldVersionsSince = nil

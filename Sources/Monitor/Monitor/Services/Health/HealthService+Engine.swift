@@ -18,7 +18,7 @@ extension HealthService {
     /// who has set `mon_keyvaluedb = leveldb` has chosen the engine, and is not warned.
     func checkStoreEngine(_ next: inout HealthCheckMap) {
         let options = monitor.options
-        let isChosen = options.isSet("mon_keyvaluedb") && options.string("mon_keyvaluedb") == "leveldb"
+        let isChosen = options.isSet(.mon_keyvaluedb) && options.string(.mon_keyvaluedb) == "leveldb"
         guard let note = levelDBStore, !isChosen, let release = note.replacedRelease ?? releaseOfCephMonitors,
             release >= .quincy
         else { return }

@@ -23,7 +23,7 @@ extension HealthService {
         let now = environment.monotonicTime
         netsplitsSince = Dictionary(
             uniqueKeysWithValues: splits.map { ($0, netsplitsSince[$0] ?? now) })
-        let grace = monitor.options.duration("mon_netsplit_grace_period")
+        let grace = monitor.options.duration(.mon_netsplit_grace_period)
         let lasting = splits.filter { now - (netsplitsSince[$0] ?? now) >= grace }
         guard !lasting.isEmpty else { return }
         next.add(

@@ -180,9 +180,9 @@ public final class HealthService: ServiceState, PaxosService {
 
     // MARK: Cluster log
 
-    private var logs: Bool { monitor.options.bool("mon_health_to_clog") }
+    private var logs: Bool { monitor.options.bool(.mon_health_to_clog) }
     private var logPeriod: UInt32 {
-        monitor.options.int("mon_health_log_update_period")
+        monitor.options.int(.mon_health_log_update_period)
     }
 
     /// The checks that are not logged while they fail. Releases before 20.2 log muted checks too.
@@ -210,12 +210,12 @@ public final class HealthService: ServiceState, PaxosService {
         let (report, now, options) = (report, environment.now, monitor.options)
         log.mutedCodes = unloggedCodes
         writeToClusterLog(log.overdue(in: report.checks, now: now, period: logPeriod))
-        let interval: Int64 = options.int("mon_health_to_clog_interval")
+        let interval: Int64 = options.int(.mon_health_to_clog_interval)
         // A single monitor logs only changes (`Monitor::win_election`).
         guard interval > 0, monitor.monmap.count > 1 else { return }
         let isDue = nextSummary.map { $0 <= now } ?? true
         guard isDue || nextCheck.map({ $0 <= now }) ?? true else { return }
-        nextCheck = now.advanced(by: options.duration("mon_health_to_clog_tick_interval"))
+        nextCheck = now.advanced(by: options.duration(.mon_health_to_clog_tick_interval))
         if isDue {
             nextSummary = UTime(seconds: UInt32(clamping: (Int64(now.seconds) / interval + 1) * interval))
         }
@@ -223,7 +223,7 @@ public final class HealthService: ServiceState, PaxosService {
         defer { lastSummary = summary }
         guard isDue || summary != lastSummary else { return }
         let level = ClogType(report.status)
-        if options.bool("mon_health_detail_to_clog"), summary != lastSummary, report.status != .ok {
+        if options.bool(.mon_health_detail_to_clog), summary != lastSummary, report.status != .ok {
             monitor.clusterLog(level, "Health detail: \(summary)\n\(report.details(now: now))")
         } else {
             monitor.clusterLog(level, "overall \(summary)")

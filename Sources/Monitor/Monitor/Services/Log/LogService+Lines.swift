@@ -68,7 +68,7 @@ extension LogService {
                 monitor.encoded(line, features: monitor.quorumConnectionFeatures))
         }
         var begins: CephMap<String, UInt64> = [:]
-        let kept: UInt64 = monitor.options.int("mon_log_max")
+        let kept: UInt64 = monitor.options.int(.mon_log_max)
         for (channel, bounds) in summary.channelBounds
         where bounds.second > bounds.first && bounds.second - bounds.first > kept {
             // The bounds may come from a corrupt summary, so limit the work. Later versions erase the rest.

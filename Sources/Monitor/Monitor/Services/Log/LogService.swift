@@ -52,7 +52,7 @@ public final class LogService: ServiceState, PaxosService {
         writtenTo = lastCommitted
     }
 
-    private var maxSummary: Int { monitor.options.int("mon_log_max_summary") }
+    private var maxSummary: Int { monitor.options.int(.mon_log_max_summary) }
 
     public func createInitial() throws {
         pending = []
@@ -82,7 +82,7 @@ public final class LogService: ServiceState, PaxosService {
         guard monitor.level >= .quincy else { return true }
         guard let latest = try? number("full_latest") else { return true }
         let period: UInt64 = min(
-            monitor.options.int("mon_log_full_interval"), monitor.options.int("mon_max_log_epochs"))
+            monitor.options.int(.mon_log_full_interval), monitor.options.int(.mon_max_log_epochs))
         return lastCommitted &- latest > period
     }
 
@@ -104,7 +104,7 @@ public final class LogService: ServiceState, PaxosService {
     }
 
     public func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = monitor.options.int("mon_max_log_epochs")
+        let kept: UInt64 = monitor.options.int(.mon_max_log_epochs)
         return lastCommitted > kept ? lastCommitted - kept : 0
     }
 

@@ -42,7 +42,7 @@ extension MgrService {
             let digest = makeDigest(report)
             for session in receivers { monitor.push(digest, to: session) }
         }
-        let period = monitor.options.duration("mon_mgr_digest_period")
+        let period = monitor.options.duration(.mon_mgr_digest_period)
         digestTimer = environment.schedule(after: period) { [weak self] in
             self?.monitor.turn {
                 self?.digestTimer = nil

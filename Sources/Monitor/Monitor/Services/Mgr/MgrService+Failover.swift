@@ -13,8 +13,8 @@ extension MgrService {
     public func tick() {
         guard isWriteable else { return }
         let now = environment.monotonicTime
-        let grace = monitor.options.duration("mon_mgr_beacon_grace")
-        let period = monitor.options.duration("mgr_tick_period")
+        let grace = monitor.options.duration(.mon_mgr_beacon_grace)
+        let period = monitor.options.duration(.mgr_tick_period)
         if let lastTick, now - lastTick > grace - period {
             // The delay was caused by this monitor or by a long election, not by the managers.
             for gid in lastBeacons.keys { lastBeacons[gid] = now }
@@ -75,7 +75,7 @@ extension MgrService {
     /// must be writeable.
     func dropActive() {
         lastBeacons[pending.activeGID] = nil
-        let interval = monitor.options.float("mon_mgr_blocklist_interval")
+        let interval = monitor.options.float(.mon_mgr_blocklist_interval)
         let until = environment.now.advanced(by: Duration(seconds: interval))
         let epoch = osdMapService.blocklist(pending.activeAddresses, until: until)
         for client in pending.clients { osdMapService.blocklist(client.addresses, until: until) }

@@ -85,7 +85,7 @@ public final class MgrService: ServiceState, PaxosService {
     }
 
     public func createInitial() throws {
-        let modules = monitor.options.string("mgr_initial_modules")
+        let modules = monitor.options.string(.mgr_initial_modules)
         for module in modules.split(whereSeparator: { !$0.isLetter && !$0.isNumber && $0 != "_" }) {
             pending.modules.insert(String(module))
         }
@@ -137,17 +137,17 @@ public final class MgrService: ServiceState, PaxosService {
     /// (`should_warn_about_mgr_down`).
     var downStatus: HealthStatus {
         let (now, options) = (environment.now, monitor.options)
-        let grace = options.duration("mon_mgr_mkfs_grace")
+        let grace = options.duration(.mon_mgr_mkfs_grace)
         guard monitor.osdMap.osdCount > 0, now > monitor.monmap.created.advanced(by: grace) else {
             return .ok
         }
-        let inactiveGrace = options.duration("mon_mgr_inactive_grace")
+        let inactiveGrace = options.duration(.mon_mgr_inactive_grace)
         return inactiveSince.map { now.since($0) > inactiveGrace } ?? false ? .error : .warning
     }
 
     /// As many maps as `mon_max_mgrmap_epochs` are kept.
     public func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = monitor.options.int("mon_max_mgrmap_epochs")
+        let kept: UInt64 = monitor.options.int(.mon_max_mgrmap_epochs)
         return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
     }
 

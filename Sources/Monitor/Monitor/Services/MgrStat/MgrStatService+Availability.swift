@@ -24,13 +24,13 @@ extension MgrStatService {
         },
     ]
 
-    var tracksPools: Bool { monitor.options.bool("enable_availability_tracking") }
+    var tracksPools: Bool { monitor.options.bool(.enable_availability_tracking) }
 
     /// Counts the time since the last report for each pool that the manager knows, at most once in
     /// `pool_availability_update_interval`.
     func trackPools() {
         guard tracksPools else { return }
-        let pause = monitor.options.duration("pool_availability_update_interval")
+        let pause = monitor.options.duration(.pool_availability_update_interval)
         if let last = lastTracking, environment.monotonicTime - last < pause { return }
         lastTracking = environment.monotonicTime
         let now = environment.now

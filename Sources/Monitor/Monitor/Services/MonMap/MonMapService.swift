@@ -47,7 +47,7 @@ public final class MonMapService: ServiceState, PaxosService {
         pending.lastChanged = pending.created
         pending.minMonRelease = monitor.level
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
-        if !monitor.options.bool("mon_debug_no_initial_persistent_features") {
+        if !monitor.options.bool(.mon_debug_no_initial_persistent_features) {
             pending.persistentFeatures = .supported(by: monitor.level)
             if monitor.version.numbers.lexicographicallyPrecedes([20, 2, 4]) {
                 pending.persistentFeatures.subtract(.ofPointReleases)

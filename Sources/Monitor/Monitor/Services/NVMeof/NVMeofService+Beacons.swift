@@ -63,8 +63,8 @@ extension NVMeofService {
             keepQuiet(key)
         } else if pending.groups[key]?.gateways[name]?.hasStarted == false {
             change(key) { $0.notifyGateways() }
-            let interval = monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
-            let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace")
+            let interval = monitor.options.duration(.mon_nvmeofgw_skip_failovers_interval)
+            let grace = monitor.options.duration(.mon_nvmeofgw_beacon_grace)
             // In a rolling restart, only the first gateway's groups fail over.
             if let wentDown = leaderStates[gatewayID]?.wentDown,
                 environment.monotonicTime - wentDown + grace < interval
@@ -132,7 +132,7 @@ extension NVMeofService {
         if availability == .available {
             watch(beacon) { $0.lastBeacon = environment.monotonicTime }
             if pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.availability != .available {
-                let time = environment.monotonicTime + monitor.options.duration("mon_nvmeofgw_failback_delay")
+                let time = environment.monotonicTime + monitor.options.duration(.mon_nvmeofgw_failback_delay)
                 watch(beacon) { $0.failbackAfter = time }
             }
             change(gatewayID.group) { $0.gatewayIsAlive(gatewayID.name, osdEpoch: beacon.osdEpoch) }
@@ -157,7 +157,7 @@ extension NVMeofService {
     /// Only some beacons are answered: maps come by subscription.
     private func acknowledgement(of beacon: MNVMeofGwBeacon) -> MNVMeofGwMap? {
         let (key, name) = (beacon.group, beacon.gateway)
-        let interval = UInt16(clamping: max(1, monitor.options.int("mon_nvmeofgw_beacons_till_ack") as Int64))
+        let interval = UInt16(clamping: max(1, monitor.options.int(.mon_nvmeofgw_beacons_till_ack) as Int64))
         let index = pending.groups[key]?.gateways[name]?.beaconIndex ?? 0
         pending.groups[key]?.gateways[name]?.beaconIndex = index &+ 1
         guard index % interval == 0, pending.groupEpochs[key] == map.groupEpochs[key] else { return nil }

@@ -39,7 +39,7 @@ extension NVMeofService {
         let osdMaps = monitor.service(OSDMapService.self)
         guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
         let now = environment.monotonicTime
-        if let lastTick, now - lastTick > monitor.options.duration("mon_tick_interval") * 2 {
+        if let lastTick, now - lastTick > monitor.options.duration(.mon_tick_interval) * 2 {
             // The delay was caused by this monitor or by a long election, not by the gateways.
             for gatewayID in leaderStates.keys where leaderStates[gatewayID]?.lastBeacon != nil {
                 leaderStates[gatewayID]?.lastBeacon = now
@@ -60,7 +60,7 @@ extension NVMeofService {
     /// Fails over the gateways that have sent no beacon for `mon_nvmeofgw_beacon_grace`.
     func dropSilentGateways() {
         let now = environment.monotonicTime
-        let grace = monitor.options.duration("mon_nvmeofgw_beacon_grace") + paxos.requestDelay
+        let grace = monitor.options.duration(.mon_nvmeofgw_beacon_grace) + paxos.requestDelay
         for (key, group) in pending.groups {
             for name in group.gateways.keys {
                 let gatewayID = GatewayID(group: key, name: name)
@@ -76,7 +76,7 @@ extension NVMeofService {
 
     func health(of map: NVMeofMap) -> HealthCheckMap {
         var (alone, down, deleting): ([String], [String], [String]) = ([], [], [])
-        let grace = monitor.options.duration("mon_nvmeofgw_delete_grace")
+        let grace = monitor.options.duration(.mon_nvmeofgw_delete_grace)
         for (key, group) in map.groups {
             if group.gateways.count == 1 {
                 alone.append("NVMeoF Gateway Group '\(key.second)' has 1 gateway.")

@@ -82,7 +82,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     public func shouldStashFull() -> Bool { false }
 
     public func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = monitor.options.int("mon_max_nvmeof_epochs")
+        let kept: UInt64 = monitor.options.int(.mon_max_nvmeof_epochs)
         return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
     }
 
@@ -93,7 +93,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     func change<R>(_ key: GroupKey, _ body: (inout NVMeofGroupChange) throws -> R) rethrows -> R {
         let osdMaps = monitor.service(OSDMapService.self)
         let now = environment.now
-        let seconds: Double = monitor.options.float("mon_osd_blocklist_default_expire")
+        let seconds: Double = monitor.options.float(.mon_osd_blocklist_default_expire)
         var change = NVMeofGroupChange(
             gateways: pending.groups[key]?.gateways ?? [:], timers: pending.timers[key]?.gateways ?? [:],
             disasters: pending.disasters[key] ?? [:],
@@ -123,7 +123,7 @@ public final class NVMeofService: ServiceState, PaxosService {
 
     /// Suspends failovers for a while, because gateways may be restarting and each move stalls their clients.
     func keepQuiet(_ key: GroupKey, for time: Duration? = nil) {
-        let time = time ?? monitor.options.duration("mon_nvmeofgw_skip_failovers_interval")
+        let time = time ?? monitor.options.duration(.mon_nvmeofgw_skip_failovers_interval)
         failoversSuspendedUntil[key] = environment.monotonicTime + time
     }
 

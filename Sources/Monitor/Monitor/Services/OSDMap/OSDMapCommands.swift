@@ -87,5 +87,5 @@ extension OSDMapCommands {
     }
 
     /// `osd_crush_update_weight_set`: whether changes of weights also apply to weight sets.
-    var updatesWeightSets: Bool { monitor.options.bool("osd_crush_update_weight_set") }
+    var updatesWeightSets: Bool { monitor.options.bool(.osd_crush_update_weight_set) }
 }

@@ -101,7 +101,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     var healthOptions: OSDMap.HealthOptions {
         var options = settings.health
         if monitor.has(.siteWeightTolerance) {
-            options.maxSiteWeightDelta = monitor.options.float("mon_stretch_max_bucket_weight_delta")
+            options.maxSiteWeightDelta = monitor.options.float(.mon_stretch_max_bucket_weight_delta)
         }
         return options
     }

@@ -151,7 +151,7 @@ extension PGMapService {
             states.formUnion(state)
         }
         let threshold =
-            try call.arguments.int("threshold") ?? monitor.options.int("mon_pg_stuck_threshold")
+            try call.arguments.int("threshold") ?? monitor.options.int(.mon_pg_stuck_threshold)
         let stuck = map.stuckPGs(
             states, since: environment.now.advanced(by: .seconds(-min(max(threshold, 0), 1 << 31))))
         let table = stuck.isEmpty ? "" : map.pgTable(stuck, brief: true)

@@ -82,7 +82,7 @@ struct MDSReadCommands: MDSMapCommands {
         let name = try call.arguments.string("id") ?? ""
         var epoch = service.lastCommitted
         var gone: UTime?
-        let threshold = monitor.options.duration("mon_fsmap_prune_threshold")
+        let threshold = monitor.options.duration(.mon_fsmap_prune_threshold)
         while epoch > 0, let value = try service.value(epoch) {
             let map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(epoch)")
                 .visible(to: call.session)

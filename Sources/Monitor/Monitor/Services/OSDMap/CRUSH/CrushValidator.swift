@@ -48,7 +48,7 @@ struct CrushValidator: OSDMapComponent {
     }
 
     private func smokeTest(_ crush: CrushMap, _ trials: [(rule: Int, devices: Int)]) throws {
-        guard monitor.options.bool("mon_osd_crush_smoke_test"), let hazard = crush.smokeTest(trials) else {
+        guard monitor.options.bool(.mon_osd_crush_smoke_test), let hazard = crush.smokeTest(trials) else {
             return
         }
         func name(_ bucket: Int32) -> String { crush.itemNames[bucket] ?? String(bucket) }

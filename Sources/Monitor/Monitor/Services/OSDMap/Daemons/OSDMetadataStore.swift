@@ -77,7 +77,7 @@ final class OSDMetadataStore: OSDMapComponent {
     /// - Parameter withPending: whether to include OSDs that boot in the next epoch.
     func reportedFileStoreOSDs(withPending: Bool = false) -> Set<Int32> {
         guard (CephRelease.quincy..<CephRelease.squid).contains(monitor.level),
-            monitor.options.bool("mon_warn_on_filestore_osds")
+            monitor.options.bool(.mon_warn_on_filestore_osds)
         else { return [] }
         findFileStoreOSDs()
         guard withPending else { return fileStoreOSDs.osds }

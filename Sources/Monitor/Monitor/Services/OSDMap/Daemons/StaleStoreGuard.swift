@@ -30,7 +30,7 @@ final class StaleStoreGuard: OSDMapComponent {
 
     init(service: OSDMapService) { self.service = service }
 
-    private var allowsOldMap: Bool { monitor.options.bool("mon_osd_map_may_be_old") }
+    private var allowsOldMap: Bool { monitor.options.bool(.mon_osd_map_may_be_old) }
 
     /// Whether OSD map updates are frozen.
     var isFrozen: Bool { newerOSDs.isConfirmed && !allowsOldMap }
@@ -134,7 +134,7 @@ final class StaleStoreGuard: OSDMapComponent {
 
     func addHealthCheck(_ next: inout HealthCheckMap) {
         guard newerOSDs.isConfirmed else { return }
-        let limit = max(1, monitor.options.int("mon_health_max_detail"))
+        let limit = max(1, monitor.options.int(.mon_health_max_detail))
         var detail = newerOSDs.epochs.sorted { $0.key < $1.key }.prefix(limit).map { osd, epoch in
             newerOSDs.diverged.contains(osd)
                 ? "osd.\(osd) has a different osdmap e\(epoch) from the monitors"

@@ -18,7 +18,7 @@ struct InitialOSDMap: OSDMapComponent {
         initial.backfillFullRatio = settings.backfillFullRatio
         initial.nearFullRatio = settings.nearFullRatio
         initial.requireOSDRelease = initialOSDRelease
-        let wanted = monitor.options.string("mon_osd_initial_require_min_compat_client")
+        let wanted = monitor.options.string(.mon_osd_initial_require_min_compat_client)
         guard let release = CephRelease(name: wanted) else {
             throw MonitorStartError(
                 "mon_osd_initial_require_min_compat_client names an unknown release: \(wanted)")
@@ -33,12 +33,13 @@ struct InitialOSDMap: OSDMapComponent {
     private var initialOSDRelease: CephRelease {
         let options = monitor.options
         func isLeftOut(_ option: String) -> Bool {
-            options.table.option(named: option) != nil && options.bool(option)
+            options.table.option(named: option.rawValue) != nil && options.bool(option)
         }
         let steps: [(CephRelease, String)] = [
-            (.tentacle, "mon_debug_no_require_tentacle"), (.squid, "mon_debug_no_require_squid"),
-            (.reef, "mon_debug_no_require_reef"), (.quincy, "mon_debug_no_require_quincy"),
-            (.pacific, "mon_debug_no_require_pacific"),
+            (.tentacle, BoolOption.mon_debug_no_require_tentacle),
+            (.squid, BoolOption.mon_debug_no_require_squid),
+            (.reef, BoolOption.mon_debug_no_require_reef), (.quincy, BoolOption.mon_debug_no_require_quincy),
+            (.pacific, BoolOption.mon_debug_no_require_pacific),
         ]
         return steps.reduce(monitor.level) { release, step in
             release == step.0 && isLeftOut(step.1) ? CephRelease(rawValue: release.rawValue - 1) : release
@@ -52,7 +53,7 @@ struct InitialOSDMap: OSDMapComponent {
         }
         var initial = OSDMap()
         initial.crush = try .initial(
-            failureDomain: monitor.options.int("osd_crush_chooseleaf_type"))
+            failureDomain: monitor.options.int(.osd_crush_chooseleaf_type))
         do {
             initial.erasureCodeProfiles["default"] = try service.erasureCodes.defaultProfile
         } catch {

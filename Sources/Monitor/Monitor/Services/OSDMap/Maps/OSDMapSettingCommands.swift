@@ -153,7 +153,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
         .operationNotPermitted, "require_osd_release cannot be lowered once it has been set")
 
     private func allowCrimson(_ call: CommandCall) throws -> RequestOutcome {
-        let features = monitor.options.string("enable_experimental_unrecoverable_data_corrupting_features")
+        let features = monitor.options.string(.enable_experimental_unrecoverable_data_corrupting_features)
             .split { " ,;\t".contains($0) }
         guard try call.isSure(), features.contains("crimson") || features.contains("*") else {
             throw CommandError(

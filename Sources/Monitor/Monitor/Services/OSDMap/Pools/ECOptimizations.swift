@@ -22,7 +22,7 @@ struct ECOptimizations: OSDMapComponent {
 
     /// Gives a new pool the optimizations if options ask for them and it can have them.
     func optimizeByDefault(_ pool: inout PGPool, _ code: ErasureCode?) {
-        guard monitor.level >= .tentacle, monitor.options.bool("osd_pool_default_flag_ec_optimizations"),
+        guard monitor.level >= .tentacle, monitor.options.bool(.osd_pool_default_flag_ec_optimizations),
             let code, (try? checkOptimizations(of: pool)) != nil
         else { return }
         try? optimize(&pool, code)

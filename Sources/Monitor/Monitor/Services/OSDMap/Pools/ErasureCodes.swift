@@ -54,7 +54,7 @@ final class ErasureCodes: OSDMapComponent {
     /// - Throws: if the width is 0 or does not fit in the pool's field. OSDs could not use such a pool.
     func stripeWidth(of code: ErasureCode) throws -> UInt32 {
         let unit =
-            try stripeUnit(in: code.profile) ?? monitor.options.int("osd_pool_erasure_code_stripe_unit")
+            try stripeUnit(in: code.profile) ?? monitor.options.int(.osd_pool_erasure_code_stripe_unit)
         func width(ofChunks size: Int) throws -> UInt32 {
             let (product, overflows) = size.multipliedReportingOverflow(by: code.dataChunks)
             guard !overflows, product > 0, let width = UInt32(exactly: product) else {

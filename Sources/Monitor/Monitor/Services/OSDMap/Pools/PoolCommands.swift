@@ -25,7 +25,7 @@ struct PoolCommands: OSDMapCommands {
         if try isReserved(name, call) { return Self.reservedName }
         var wanted = NewPool(name: name)
         let given = try arguments.string("pool_type") ?? ""
-        let type = given.isEmpty ? monitor.options.string("osd_pool_default_type") : given
+        let type = given.isEmpty ? monitor.options.string(.osd_pool_default_type) : given
         if let number = map.pool(named: wanted.name), let existing = map.pools[number] {
             guard type == existing.typeName else {
                 throw CommandError(.invalid, "pool '\(wanted.name)' cannot change to type \(type)")
@@ -101,7 +101,7 @@ struct PoolCommands: OSDMapCommands {
 
     /// FileStore needs the expected number of objects.
     private func checkFileStore(_ wanted: NewPool, isSure: Bool) throws {
-        let threshold = monitor.options.int("filestore_merge_threshold")
+        let threshold = monitor.options.int(.filestore_merge_threshold)
         let map = map
         let hasFileStore = try service.metadataStore.fields(["osd_objectstore"]).contains {
             map.exists($0.key) && $0.value["osd_objectstore"] == "filestore"

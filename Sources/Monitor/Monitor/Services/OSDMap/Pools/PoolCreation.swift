@@ -37,7 +37,7 @@ struct PoolCreation: OSDMapComponent {
     func addPool(_ wanted: NewPool) throws -> Int64? {
         guard !wanted.name.isEmpty else { throw CommandError.plain(.invalid) }
         let isCrimson =
-            wanted.isCrimson || monitor.level >= .reef && monitor.options.bool("osd_pool_default_crimson")
+            wanted.isCrimson || monitor.level >= .reef && monitor.options.bool(.osd_pool_default_crimson)
         var wanted = wanted
         if isCrimson, wanted.autoscaleMode.isEmpty { wanted.autoscaleMode = "off" }
         let (pgNum, pgpNum) = try pgCounts(of: wanted)
@@ -58,7 +58,7 @@ struct PoolCreation: OSDMapComponent {
         pool.crushRule = rule
         pool.fastRead =
             wanted.isErasure
-            && (wanted.fastRead ?? monitor.options.bool("osd_pool_default_ec_fast_read"))
+            && (wanted.fastRead ?? monitor.options.bool(.osd_pool_default_ec_fast_read))
         pool.erasureCodeProfile = wanted.isErasure ? wanted.profile : ""
         pool.stripeWidth = try code.map { try service.erasureCodes.stripeWidth(of: $0) } ?? 0
         pool.expectedNumObjects = UInt64(clamping: wanted.expectedObjects)
@@ -99,14 +99,14 @@ struct PoolCreation: OSDMapComponent {
     private func defaultPGNum(autoscaleMode: String) -> Int64 {
         let mode =
             autoscaleMode.isEmpty
-            ? monitor.options.string("osd_pool_default_pg_autoscale_mode") : autoscaleMode
-        return monitor.level >= .quincy && mode == "on" ? 1 : monitor.options.int("osd_pool_default_pg_num")
+            ? monitor.options.string(.osd_pool_default_pg_autoscale_mode) : autoscaleMode
+        return monitor.level >= .quincy && mode == "on" ? 1 : monitor.options.int(.osd_pool_default_pg_num)
     }
 
     private func pgCounts(of wanted: NewPool) throws -> (pgNum: UInt32, pgpNum: UInt32) {
         let pgNum =
             wanted.pgNum == 0 ? defaultPGNum(autoscaleMode: wanted.autoscaleMode) : wanted.pgNum
-        var pgpNum = wanted.pgpNum == 0 ? monitor.options.int("osd_pool_default_pgp_num") : wanted.pgpNum
+        var pgpNum = wanted.pgpNum == 0 ? monitor.options.int(.osd_pool_default_pgp_num) : wanted.pgpNum
         if pgpNum == 0 { pgpNum = pgNum }
         guard pgNum <= settings.maxPoolPGNum, let count = UInt32(exactly: pgNum) else {
             throw tooManyPGs
@@ -222,7 +222,7 @@ struct PoolCreation: OSDMapComponent {
         // Ceph stores the ratio as a float.
         let ratio = Double(Float(wanted.targetSizeRatio))
         set("target_size_ratio", .double(ratio), if: ratio > 0)
-        let fallback = monitor.options.string("osd_pool_default_pg_autoscale_mode")
+        let fallback = monitor.options.string(.osd_pool_default_pg_autoscale_mode)
         pool.autoscaleMode =
             (PGPool.AutoscaleMode(named: wanted.autoscaleMode) ?? .init(named: fallback) ?? .off).rawValue
     }
@@ -231,8 +231,8 @@ struct PoolCreation: OSDMapComponent {
         pool.createTime = environment.now
         pool.objectHash = PGPool.ObjectHash.rjenkins.rawValue
         pool.lastChange = pending.epoch
-        pool.useGMTHitSet = monitor.options.bool("osd_pool_use_gmt_hitset")
-        func micro(_ name: String) throws -> UInt32 {
+        pool.useGMTHitSet = monitor.options.bool(.osd_pool_use_gmt_hitset)
+        func micro(_ name: FloatOption) throws -> UInt32 {
             let ratio = monitor.options.float(name)
             guard ratio >= 0, ratio <= 1 else {
                 throw CommandError(
@@ -240,12 +240,12 @@ struct PoolCreation: OSDMapComponent {
             }
             return UInt32(ratio * 1_000_000)
         }
-        pool.cacheTargetDirtyRatioMicro = try micro("osd_pool_default_cache_target_dirty_ratio")
+        pool.cacheTargetDirtyRatioMicro = try micro(.osd_pool_default_cache_target_dirty_ratio)
         pool.cacheTargetDirtyHighRatioMicro = try micro(
-            "osd_pool_default_cache_target_dirty_high_ratio")
-        pool.cacheTargetFullRatioMicro = try micro("osd_pool_default_cache_target_full_ratio")
-        pool.cacheMinFlushAge = monitor.options.int("osd_pool_default_cache_min_flush_age")
-        pool.cacheMinEvictAge = monitor.options.int("osd_pool_default_cache_min_evict_age")
+            .osd_pool_default_cache_target_dirty_high_ratio)
+        pool.cacheTargetFullRatioMicro = try micro(.osd_pool_default_cache_target_full_ratio)
+        pool.cacheMinFlushAge = monitor.options.int(.osd_pool_default_cache_min_flush_age)
+        pool.cacheMinEvictAge = monitor.options.int(.osd_pool_default_cache_min_evict_age)
     }
 
     private func setStretch(_ pool: inout PGPool) {
@@ -265,13 +265,13 @@ struct PoolCreation: OSDMapComponent {
     /// The flags of a new pool, from the options.
     private func defaultFlags(isBulk: Bool) -> PGPool.Flags {
         let options = monitor.options
-        var flags = PGPool.Flags(rawValue: options.int("osd_pool_default_flags"))
+        var flags = PGPool.Flags(rawValue: options.int(.osd_pool_default_flags))
         let switches: [(isOn: Bool, flag: PGPool.Flags)] = [
-            (options.bool("osd_pool_default_flag_hashpspool"), .hashPSPool),
-            (options.bool("osd_pool_default_flag_nodelete"), .noDelete),
-            (options.bool("osd_pool_default_flag_nopgchange"), .noPGChange),
-            (options.bool("osd_pool_default_flag_nosizechange"), .noSizeChange),
-            (options.bool("osd_pool_default_flag_bulk"), .bulk),
+            (options.bool(.osd_pool_default_flag_hashpspool), .hashPSPool),
+            (options.bool(.osd_pool_default_flag_nodelete), .noDelete),
+            (options.bool(.osd_pool_default_flag_nopgchange), .noPGChange),
+            (options.bool(.osd_pool_default_flag_nosizechange), .noSizeChange),
+            (options.bool(.osd_pool_default_flag_bulk), .bulk),
         ]
         for (isOn, flag) in switches where isOn { flags.insert(flag) }
         if isBulk { flags.insert(.bulk) }

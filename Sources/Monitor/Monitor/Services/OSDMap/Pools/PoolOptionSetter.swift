@@ -172,7 +172,7 @@ struct PoolOptionSetter: OSDMapComponent {
             }
         case "recovery_priority":
             let value = try change.int("int value")
-            guard monitor.options.bool("debug_allow_any_pool_priority") || (-10...10).contains(value) else {
+            guard monitor.options.bool(.debug_allow_any_pool_priority) || (-10...10).contains(value) else {
                 throw CommandError(.invalid, "pool recovery_priority must be between -10 and 10")
             }
         case "pg_autoscale_bias":

@@ -43,7 +43,7 @@ struct PoolRules: OSDMapComponent {
     }
 
     func defaultReplicatedRule() throws -> UInt8 {
-        let wanted: Int64 = monitor.options.int("osd_pool_default_crush_rule")
+        let wanted: Int64 = monitor.options.int(.osd_pool_default_crush_rule)
         let crush = map.crush
         let number =
             wanted >= 0

@@ -165,7 +165,7 @@ struct PoolSetCommand: OSDMapCommands {
         guard pool.isErasure else {
             throw CommandError(.invalid, "ec overwrites can only be enabled for an erasure coded pool")
         }
-        if !monitor.options.bool("mon_debug_no_require_bluestore_for_ec_overwrites"),
+        if !monitor.options.bool(.mon_debug_no_require_bluestore_for_ec_overwrites),
             let other = try osdWithoutBlueStore(of: pool, number)
         {
             throw CommandError(

@@ -128,7 +128,7 @@ final class StretchMode: OSDMapComponent {
     private func checkWeights(_ one: UInt32, _ other: UInt32, of bucket: String) throws {
         let most =
             monitor.has(.siteWeightTolerance)
-            ? monitor.options.float("mon_stretch_max_bucket_weight_delta") : 0
+            ? monitor.options.float(.mon_stretch_max_bucket_weight_delta) : 0
         guard Double(max(one, other) - min(one, other)) > most * Double(min(one, other)) else { return }
         let rule =
             monitor.has(.siteWeightTolerance)

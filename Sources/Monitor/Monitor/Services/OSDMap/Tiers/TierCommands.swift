@@ -200,12 +200,12 @@ struct TierCommands: OSDMapCommands {
         if let sum = service.poolSum(tierNumber), sum.numObjects != 0 {
             throw CommandError(.notEmpty, "tier pool '\(tierName)' is not empty")
         }
-        let modeName = monitor.options.string("osd_tier_default_cache_mode")
+        let modeName = monitor.options.string(.osd_tier_default_cache_mode)
         guard let mode = PGPool.CacheMode(named: modeName) else {
             throw CommandError(
                 .invalid, "osd tier cache default mode '\(modeName)' is not a valid cache mode")
         }
-        let typeName = monitor.options.string("osd_tier_default_cache_hit_set_type")
+        let typeName = monitor.options.string(.osd_tier_default_cache_hit_set_type)
         let types: [String: HitSetParams] = [
             "bloom": .bloom(PoolOptionSetter(service: service).defaultBloom), "explicit_hash": .explicitHash,
             "explicit_object": .explicitObject,
@@ -225,12 +225,12 @@ struct TierCommands: OSDMapCommands {
         service.withPendingPool(tierNumber) {
             $0.forceResend(epoch)
             $0.cacheMode = mode.rawValue
-            $0.hitSetCount = options.int("osd_tier_default_cache_hit_set_count")
-            $0.hitSetPeriod = options.int("osd_tier_default_cache_hit_set_period")
-            $0.minReadRecencyForPromote = options.int("osd_tier_default_cache_min_read_recency_for_promote")
-            $0.minWriteRecencyForPromote = options.int("osd_tier_default_cache_min_write_recency_for_promote")
-            $0.hitSetGradeDecayRate = options.int("osd_tier_default_cache_hit_set_grade_decay_rate")
-            $0.hitSetSearchLastN = options.int("osd_tier_default_cache_hit_set_search_last_n")
+            $0.hitSetCount = options.int(.osd_tier_default_cache_hit_set_count)
+            $0.hitSetPeriod = options.int(.osd_tier_default_cache_hit_set_period)
+            $0.minReadRecencyForPromote = options.int(.osd_tier_default_cache_min_read_recency_for_promote)
+            $0.minWriteRecencyForPromote = options.int(.osd_tier_default_cache_min_write_recency_for_promote)
+            $0.hitSetGradeDecayRate = options.int(.osd_tier_default_cache_hit_set_grade_decay_rate)
+            $0.hitSetSearchLastN = options.int(.osd_tier_default_cache_hit_set_search_last_n)
             $0.hitSetParams = hitSet
             $0.targetMaxBytes = UInt64(bitPattern: size)
         }
