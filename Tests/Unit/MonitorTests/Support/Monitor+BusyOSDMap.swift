@@ -12,7 +12,7 @@ extension Monitor {
         try environment.completeWrites()
         environment.holdsWrites = true
         turn {
-            osdMaps.pending.newMaxOSD = osdMaps.map.maxOSD + 1
+            osdMaps.pending.setMaxOSD(osdMaps.map.maxOSD + 1)
             osdMaps.proposeNow()
         }
         try #require(osdMaps.isProposing)

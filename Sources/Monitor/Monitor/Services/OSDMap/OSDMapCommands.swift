@@ -67,8 +67,7 @@ extension OSDMapCommands {
     /// - Returns: false if it is up.
     func removeFromMap(_ osd: Int32) -> Bool {
         guard !map.isUp(osd) else { return false }
-        pending.newState[osd] = map.state(of: osd)
-        pending.newUUID[osd] = .zero
+        pending.removeOSD(osd, from: map)
         service.metadataStore.remove(osd)
         return true
     }

@@ -13,7 +13,7 @@ extension OSDMapComponent {
     }
 
     /// The leader's next incremental.
-    var pending: OSDMap.Incremental {
+    var pending: PendingOSDMap {
         _read { yield service.pending }
         nonmutating _modify { yield &service.pending }
     }

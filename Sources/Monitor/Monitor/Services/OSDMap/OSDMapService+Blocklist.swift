@@ -7,10 +7,7 @@ extension OSDMapService {
     /// - Returns: that epoch.
     @discardableResult
     public func blocklist(_ address: EntityAddress, until: UTime) -> UInt32 {
-        let entry = blocklistForm(of: address)
-        pending.newBlocklist[entry] = until
-        // An incremental applies removals after additions.
-        pending.oldBlocklist.removeAll { $0 == entry }
+        pending.blocklist(blocklistForm(of: address), until: until)
         return pending.epoch
     }
 
@@ -26,11 +23,6 @@ extension OSDMapService {
     }
 
     func expireBlocklist() -> Bool {
-        let now = environment.now
-        let expired = map.blocklist.filter { $0.time < now }.map(\.address)
-        let expiredRanges = map.rangeBlocklist.filter { $0.value < now }.keys
-        pending.oldBlocklist += expired.filter { !pending.oldBlocklist.contains($0) }
-        pending.oldRangeBlocklist += expiredRanges.filter { !pending.oldRangeBlocklist.contains($0) }
-        return !expired.isEmpty || !expiredRanges.isEmpty
+        pending.expireBlocklist(of: map, at: environment.now)
     }
 }

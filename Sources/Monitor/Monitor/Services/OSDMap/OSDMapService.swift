@@ -16,7 +16,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     /// The committed map.
     public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
     /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
-    public var pending = OSDMap.Incremental()
+    var pending = PendingOSDMap(epoch: 0, fsid: .zero)
     private var knownFacts: MapFacts?
     private var pendingClaims = PendingClaims()
     private var budget = EpochBudget()
@@ -116,21 +116,21 @@ public final class OSDMapService: ServiceState, PaxosService {
     // MARK: Pending state
 
     public func createPending() throws {
-        pending = OSDMap.Incremental(epoch: map.epoch &+ 1, fsid: monitor.monmap.fsid)
+        pending = PendingOSDMap(epoch: map.epoch &+ 1, fsid: monitor.monmap.fsid)
         pendingClaims = PendingClaims()
         metadataStore.createPending()
         snapshots.createPending()
         pgCreation.createPending()
         // Maps of old clusters may lack these ratios.
-        if map.backfillFullRatio <= 0 { pending.newBackfillFullRatio = settings.backfillFullRatio }
-        if map.fullRatio <= 0 { pending.newFullRatio = settings.fullRatio }
-        if map.nearFullRatio <= 0 { pending.newNearFullRatio = settings.nearFullRatio }
+        if map.backfillFullRatio <= 0 { pending.setRatio(.backfillFull, to: settings.backfillFullRatio) }
+        if map.fullRatio <= 0 { pending.setRatio(.full, to: settings.fullRatio) }
+        if map.nearFullRatio <= 0 { pending.setRatio(.nearFull, to: settings.nearFullRatio) }
     }
 
     public func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
 
     /// The map with the pending changes applied.
-    public func pendingMap() throws -> OSDMap { try map.applying(pending) }
+    public func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
 
     /// Whether the next epoch changes the CRUSH map.
     var hasPendingCrush: Bool { pending.crush.readableBytes > 0 }
@@ -143,7 +143,7 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     /// Makes `crush` the CRUSH map of the next epoch.
     public func setPendingCrush(_ crush: CrushMap) {
-        pending.crush = monitor.encoded(crush, features: monitor.quorumConnectionFeatures)
+        pending.setCrush(monitor.encoded(crush, features: monitor.quorumConnectionFeatures))
     }
 
     /// Changes a pool on top of the pending changes.

@@ -186,7 +186,7 @@ struct CrushBucketCommands: OSDMapCommands {
             removed = id
             return "removed item id \(id) name '\(name)' from crush map"
         }
-        if let removed, !unlinkOnly { pending.newCrushNodeFlags[removed] = [] }
+        if let removed, !unlinkOnly { pending.clearFlags(ofNode: removed) }
         return outcome
     }
 }

@@ -33,7 +33,7 @@ struct CrushMapCommands: OSDMapCommands {
         try service.crushValidator.checkFeatures(of: crush)
         try checkRules(of: crush)
         try service.crushValidator.smokeTest(crush)
-        pending.crush = call.input
+        pending.setCrush(call.input)
         return .propose(String(map.crushVersion &+ 1))
     }
 

@@ -88,7 +88,7 @@ struct CrushRuleCommands: OSDMapCommands {
         let given = try call.arguments.string("profile") ?? ""
         let profile = given.isEmpty ? "default" : given
         if profile == "default", !map.erasureCodeProfiles.contains(profile) {
-            if !pending.addsProfile(profile) {
+            if !pending.incremental.addsProfile(profile) {
                 let fields = try service.erasureCodes.code(of: try service.erasureCodes.defaultProfile)
                     .profile
                 service.erasureCodes.addProfile(profile, fields)

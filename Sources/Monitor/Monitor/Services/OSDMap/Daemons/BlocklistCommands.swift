@@ -17,10 +17,7 @@ struct BlocklistCommands: OSDMapCommands {
     ]
 
     private func clearBlocklist() -> RequestOutcome {
-        pending.newBlocklist.removeAll()
-        pending.oldBlocklist += map.blocklist.map(\.address)
-        pending.newRangeBlocklist.removeAll()
-        pending.oldRangeBlocklist += map.rangeBlocklist.keys
+        pending.clearBlocklist(of: map)
         return .propose(" removed all blocklist entries")
     }
 
@@ -37,13 +34,7 @@ struct BlocklistCommands: OSDMapCommands {
         case "add":
             let seconds = try call.arguments.float("expire") ?? settings.blocklistExpiry
             let expires = environment.now.advanced(by: Duration(seconds: seconds))
-            if isRange {
-                pending.newRangeBlocklist[address] = expires
-                pending.oldRangeBlocklist.removeAll { $0 == address }
-            } else {
-                pending.newBlocklist[address] = expires
-                pending.oldBlocklist.removeAll { $0 == address }
-            }
+            pending.blocklist(address, isRange: isRange, until: expires)
             return .propose(
                 "blocklisting \(address) until \(expires) (\(CephNumber.general(seconds)) sec)")
         case "rm": return remove(address, isRange: isRange)
@@ -56,12 +47,7 @@ struct BlocklistCommands: OSDMapCommands {
         let isPending =
             isRange ? pending.newRangeBlocklist.contains(address) : pending.newBlocklist.contains(address)
         guard isListed || isPending else { return .reply("\(address) isn't blocklisted") }
-        switch (isListed, isRange) {
-        case (true, true): pending.oldRangeBlocklist.append(address)
-        case (true, false): pending.oldBlocklist.append(address)
-        case (false, true): pending.newRangeBlocklist[address] = nil
-        case (false, false): pending.newBlocklist[address] = nil
-        }
+        pending.unblocklist(address, isRange: isRange, in: map)
         return .propose("un-blocklisting \(address)")
     }
 

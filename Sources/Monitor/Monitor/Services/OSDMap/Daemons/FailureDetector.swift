@@ -94,7 +94,7 @@ final class FailureDetector: OSDMapComponent {
     /// Marks an OSD down immediately: nothing listens at its address, so it is certainly dead.
     private func forceFailure(of osd: Int32, by reporter: Int32) {
         guard !(pending.newState[osd]?.contains(.up) ?? false) else { return }
-        pending.setPendingState(osd, .up)
+        pending.toggle(osd, .up)
         let epoch = pending.epoch
         pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }
         monitor.clusterLog(
@@ -164,7 +164,7 @@ final class FailureDetector: OSDMapComponent {
         let failedFor = (environment.monotonicTime - since).inSeconds
         let grace = graceTime(of: osd, failedFor: failedFor, reporters)
         guard failedFor >= grace else { return false }
-        pending.setPendingState(osd, .up)
+        pending.toggle(osd, .up)
         monitor.clusterLog(
             .info,
             "osd.\(osd) failed (\(service.facts.parents.locationText(of: osd))) (\(locations.count) reporters from different"

@@ -119,7 +119,7 @@ struct OSDBootHandler: OSDMapComponent {
         }
         if map.isUp(osd) {
             // The map still has the OSD's previous process as up, so mark that process down first.
-            pending.setPendingState(osd, .up)
+            pending.toggle(osd, .up)
             return .retry(.whenCommitted)
         }
         if pending.newUpClient.contains(osd) { return .retry(.whenCommitted) }
@@ -133,25 +133,24 @@ struct OSDBootHandler: OSDMapComponent {
 
     private func markUp(_ osd: Int32, _ message: MOSDBoot, _ request: Request) {
         let block = message.superblock
-        pending.newUpClient[osd] = request.session.addresses
-        pending.newUpCluster[osd] = message.clusterAddresses
-        pending.newHeartbeatBackUp[osd] = message.heartbeatBackAddresses
-        pending.newHeartbeatFrontUp[osd] = message.heartbeatFrontAddresses
+        pending.markUp(
+            osd, client: request.session.addresses, cluster: message.clusterAddresses,
+            heartbeats: (message.heartbeatBackAddresses, message.heartbeatFrontAddresses))
         service.timeouts.noteBoot(of: osd)
         if !map.exists(osd) || map.osdUUIDs[Int(osd)] != block.osdFSID {
-            pending.newUUID[osd] = block.osdFSID
+            pending.setUUID(of: osd, to: block.osdFSID)
         }
         let info = map.osdInfos[Int(osd)]
         // An OSD without any maps has lost its old data. An OSD that may have maps is not marked lost; if its data is
         // gone, its PGs wait for `osd lost`.
         if block.hasMaps == false, map.exists(osd), info.upFrom > info.lostAt {
-            pending.newLost[osd] = map.epoch
+            pending.setLostEpoch(of: osd, to: map.epoch)
         }
         service.metadataStore.set(message.metadata, of: osd)
         if block.mounted > info.lastCleanBegin
             || (block.mounted == info.lastCleanBegin && block.cleanThrough > info.lastCleanEnd)
         {
-            pending.newLastCleanInterval[osd] = Pair(block.mounted, block.cleanThrough)
+            pending.setCleanInterval(of: osd, to: Pair(block.mounted, block.cleanThrough))
         }
         updateLagginess(of: osd, isFirstBoot: message.bootEpoch == 0)
         let features = message.features != 0 ? message.features : request.session.features.rawValue
@@ -165,9 +164,7 @@ struct OSDBootHandler: OSDMapComponent {
             return
         }
         let addresses = EntityAddressVector()
-        pending.newUpClient[osd] = addresses
-        pending.newHeartbeatBackUp[osd] = addresses
-        pending.newHeartbeatFrontUp[osd] = addresses
+        pending.markUp(osd, client: addresses, cluster: addresses, heartbeats: (addresses, addresses))
         let features = CephFeatures.all(of: monitor.level).rawValue
         pending.withXInfo(of: osd, in: map) { if $0.features == 0 { $0.features = features } }
         markInIfWanted(osd)
@@ -206,6 +203,6 @@ struct OSDBootHandler: OSDMapComponent {
             if $0.oldWeight > 0 { weight = $0.oldWeight }
             $0.oldWeight = 0
         }
-        pending.newWeight[osd] = weight
+        pending.setWeight(of: osd, to: weight)
     }
 }

@@ -32,7 +32,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
         guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
         guard map.isDown(osd) else { throw CommandError(.busy, "osd.\(osd) is not down") }
         let epoch = map.osdInfos[Int(osd)].downAt
-        pending.newLost[osd] = epoch
+        pending.setLostEpoch(of: osd, to: epoch)
         return .propose("marked osd lost in epoch \(epoch)")
     }
 
@@ -76,8 +76,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
     /// Removes the keys and the UUID of an OSD. Its id stays in use.
     private func destroy(_ osd: Int32) throws {
         try service.secretStore.removeSecrets(of: osd, uuid: map.osdUUIDs[Int(osd)])
-        pending.newState[osd] = .destroyed
-        pending.newUUID[osd] = .zero
+        pending.destroy(osd)
     }
 
     // MARK: Creating
@@ -136,11 +135,11 @@ struct OSDLifecycleCommands: OSDMapCommands {
         try service.secretStore.checkSecrets(secrets, areKnown: false)
         try service.secretStore.addSecrets(secrets)
         if isRecreated {
-            pending.setPendingState(osd, .destroyed)
-            if !map.state(of: osd).contains(.new) { pending.setPendingState(osd, .new) }
+            pending.toggle(osd, .destroyed)
+            if !map.state(of: osd).contains(.new) { pending.toggle(osd, .new) }
             // Some clusters have the `up` bit set for OSDs that do not exist.
-            if map.state(of: osd).contains(.up) { pending.setPendingState(osd, .up) }
-            pending.newUUID[osd] = uuid
+            if map.state(of: osd).contains(.up) { pending.toggle(osd, .up) }
+            pending.setUUID(of: osd, to: uuid)
         } else {
             _ = try add(osd, uuid)
             try setDeviceClass(of: osd, to: parameters["crush_device_class"] ?? "")
@@ -158,7 +157,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
     /// The existing OSD that matches the request (`validate_osd_create`).
     private func existingOSD(_ id: Int32?, _ uuid: CephUUID, mustNotExist: Bool) throws -> Int32? {
         guard !uuid.isZero else { return nil }
-        if pending.osd(withUUID: uuid) != nil { throw Retry.whenCommitted }
+        if pending.incremental.osd(withUUID: uuid) != nil { throw Retry.whenCommitted }
         if let existing = map.osd(withUUID: uuid) {
             if let id, id != existing {
                 throw CommandError(.exists, "uuid \(uuid) already in use for different id \(existing)")
@@ -185,11 +184,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
 
     private func add(_ osd: Int32, _ uuid: CephUUID) throws -> Int32 {
         try checkNumber(osd)
-        if map.maxOSD <= osd, pending.newMaxOSD <= osd { pending.newMaxOSD = osd &+ 1 }
-        // Having a weight makes the OSD exist.
-        pending.newWeight[osd] = OSDWeight.in
-        pending.setPendingState(osd, .new)
-        if !uuid.isZero { pending.newUUID[osd] = uuid }
+        pending.addOSD(osd, uuid: uuid, to: map)
         return osd
     }
 

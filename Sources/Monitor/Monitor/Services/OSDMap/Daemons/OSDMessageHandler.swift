@@ -30,7 +30,7 @@ struct OSDMessageHandler: OSDMapComponent {
         let osd = message.targetOSD
         monitor.clusterLog(
             .info, "osd.\(osd) marked itself \(message.downAndDead ? "down and dead" : "down")")
-        pending.setPendingState(osd, .up)
+        pending.toggle(osd, .up)
         if message.downAndDead {
             let epoch = message.epoch
             pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }
@@ -72,13 +72,7 @@ struct OSDMessageHandler: OSDMapComponent {
     func prepare(_ message: MOSDFull, _ request: Request) -> RequestOutcome {
         guard let osd = service.sender(of: request) else { return .answered }
         let wanted = OSDState(rawValue: message.state).intersection(Self.fullStates)
-        let committed = map.state(of: osd).intersection(Self.fullStates)
-        let pendingBits = pending.newState[osd] ?? []
-        let expected = committed.symmetricDifference(pendingBits.intersection(Self.fullStates))
-        if expected != wanted {
-            pending.newState[osd] = pendingBits.subtracting(Self.fullStates)
-                .union(committed.symmetricDifference(wanted))
-        }
+        pending.setStates(Self.fullStates, of: osd, to: wanted, in: map)
         return service.changed(
             answering: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
     }
@@ -103,7 +97,7 @@ struct OSDMessageHandler: OSDMapComponent {
 
     private func raiseUpThru(of osd: Int32, to epoch: UInt32) {
         let old = pending.newUpThru[osd] ?? map.osdInfos[Int(osd)].upThru
-        if epoch > old { pending.newUpThru[osd] = epoch }
+        if epoch > old { pending.setUpThru(of: osd, to: epoch) }
     }
 
     func prepare(_ message: MOSDBeacon, _ request: Request) throws -> RequestOutcome {
@@ -161,9 +155,10 @@ struct OSDMessageHandler: OSDMapComponent {
     func prepare(_ message: MOSDPGTemp, _ request: Request) -> RequestOutcome {
         for (pg, osds) in message.pgTemp
         where !pending.oldPools.contains(pg.pool) && map.pools.contains(pg.pool) {
-            pending.newPGTemp[pg] = pending.pool(pg.pool, in: map)?.leadersFirst(osds) ?? osds
+            pending.setPGTemp(
+                of: pg, to: pending.incremental.pool(pg.pool, in: map)?.leadersFirst(osds) ?? osds)
             if map.primaryTemp.contains(pg) || pending.newPrimaryTemp.contains(pg) {
-                pending.newPrimaryTemp[pg] = -1
+                pending.setPrimaryTemp(of: pg, to: -1)
             }
         }
         if let osd = service.sender(of: request) { raiseUpThru(of: osd, to: message.mapEpoch) }
@@ -182,7 +177,7 @@ struct OSDMessageHandler: OSDMapComponent {
     }
 
     func prepare(_ message: MOSDPGReadyToMerge, _ request: Request) -> RequestOutcome {
-        guard var pool = pending.pool(message.pgid.pool, in: map) else { return .answered }
+        guard var pool = pending.incremental.pool(message.pgid.pool, in: map) else { return .answered }
         guard pool.pgNum == message.pgid.seed &+ 1, pool.pgNumPending <= message.pgid.seed else {
             return .retry(.whenCommitted)
         }
@@ -202,7 +197,7 @@ struct OSDMessageHandler: OSDMapComponent {
         }
         // Clients older than nautilus do not notice that this begins an interval.
         pool.lastForceOpResendPreNautilus = pending.epoch
-        pending.newPools[message.pgid.pool] = pool
+        pending.setSettings(of: message.pgid.pool, to: pool)
         return service.changed(
             answering: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
     }

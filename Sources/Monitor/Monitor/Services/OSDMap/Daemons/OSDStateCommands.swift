@@ -13,7 +13,7 @@ struct OSDStateCommands: OSDMapCommands {
         stateCommand("osd rm") { handler, osd, batch in handler.remove(osd, &batch) },
         write("osd reweight") { handler, call in
             let (osd, weight, fixed) = try handler.weightArguments(call)
-            handler.pending.newWeight[osd] = fixed
+            handler.pending.setWeight(of: osd, to: fixed)
             return .propose(
                 "reweighted osd.\(osd) to \(CephNumber.general(weight)) (\(String(fixed, radix: 16)))")
         },
@@ -72,7 +72,7 @@ struct OSDStateCommands: OSDMapCommands {
         if map.isDown(osd) {
             if batch.isVerbose { batch.status += "osd.\(osd) is already down. " }
         } else {
-            pending.setPendingState(osd, .up)
+            pending.toggle(osd, .up)
             batch.status += "marked down osd.\(osd). "
             batch.changes = true
         }
@@ -91,9 +91,7 @@ struct OSDStateCommands: OSDMapCommands {
             if batch.isVerbose { batch.status += "osd.\(osd) is already out. " }
             return
         }
-        pending.newWeight[osd] = OSDWeight.out
-        let weight = map.weight(of: osd)
-        pending.withXInfo(of: osd, in: map) { $0.oldWeight = weight }
+        pending.markOut(osd, in: map)
         batch.status += "marked out osd.\(osd). "
         batch.changes = true
         var line = "Client \(batch.call.session.authName) marked osd.\(osd) out"
@@ -113,10 +111,10 @@ struct OSDStateCommands: OSDMapCommands {
         }
         let old = map.osdXInfos[Int(osd)].oldWeight
         if old > 0 {
-            pending.newWeight[osd] = old
+            pending.setWeight(of: osd, to: old)
             pending.withXInfo(of: osd, in: map) { $0.oldWeight = 0 }
         } else {
-            pending.newWeight[osd] = OSDWeight.in
+            pending.setWeight(of: osd, to: OSDWeight.in)
         }
         batch.status += "marked in osd.\(osd). "
         batch.changes = true
@@ -140,10 +138,10 @@ struct OSDStateCommands: OSDMapCommands {
             return
         }
         if map.isDown(osd) {
-            pending.setPendingState(osd, .stop)
+            pending.toggle(osd, .stop)
             batch.status += "stop down osd.\(osd). "
         } else {
-            pending.setPendingState(osd, [.up, .stop])
+            pending.toggle(osd, [.up, .stop])
             batch.status += "stop osd.\(osd). "
         }
         batch.changes = true
@@ -163,7 +161,7 @@ struct OSDStateCommands: OSDMapCommands {
     private func setPrimaryAffinity(_ call: CommandCall) throws -> RequestOutcome {
         try requireFirefly(for: "primary-affinity")
         let (osd, weight, fixed) = try weightArguments(call)
-        pending.newPrimaryAffinity[osd] = fixed
+        pending.setPrimaryAffinity(of: osd, to: fixed)
         // Ceph means to print hexadecimal, but prints two flags of its streams (8 and 2) around the number.
         return .propose(
             "set osd.\(osd) primary-affinity to \(CephNumber.general(weight)) (8\(fixed)2)")
@@ -187,7 +185,9 @@ struct OSDStateCommands: OSDMapCommands {
             parsed[osd] = weight
         }
         // A pending weight takes precedence.
-        for (osd, weight) in parsed where pending.newWeight[osd] == nil { pending.newWeight[osd] = weight }
+        for (osd, weight) in parsed where pending.newWeight[osd] == nil {
+            pending.setWeight(of: osd, to: weight)
+        }
         return .propose("")
     }
 }

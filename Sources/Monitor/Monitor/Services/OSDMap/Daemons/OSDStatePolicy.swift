@@ -25,7 +25,7 @@ struct OSDStatePolicy: OSDMapComponent {
 
     func mayMarkDown(_ osd: Int32) -> Bool {
         guard !isForbidden(osd, .noDown, .noDown, in: map), service.facts.osds > 0 else { return false }
-        let up = service.facts.up - pending.netMarkedDown(in: map)
+        let up = service.facts.up - pending.incremental.netMarkedDown(in: map)
         return Float(up) / Float(service.facts.osds) >= Float(settings.minUpRatio)
     }
 

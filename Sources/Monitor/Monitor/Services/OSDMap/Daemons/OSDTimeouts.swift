@@ -35,7 +35,7 @@ final class OSDTimeouts: OSDMapComponent {
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
             )
-            pending.setPendingState(osd, .up)
+            pending.toggle(osd, .up)
             changed = true
         }
         return changed
@@ -44,7 +44,7 @@ final class OSDTimeouts: OSDMapComponent {
     func markDownOSDsOut() -> Bool {
         // Thousands of OSDs may be down. The map and the options are read once, not once for each of them.
         let map = map
-        var outside = pending.netMarkedOut(in: map)
+        var outside = pending.incremental.netMarkedOut(in: map)
         var mayMarkOut = !map.flags.contains(.noOut) && service.policy.mayMarkOneOut(after: outside)
         guard mayMarkOut, !downSince.isEmpty else { return false }
         let limit = settings.downOutSubtreeLimit
@@ -104,10 +104,8 @@ final class OSDTimeouts: OSDMapComponent {
     }
 
     private func markOutAutomatically(_ osd: Int32) {
-        let weight = map.weight(of: osd)
-        pending.newWeight[osd] = OSDWeight.out
-        pending.setPendingState(osd, .autoOut)
-        pending.withXInfo(of: osd, in: map) { $0.oldWeight = weight }
+        pending.markOut(osd, in: map)
+        pending.toggle(osd, .autoOut)
     }
 
     func noteDownOSDs() {

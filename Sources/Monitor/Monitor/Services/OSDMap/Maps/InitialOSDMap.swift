@@ -25,8 +25,7 @@ struct InitialOSDMap: OSDMapComponent {
         }
         initial.requireMinCompatClient = release
         let (bytes, crc) = initial.encodedWithCRC(features: initial.encodingFeatures)
-        pending.fullMap = bytes
-        pending.fullCRC = crc
+        pending.replaceMap(with: bytes, crc: crc)
     }
 
     /// The cluster's release, or an earlier release if `mon_debug_no_require_*` options prepare an upgrade test.

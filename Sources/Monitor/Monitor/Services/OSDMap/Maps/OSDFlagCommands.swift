@@ -48,9 +48,7 @@ struct OSDFlagCommands: OSDMapCommands {
     }
 
     private func change(_ flags: OSDMapFlags, isSet: Bool) -> RequestOutcome {
-        var new = pending.newFlags < 0 ? map.flags : OSDMapFlags(rawValue: UInt32(pending.newFlags))
-        if isSet { new.formUnion(flags) } else { new.subtract(flags) }
-        pending.newFlags = Int32(bitPattern: new.rawValue)
+        pending.setFlags(flags, isSet, in: map)
         return .propose("\(flags.names(at: monitor.level)) is \(isSet ? "set" : "unset")")
     }
 
@@ -132,22 +130,11 @@ struct OSDFlagCommands: OSDMapCommands {
                 let isThere = map.state(of: osd).contains(flag)
                 let changed =
                     isThere == isSet
-                    ? pending.clearPendingState(osd, flag) : pending.setPendingState(osd, flag)
+                    ? pending.cancelToggle(osd, flag) : pending.toggle(osd, flag)
                 changes = changes || changed
             }
         }
-        func changed(_ old: OSDState?, _ pending: OSDState?) -> OSDState {
-            let all = (old ?? []).union(pending ?? [])
-            return isSet ? all.union(flags) : all.subtracting(flags)
-        }
-        for node in targets.nodes {
-            pending.newCrushNodeFlags[node] = changed(
-                map.crushNodeFlags[node], pending.newCrushNodeFlags[node])
-        }
-        for number in targets.classes {
-            pending.newDeviceClassFlags[number] = changed(
-                map.deviceClassFlags[number], pending.newDeviceClassFlags[number])
-        }
+        pending.setGroupFlags(flags, isSet, nodes: targets.nodes, classes: targets.classes, in: map)
         return changes ? .propose(status) : .reply(status)
     }
 }

@@ -19,10 +19,9 @@ final class OSDMapEncoder: OSDMapComponent {
         if let refusal = service.storeGuard.refusal { throw refusal }
         try service.history.prune(into: &transaction)
         let search = service.overrides.takeSearch()
-        pending.modified = environment.now
-        pending.propagateToTiers(of: map)
+        pending.beginEncoding(of: map, at: environment.now)
         try PGTempPrimer(service: service).primeTemporaries()
-        finishStates()
+        pending.finishStates(of: map)
         let next = try service.pendingMap()
         service.overrides.clean(in: next, searched: search)
         let nextCreating = service.pgCreation.creatingPGs(in: next)
@@ -44,19 +43,6 @@ final class OSDMapEncoder: OSDMapComponent {
         if pending.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
     }
 
-    /// Removes empty state changes, which would be read as a change of `up`, and records when OSDs last went up, down, in or out.
-    private func finishStates() {
-        pending.newState.removeAll { $0.value.isEmpty }
-        if pending.newState.contains(where: { $0.value.contains(.up) }) || !pending.newUpClient.isEmpty {
-            pending.newLastUpChange = pending.modified
-        }
-        let changesIn = pending.newWeight.contains { osd, weight in
-            let isIn = weight != OSDWeight.out
-            return osd >= map.maxOSD ? isIn : isIn != (map.weight(of: osd) != OSDWeight.out)
-        }
-        if changesIn { pending.newLastInChange = pending.modified }
-    }
-
     private func clearCreatingFlags(in next: OSDMap, _ nextCreating: CreatingPGs) {
         let busy = Set(nextCreating.pgs.lazy.map { $0.key.pool }).union(nextCreating.queue.keys)
         for (number, pool) in next.pools
@@ -69,7 +55,7 @@ final class OSDMapEncoder: OSDMapComponent {
         guard next.requireMinCompatClient == .unknown, pending.fullMap.readableBytes == 0 else { return }
         let release = next.minCompatClient
         monitor.clusterLog(.info, "setting require_min_compat_client to currently required \(release)")
-        pending.newRequireMinCompatClient = release
+        pending.requireClients(release)
     }
 
     /// An OSD that goes down after two days without failures loses its laggy statistics.
@@ -94,10 +80,9 @@ final class OSDMapEncoder: OSDMapComponent {
     private func encodeMaps(_ next: OSDMap, into transaction: inout StoreTransaction) {
         let features = next.encodingFeatures
         let (full, crc) = writer.write(next, features: features)
-        pending.fullCRC = crc
         let version = UInt64(pending.epoch)
         service.putFull(version, full, into: &transaction)
-        service.put(version, pending.encodedWithCRC(features: features).bytes, into: &transaction)
+        service.put(version, pending.seal(fullCRC: crc, features: features), into: &transaction)
         service.putLastCommitted(version, into: &transaction)
         proposed = (epoch: pending.epoch, crc: crc, map: next)
     }

@@ -7,15 +7,9 @@ struct OSDMapSettingCommands: OSDMapCommands {
 
     static let commands: [Command] = [
         write("osd setmaxosd") { try $0.setMaxOSD($1) },
-        ratioCommand("osd set-full-ratio") {
-            $0.newFullRatio = $1
-        },
-        ratioCommand("osd set-backfillfull-ratio") {
-            $0.newBackfillFullRatio = $1
-        },
-        ratioCommand("osd set-nearfull-ratio") {
-            $0.newNearFullRatio = $1
-        },
+        ratioCommand("osd set-full-ratio", .full),
+        ratioCommand("osd set-backfillfull-ratio", .backfillFull),
+        ratioCommand("osd set-nearfull-ratio", .nearFull),
         write("osd set-require-min-compat-client") { try $0.requireClients($1) },
         write("osd require-osd-release") { try $0.requireOSDs($1) },
         write("osd set-allow-crimson") { try $0.allowCrimson($1) },
@@ -45,11 +39,11 @@ struct OSDMapSettingCommands: OSDMapCommands {
     ]
 
     private static func ratioCommand(
-        _ prefix: String, _ body: @escaping @Sendable (inout OSDMap.Incremental, Float) -> Void
+        _ prefix: String, _ kind: PendingOSDMap.Ratio
     ) -> Command {
         write(prefix) { handler, call in
             let ratio = try call.arguments.requiredFloat("ratio")
-            body(&handler.pending, Float(ratio))
+            handler.pending.setRatio(kind, to: Float(ratio))
             return .propose("\(prefix) \(CephNumber.general(ratio))")
         }
     }
@@ -67,7 +61,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 .busy,
                 "cannot shrink max_osd to \(count) because osd.\(osd) (and possibly others) still in use")
         }
-        pending.newMaxOSD = limit
+        pending.setMaxOSD(limit)
         return .propose("set new max_osd = \(limit)")
     }
 
@@ -88,7 +82,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 "cannot set require_min_compat_client to \(release.name): \(clients); add --yes-i-really-mean-it to"
                     + " do it anyway")
         }
-        pending.newRequireMinCompatClient = release
+        pending.requireClients(release)
         return .propose("set require_min_compat_client to \(release)")
     }
 
@@ -145,7 +139,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 "not all up OSDs have CEPH_FEATURE_SERVER_\(release.name.uppercased()) feature")
         }
         guard release >= map.requireOSDRelease else { throw Self.loweredRelease }
-        pending.newRequireOSDRelease = release
+        pending.requireOSDs(release)
         return .propose("")
     }
 
@@ -165,7 +159,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                     + " This setting is irrevocable.")
         }
         if map.allowCrimson { return .reply("") }
-        pending.mutateAllowCrimson = 1
+        pending.allowCrimson()
         return .propose("")
     }
 }

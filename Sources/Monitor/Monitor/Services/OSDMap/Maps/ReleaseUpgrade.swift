@@ -18,8 +18,7 @@ struct ReleaseUpgrade: OSDMapComponent {
                 pending.withPool(number, of: next) { $0.flags.insert(.creating) }
             }
             for (address, time) in next.blocklist {
-                pending.newBlocklist[address.with(kind: .any)] = time
-                pending.oldBlocklist.append(address)
+                pending.convertBlocklistEntry(address, until: time)
             }
         }
         guard old < .octopus, new >= .octopus else { return }

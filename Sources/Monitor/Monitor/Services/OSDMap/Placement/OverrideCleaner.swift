@@ -64,7 +64,9 @@ final class OverrideCleaner: OSDMapComponent {
     }
 
     /// Returns the finished search, unless the pending map has changed since it began.
-    func takeSearch() -> Search? { search.take().flatMap { $0.incremental == pending ? $0 : nil } }
+    func takeSearch() -> Search? {
+        search.take().flatMap { $0.incremental == pending.incremental ? $0 : nil }
+    }
 
     func clean(in next: OSDMap, searched search: Search?) {
         let scope =
@@ -75,12 +77,12 @@ final class OverrideCleaner: OSDMapComponent {
         let (temporaries, upmaps) = (scope?.temporaries(of: next) ?? next, scope?.upmaps(of: next) ?? next)
         inlineChecks += temporaries.pgTemp.count + upmaps.upmapCount
         pending.cleanTemporaries(old: map, next: temporaries)
-        let before = pending
+        let before = pending.incremental
         if upmaps.upmapCount > 0 {
             pending.cleanUpmaps(next: upmaps, withPrimaries: monitor.has(.primaryUpmapCleanup))
         }
         // A corrected upmap can make a pg_temp useless, which the next epoch must find.
-        checkedEpoch = pending == before ? pending.epoch : nil
+        checkedEpoch = pending.incremental == before ? pending.epoch : nil
     }
 
     func onRestart() { (checkedEpoch, search, isRunning, term) = (nil, nil, false, term + 1) }

@@ -85,7 +85,7 @@ struct PGMappingCommands: OSDMapCommands {
         }
         // In a pool with EC optimizations, OSDs abort on a pg_temp that lacks an entry for a shard.
         if call.level >= .tentacle, let pool = map.pools[pg.pool] { osds = pool.resized(osds) }
-        pending.newPGTemp[pg] = osds
+        pending.setPGTemp(of: pg, to: osds)
         return .propose("")
     }
 }

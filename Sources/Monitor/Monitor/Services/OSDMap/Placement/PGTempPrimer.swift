@@ -36,6 +36,6 @@ struct PGTempPrimer: OSDMapComponent {
         if old.acting == new.acting, old.up == old.acting || new.up != new.acting { return }
         guard !old.acting.isEmpty, let pool, old.acting.count >= Int(pool.minSize)
         else { return }
-        pending.newPGTemp[pg] = new.up == new.acting ? [] : pool.leadersFirst(old.acting)
+        pending.setPGTemp(of: pg, to: new.up == new.acting ? [] : pool.leadersFirst(old.acting))
     }
 }

@@ -13,7 +13,7 @@ struct PlacementCommands: OSDMapCommands {
 
             let pg = try handler.upmapPG(call)
             try handler.checkNothingPending(pg, items: false)
-            handler.pending.oldPGUpmap.insert(pg)
+            handler.pending.removeUpmap(of: pg)
             return .propose("clear \(pg) pg_upmap mapping")
         },
         write("osd pg-upmap-items") { try $0.setUpmapItems($1) },
@@ -21,12 +21,12 @@ struct PlacementCommands: OSDMapCommands {
 
             let pg = try handler.upmapPG(call)
             try handler.checkNothingPending(pg, items: true)
-            handler.pending.oldPGUpmapItems.insert(pg)
+            handler.pending.removeUpmapItems(of: pg)
             return .propose("clear \(pg) pg_upmap_items mapping")
         },
         write("osd rm-primary-temp") { handler, call in
             let pg = try handler.existingPG(call).pg
-            handler.pending.newPrimaryTemp[pg] = -1
+            handler.pending.setPrimaryTemp(of: pg, to: -1)
             return .propose("set \(pg) primary_temp mapping to -1")
         },
         write("osd force-create-pg") { try $0.forceCreate($1) },
@@ -47,7 +47,7 @@ struct PlacementCommands: OSDMapCommands {
         guard pending.newPGTemp[pg] == nil else { throw Retry.whenCommitted }
         let osds = try call.arguments.has("id") ? call.osds() : []
         if osds.isEmpty {
-            pending.newPGTemp[pg] = []
+            pending.setPGTemp(of: pg, to: [])
             return .propose("done cleaning up pg_temp of \(pg)")
         }
         for osd in osds { try checkExists(osd) }
@@ -58,7 +58,7 @@ struct PlacementCommands: OSDMapCommands {
                 "pg_temp of \(pg) needs \(pool.size) osds, one for each shard, because its pool has"
                     + " allow_ec_optimizations")
         }
-        pending.newPGTemp[pg] = osds
+        pending.setPGTemp(of: pg, to: osds)
         return .propose("set \(pg) pg_temp mapping to \(osds.inBrackets)")
     }
 
@@ -68,7 +68,7 @@ struct PlacementCommands: OSDMapCommands {
         // Since 18, clearing the mapping has its own command.
         if osd != -1 || call.level >= .reef { try checkExists(osd) }
         try requireFirefly(for: "primary-temp")
-        pending.newPrimaryTemp[pg] = osd
+        pending.setPrimaryTemp(of: pg, to: osd)
         return .propose("set \(pg) primary_temp mapping to \(osd)")
     }
 
@@ -116,7 +116,7 @@ struct PlacementCommands: OSDMapCommands {
         guard !osds.isEmpty else {
             throw CommandError(.invalid, status + "no valid upmap items(pairs) is specified")
         }
-        pending.newPGUpmap[pg] = osds
+        pending.setUpmap(of: pg, to: osds)
         return .propose(status + "set \(pg) pg_upmap mapping to \(osds.inBrackets)")
     }
 
@@ -151,7 +151,7 @@ struct PlacementCommands: OSDMapCommands {
         guard !items.isEmpty else {
             throw CommandError(.invalid, status + "no valid upmap items(pairs) is specified")
         }
-        pending.newPGUpmapItems[pg] = items
+        pending.setUpmapItems(of: pg, to: items)
         let list = items.map { "\($0.first)->\($0.second)" }.joined(separator: ",")
         return .propose(status + "set \(pg) pg_upmap_items mapping to [\(list)]")
     }

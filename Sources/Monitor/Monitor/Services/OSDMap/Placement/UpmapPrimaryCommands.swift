@@ -13,12 +13,12 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             // An existing entry can be removed even from an erasure coded pool.
             if handler.map.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
             try handler.checkNoPrimaryPending(pg)
-            handler.pending.oldPGUpmapPrimary.insert(pg)
+            handler.pending.removeUpmapPrimary(of: pg)
             return .propose("clear \(pg) pg_upmap_primary mapping")
         },
         write("osd rm-pg-upmap-primary-all") { handler, _ in
             try handler.checkClientsKnowPrimaries()
-            for pg in handler.map.pgUpmapPrimaries.keys { handler.pending.oldPGUpmapPrimary.insert(pg) }
+            for pg in handler.map.pgUpmapPrimaries.keys { handler.pending.removeUpmapPrimary(of: pg) }
             return .propose("cleared all pg_upmap_primary mappings")
         },
     ]
@@ -67,7 +67,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "can't change primary for pg \(pg) to osd.\(osd) - illegal pg after the change")
         }
-        pending.newPGUpmapPrimary[pg] = osd
+        pending.setUpmapPrimary(of: pg, to: osd)
         return .propose("change primary for pg \(pg) to osd.\(osd)")
     }
 }

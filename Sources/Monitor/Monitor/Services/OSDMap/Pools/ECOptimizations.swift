@@ -55,10 +55,10 @@ struct ECOptimizations: OSDMapComponent {
     /// pg_temp entries from before the change are in the order of the shards.
     private func reorderTemporaries(of pool: PGPool, _ number: Int64) {
         for (pg, osds) in map.pgTemp where pg.pool == number && !pending.newPGTemp.contains(pg) {
-            pending.newPGTemp[pg] = osds
+            pending.setPGTemp(of: pg, to: osds)
         }
         for (pg, osds) in pending.newPGTemp where pg.pool == number {
-            pending.newPGTemp[pg] = osds.isEmpty ? [] : pool.leadersFirst(pool.resized(osds))
+            pending.setPGTemp(of: pg, to: osds.isEmpty ? [] : pool.leadersFirst(pool.resized(osds)))
         }
     }
 }

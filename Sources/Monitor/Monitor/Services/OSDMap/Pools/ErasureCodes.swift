@@ -12,7 +12,7 @@ final class ErasureCodes: OSDMapComponent {
 
     /// The erasure code of a committed profile. A pending one has to wait for its commit.
     func erasureCode(_ profile: String) throws -> ErasureCode {
-        if pending.addsProfile(profile) { throw Retry.whenCommitted }
+        if pending.incremental.addsProfile(profile) { throw Retry.whenCommitted }
         let fields = map.erasureCodeProfiles[profile] ?? [:]
         guard fields.contains("plugin") else {
             throw CommandError(

@@ -42,7 +42,7 @@ struct ErasureProfileCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "erasure-code-profile \(wanted.inBraces) must contain a plugin entry")
         }
-        if pending.addsProfile(name) { throw Retry.whenCommitted }
+        if pending.incremental.addsProfile(name) { throw Retry.whenCommitted }
         let profile = try normalized(wanted, isForced: isForced)
         // Ceph mentions that it loads a plug-in, once for each.
         let status = service.erasureCodes.noteUse(ofPlugin: plugin) ? "load: \(plugin) " : ""
@@ -148,11 +148,7 @@ struct ErasureProfileCommands: OSDMapCommands {
                 present.map { service.poolName($0) + " " }.joined()
                     + "pool(s) are using the erasure code profile '\(name)'")
         }
-        if map.erasureCodeProfiles.contains(name) {
-            pending.oldErasureCodeProfiles.append(name)
-        } else if pending.addsProfile(name) {
-            pending.newErasureCodeProfiles[name] = nil
-        } else {
+        guard pending.removeProfile(name, from: map) else {
             return .reply("erasure-code-profile \(name) does not exist")
         }
         return .propose("")

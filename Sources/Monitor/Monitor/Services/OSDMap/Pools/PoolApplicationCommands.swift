@@ -40,7 +40,7 @@ struct PoolApplicationCommands: OSDMapCommands {
         try body(&change)
         if change.changes {
             change.pool.lastChange = pending.epoch
-            pending.newPools[number] = change.pool
+            pending.setSettings(of: number, to: change.pool)
         }
         return .propose(change.status)
     }

@@ -73,7 +73,7 @@ struct PoolCommands: OSDMapCommands {
         if wanted.isErasure {
             if wanted.profile.isEmpty { wanted.profile = "default" }
             if wanted.profile == "default", map.erasureCodeProfiles["default"] == nil {
-                if !pending.addsProfile("default") {
+                if !pending.incremental.addsProfile("default") {
                     service.erasureCodes.addProfile("default", try service.erasureCodes.defaultProfile)
                 }
                 throw Retry.whenCommitted
@@ -142,7 +142,7 @@ struct PoolCommands: OSDMapCommands {
         if pending.newPoolNames.contains(where: { $0.value == target && $0.key != number }) {
             throw failed(.exists)
         }
-        pending.newPoolNames[number] = target
+        pending.setName(of: number, to: target)
         return .propose("pool '\(source)' renamed to '\(target)'")
     }
 

@@ -69,12 +69,7 @@ struct PoolCreation: OSDMapComponent {
         if isCrimson { pool.flags.formUnion([.crimson, .noPGChange]) }
         ECOptimizations(service: service).optimizeByDefault(&pool, code)
         setStretch(&pool)
-        if pending.newPoolMax == -1 { pending.newPoolMax = Int64(map.poolMax) }
-        pending.newPoolMax += 1
-        let number = pending.newPoolMax
-        pending.newPools[number] = pool
-        pending.newPoolNames[number] = wanted.name
-        return number
+        return pending.addPool(pool, named: wanted.name, to: map)
     }
 
     /// Checks the restrictions on crimson pools, whose OSDs cannot split or merge PGs.

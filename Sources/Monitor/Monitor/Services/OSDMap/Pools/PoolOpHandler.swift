@@ -121,7 +121,9 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func makeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.pool(number, in: map), !pool.isUnmanagedSnapsMode else { return .invalid }
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
+            return .invalid
+        }
         if service.isUsedByFileSystem(number) { return .notSupported }
         guard pool.snapshot(named: name) == nil else { return nil }
         let (stamp, epoch) = (environment.now, pending.epoch)
@@ -133,21 +135,25 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func removeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.pool(number, in: map), !pool.isUnmanagedSnapsMode else { return .invalid }
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
+            return .invalid
+        }
         guard let snap = pool.snapshot(named: name) else { return nil }
         let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
         service.withPendingPool(number) {
             $0.removeSnapshot(snap, takesNumber: consumesID)
             $0.snapEpoch = epoch
         }
-        pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
+        pending.removeSnapshot(snap, of: number)
         return nil
     }
 
     private var hasLegacySnaps: Bool { map.requireOSDRelease < .octopus }
 
     private func makeUnmanagedSnapshot(_ number: Int64) -> (ErrorNumber?, ByteBuffer?) {
-        guard let pool = pending.pool(number, in: map), !pool.isPoolSnapsMode else { return (.invalid, nil) }
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
+            return (.invalid, nil)
+        }
         if service.isUsedByFileSystem(number) { return (.notSupported, nil) }
         var snap: UInt64 = 0
         let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
@@ -159,7 +165,9 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func removeUnmanagedSnapshot(_ snap: UInt64, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.pool(number, in: map), !pool.isPoolSnapsMode else { return .invalid }
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
+            return .invalid
+        }
         if try service.snapshots.isRemovedSnapshot(number, snap)
             || service.snapshots.isPendingRemovedSnapshot(number, snap)
         {
@@ -172,7 +180,7 @@ struct PoolOpHandler: OSDMapComponent {
             $0.removeUnmanagedSnapshot(snap, isLegacy: isLegacy, takesNumber: consumesID)
             $0.snapEpoch = epoch
         }
-        pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
+        pending.removeSnapshot(snap, of: number)
         // The id that this operation consumed is not a snapshot. Recording it as purged leaves no gap.
         if consumesID, let sequence = pending.newPools[number]?.snapSeq {
             service.snapshots.noteUnused(sequence, in: number)
@@ -221,7 +229,7 @@ struct PoolOpHandler: OSDMapComponent {
                     $0.snapSeq = max($0.snapSeq, snap)
                     $0.snapEpoch = epoch
                 }
-                pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
+                pending.removeSnapshot(snap, of: number)
             }
         }
         return .changed { [self] in acknowledge(message, request) }

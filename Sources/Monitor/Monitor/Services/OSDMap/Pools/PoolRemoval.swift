@@ -14,18 +14,10 @@ struct PoolRemoval: OSDMapComponent {
         }
         guard !pending.oldPools.contains(number) else { return }
         if settings.fakesPoolDelete, !withoutFaking {
-            pending.newPoolNames[number] = "\(service.poolName(number)).\(number).DELETED"
+            pending.setName(of: number, to: "\(service.poolName(number)).\(number).DELETED")
             return
         }
-        pending.oldPools.insert(number)
-        for pg in map.pgTemp.keys where pg.pool == number { pending.newPGTemp[pg] = [] }
-        for pg in map.primaryTemp.keys where pg.pool == number { pending.newPrimaryTemp[pg] = -1 }
-        for pg in map.pgUpmap.keys where pg.pool == number { pending.oldPGUpmap.insert(pg) }
-        pending.newPGUpmap.removeAll { $0.key.pool == number }
-        for pg in map.pgUpmapItems.keys where pg.pool == number { pending.oldPGUpmapItems.insert(pg) }
-        pending.newPGUpmapItems.removeAll { $0.key.pool == number }
-        for pg in map.pgUpmapPrimaries.keys where pg.pool == number { pending.oldPGUpmapPrimary.insert(pg) }
-        pending.newPGUpmapPrimary.removeAll { $0.key.pool == number }
+        pending.removePool(number, from: map)
         try removeFromCrush(number, pool)
     }
 

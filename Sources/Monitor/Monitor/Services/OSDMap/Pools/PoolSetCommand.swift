@@ -24,7 +24,7 @@ struct PoolSetCommand: OSDMapCommands {
         }
         guard try set(change, of: &pool, number, named: name) else { return .reply("") }
         pool.lastChange = pending.epoch
-        pending.newPools[number] = pool
+        pending.setSettings(of: number, to: pool)
         return .propose(
             change.isUnset
                 ? "unset pool \(number) \(change.variable)"

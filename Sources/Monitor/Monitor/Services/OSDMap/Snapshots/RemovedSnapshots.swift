@@ -146,7 +146,7 @@ final class RemovedSnapshots: OSDMapComponent {
                 actual.insert(interval.start, length: interval.length)
             }
             guard !actual.isEmpty else { continue }
-            pending.newPurgedSnaps[number] = actual
+            pending.setPurgedSnapshots(of: number, to: actual)
             taken += actual.intervals.reduce(0) { $0 &+ $1.length }
         }
         return taken > 0

@@ -26,7 +26,7 @@ struct SnapshotCommands: OSDMapCommands {
                 .notSupported,
                 "pool-level snapshots have been disabled for pools attached to an fs - poolid:\(number)")
         }
-        if pending.pool(number, in: map)?.snapshot(named: snapshot) != nil {
+        if pending.incremental.pool(number, in: map)?.snapshot(named: snapshot) != nil {
             return .propose("pool \(name) snap \(snapshot) already exists")
         }
         let (stamp, epoch) = (environment.now, pending.epoch)
@@ -46,7 +46,7 @@ struct SnapshotCommands: OSDMapCommands {
         guard pool.snapshot(named: snapshot) != nil else {
             return .reply("pool \(name) snap \(snapshot) does not exist")
         }
-        guard let snap = pending.pool(number, in: map)?.snapshot(named: snapshot) else {
+        guard let snap = pending.incremental.pool(number, in: map)?.snapshot(named: snapshot) else {
             return .propose("already removed pool \(name) snap \(snapshot)")
         }
         let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
@@ -56,7 +56,7 @@ struct SnapshotCommands: OSDMapCommands {
         }
         // 16.2 does not notify the OSDs, which then keep the snapshot's objects.
         if call.level >= .reef {
-            pending.newRemovedSnaps[number, default: SnapIntervalSet()].insert(snap)
+            pending.removeSnapshot(snap, of: number)
         }
         return .propose("removed pool \(name) snap \(snapshot)")
     }
@@ -88,7 +88,7 @@ struct SnapshotCommands: OSDMapCommands {
         let count = removed.intervals.reduce(0) { $0 &+ $1.length }
         if count > Self.maxSnapsListed { text += ",… (\(count) in all)" }
         guard !isDryRun else { return .reply(text) }
-        if !removed.isEmpty { pending.newRemovedSnaps[number, default: SnapIntervalSet()].formUnion(removed) }
+        if !removed.isEmpty { pending.removeSnapshots(removed, of: number) }
         let epoch = pending.epoch
         service.withPendingPool(number) { $0.snapEpoch = epoch }
         return .propose(text)

@@ -117,11 +117,7 @@ final class StretchMode: OSDMapComponent {
                 $0.minSize = UInt8(clamping: minSize)
             }
         }
-        pending.changeStretchMode = true
-        pending.stretchModeEnabled = true
-        pending.newStretchBucketCount = 2
-        pending.newDegradedStretchMode = 0
-        pending.newStretchModeBucket = type
+        pending.setStretchMode(true, buckets: 2, type: type)
     }
 
     /// Two sites have to hold the same data. Newer releases allow a small difference.
@@ -191,12 +187,7 @@ final class StretchMode: OSDMapComponent {
                 ($0.crushRule, $0.size, $0.minSize) = (rule, size, minSize)
             }
         }
-        pending.changeStretchMode = true
-        pending.stretchModeEnabled = false
-        pending.newStretchBucketCount = 0
-        pending.newDegradedStretchMode = 0
-        pending.newRecoveringStretchMode = 0
-        pending.newStretchModeBucket = 0
+        pending.setStretchMode(false, buckets: 0, type: 0)
     }
 
     private func ruleWithoutStretch(named name: String) throws -> UInt8 {
@@ -217,12 +208,9 @@ final class StretchMode: OSDMapComponent {
 
     /// Keeps the parameters of the mode, and changes only how far it is degraded.
     private func changeStretch(degraded: UInt32, recovering: UInt32, _ body: (inout PGPool) -> Void) {
-        pending.changeStretchMode = true
-        pending.stretchModeEnabled = map.stretchModeEnabled
-        pending.newStretchBucketCount = map.stretchBucketCount
-        pending.newDegradedStretchMode = degraded
-        pending.newRecoveringStretchMode = recovering
-        pending.newStretchModeBucket = map.stretchModeBucket
+        pending.setStretchMode(
+            map.stretchModeEnabled, buckets: map.stretchBucketCount, type: map.stretchModeBucket,
+            degraded: degraded, recovering: recovering)
         for (number, pool) in map.pools where pool.isStretchPool {
             let epoch = pending.epoch
             service.withPendingPool(number) {

@@ -55,7 +55,8 @@ struct TierCommands: OSDMapCommands {
 
     /// Makes a pool a tier, unless a pending change affects one of the two.
     private func link(_ tierNumber: Int64, to number: Int64) throws {
-        guard let base = pending.pool(number, in: map), let tier = pending.pool(tierNumber, in: map),
+        guard let base = pending.incremental.pool(number, in: map),
+            let tier = pending.incremental.pool(tierNumber, in: map),
             !base.tiers.contains(UInt64(bitPattern: tierNumber)), !tier.isTier
         else { throw Retry.whenCommitted }
         let epoch = pending.epoch
@@ -136,8 +137,9 @@ struct TierCommands: OSDMapCommands {
                 .busy,
                 "tier pool '\(tierName)' is the overlay for '\(name)'; please remove-overlay first")
         }
-        guard let pendingBase = pending.pool(number, in: map),
-            let pendingTier = pending.pool(tierNumber, in: map), pendingBase.tiers.contains(tierID),
+        guard let pendingBase = pending.incremental.pool(number, in: map),
+            let pendingTier = pending.incremental.pool(tierNumber, in: map),
+            pendingBase.tiers.contains(tierID),
             pendingTier.tierOf == number, pendingBase.readTier != tierNumber
         else { throw Retry.whenCommitted }
         service.withPendingPool(number) { $0.tiers.remove(tierID) }
@@ -179,7 +181,7 @@ struct TierCommands: OSDMapCommands {
         guard base.readTier >= 0 else { return .reply(status) }
         try checkRemovesTier(number, base, nil)
         let epoch = pending.epoch
-        let now = pending.pool(number, in: map) ?? base
+        let now = pending.incremental.pool(number, in: map) ?? base
         for tier in [now.readTier, now.writeTier] where tier >= 0 {
             service.withPendingPool(tier) { $0.forceResend(epoch) }
         }
