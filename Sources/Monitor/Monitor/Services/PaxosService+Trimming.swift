@@ -19,9 +19,9 @@ extension PaxosService {
             let end = most > 0 && available > most ? firstCommitted + trimLimit(available, most) : target
             guard end > firstCommitted else { return }
             var transaction = StoreTransaction()
-            trim(from: firstCommitted, to: end, in: &transaction)
+            try trim(from: firstCommitted, to: end, in: &transaction)
             transaction.put(name, "first_committed", version: end)
-            if let latest = try? number("full_latest"), latest > 0, latest < end {
+            if case let latest = try number("full_latest"), latest > 0, latest < end {
                 environment.log(
                     0, .mon, "service \(name): trim skipped, because it would remove full_latest \(latest)")
                 return
@@ -40,12 +40,12 @@ extension PaxosService {
         return monitor.tunables.serviceTrimMaxMultiplier == 0 ? most : min(available, max(most, bound))
     }
 
-    private func trim(from: UInt64, to: UInt64, in transaction: inout StoreTransaction) {
+    private func trim(from: UInt64, to: UInt64, in transaction: inout StoreTransaction) throws {
         for version in from..<to {
             transaction.erase(name, String(version))
             let full = fullKey(version)
             // Reading hundreds of large maps only to see that they exist would stall the monitor.
-            if isLarge || (try? value(full)) ?? nil != nil { transaction.erase(name, full) }
+            if try isLarge || value(full) != nil { transaction.erase(name, full) }
         }
         if monitor.tunables.compactOnTrim {
             transaction.compact(name, from: String(from &- 1), to: String(to))

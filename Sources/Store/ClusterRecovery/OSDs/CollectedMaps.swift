@@ -36,7 +36,7 @@ struct CollectedMaps {
 
     /// Returns each OSD's newest map. A store that was filled by hand has none.
     static func seen(in store: String) throws -> [SeenMap] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: store)) ?? []
+        let names = try BackupFile.isFile(store) ? [] : FileManager.default.contentsOfDirectory(atPath: store)
         return try names.sorted().compactMap { name in
             guard name.hasPrefix("osd."), name.hasSuffix(suffix),
                 let osd = Int32(name.dropFirst(4).dropLast(suffix.count)),

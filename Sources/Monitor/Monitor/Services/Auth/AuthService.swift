@@ -213,7 +213,13 @@ public final class AuthService: ServiceState, PaxosService {
         guard isWriteable else { return }
         let rotated = rotateIfDue()
         let extended = extendGlobalIDsIfDue()
-        let replaced = (try? replaceKeys(usedPending: usedPendingKeys)) ?? false
+        var replaced = false
+        do {
+            replaced = try replaceKeys(usedPending: usedPendingKeys)
+        } catch {
+            environment.log(
+                -1, .mon, "cannot promote the pending keys that clients have used: \(error); will retry")
+        }
         if rotated || extended || replaced || health(of: pendingKeys) != storedHealth { proposeNow() }
     }
 

@@ -225,10 +225,15 @@ public final class LogService: ServiceState, PaxosService {
             update.entries.append(LogEntry(stamp: environment.now, priority: .warn, message: text))
         }
         for version in first...max(first, lastCommitted) {
-            guard let value = try? value(version),
-                let lines = try? CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)")
-            else { continue }
-            update.entries += lines.entries.filter { $0.priority.isAtLeast(level) }
+            do {
+                guard let value = try value(version) else { continue }
+                let lines = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)")
+                update.entries += lines.entries.filter { $0.priority.isAtLeast(level) }
+            } catch {
+                update.entries.append(
+                    LogEntry(
+                        stamp: environment.now, priority: .warn, message: "skipped log messages: \(error)"))
+            }
         }
         if !update.entries.isEmpty { monitor.push(update, to: session) }
         session.subscriptions[name] =
