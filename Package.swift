@@ -102,6 +102,7 @@ let package = Package(
         .target(
             name: "StoreAnalysis",
             dependencies: [
+                "CephCommands",
                 "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
             ],
             path: "Sources/Store/StoreAnalysis"),
@@ -110,7 +111,7 @@ let package = Package(
             dependencies: [
                 "COpenSSLCMS", "CZstandard", "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis",
                 "SystemSupport", nio,
-            ], path: "Sources/Archive/ClusterArchive"),
+            ], path: "Sources/Store/ClusterArchive"),
         .target(
             name: "CephMessages", dependencies: ["CephEncoding", "CephTypes", nio],
             path: "Sources/Ceph/CephMessages"),
@@ -122,10 +123,19 @@ let package = Package(
             dependencies: ["CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio],
             path: "Sources/Monitor/Consensus"),
         .target(
+            name: "CephCommands", dependencies: ["CephEncoding", "CephTypes", nio],
+            path: "Sources/Ceph/CephCommands"),
+        .target(
+            name: "MonitorServices",
+            dependencies: [
+                "CephAuth", "CephCommands", "CephEncoding", "CephMessages", "CephTypes", "Consensus",
+                "MonitorStore", deque, nio,
+            ], path: "Sources/Monitor/MonitorServices"),
+        .target(
             name: "Monitor",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "Consensus", "MonitorStore", deque,
-                nio,
+                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "MonitorServices", "MonitorStore",
+                deque, nio,
             ], path: "Sources/Monitor/Monitor"),
         .target(
             name: "StatusPage", dependencies: ["CephEncoding", "CephTypes", "Monitor"],
@@ -140,20 +150,25 @@ let package = Package(
                 "CTLS", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
                 "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
-            ], path: "Sources/Archive/ClusterWatch"),
+            ], path: "Sources/Operations/ClusterWatch"),
         .target(
             name: "ClusterPlan",
             dependencies: [
                 "CephEncoding", "CephTypes", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
-            ], path: "Sources/Archive/ClusterPlan"),
+            ], path: "Sources/Operations/ClusterPlan"),
         .target(
             name: "ClusterClient",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterPlan",
-                "ClusterWatch",
-                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
-                system,
-            ], path: "Sources/Archive/ClusterClient"),
+                "CephAuth", "CephCommands", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive",
+                "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix, system,
+            ], path: "Sources/Operations/ClusterClient"),
+        .target(
+            name: "ClusterReaders",
+            dependencies: [
+                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient", "ClusterPlan",
+                "ClusterWatch", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                nioPosix,
+            ], path: "Sources/Operations/ClusterReaders"),
         .target(
             name: "MonitorSimulation",
             dependencies: [
@@ -178,7 +193,7 @@ let package = Package(
             dependencies: [
                 "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Messenger", "MonitorStore",
                 "StoreAnalysis", "SystemSupport", nio, nioPosix,
-            ], path: "Sources/Store/ClusterRecovery"),
+            ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
@@ -200,7 +215,7 @@ let package = Package(
             name: "monctl",
             dependencies: [
                 "CLinux", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
-                "ClusterPlan", "ClusterWatch",
+                "ClusterPlan", "ClusterReaders", "ClusterWatch",
                 "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, nioPosix, system,
             ],
@@ -287,7 +302,7 @@ let package = Package(
             name: "ClusterArchiveTests",
             dependencies: [
                 "ClusterArchive", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
-                "SeededRandom", nio,
+                "SeededRandom", "TestSupport", nio,
             ], path: "Tests/Unit/ClusterArchiveTests"),
         .testTarget(
             name: "LevelDBWriterTests",
@@ -316,7 +331,8 @@ let package = Package(
         .testTarget(
             name: "MonitorTests",
             dependencies: [
-                "Monitor", "Consensus", "CephAuth", "CephMessages", "CephTypes", "CephEncoding",
+                "Monitor", "Consensus", "CephCommands", "MonitorServices", "CephAuth", "CephMessages",
+                "CephTypes", "CephEncoding",
                 "MonitorHarness",
                 "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
@@ -353,7 +369,7 @@ let package = Package(
             path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(
             name: "ClusterClientTests",
-            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "Monitor"],
+            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "CephCommands"],
             path: "Tests/Unit/ClusterClientTests"),
         .testTarget(
             name: "DocumentationTests",
@@ -416,6 +432,22 @@ let wantsFaults = Context.environment["SWIFT_CEPH_MON_FAULTS"] == "1"
 for target in package.targets where ["Consensus", "MonitorSimulation"].contains(target.name) {
     let define = SwiftSetting.define("FAULT_INJECTION", wantsFaults ? nil : .when(configuration: .debug))
     target.swiftSettings = (target.swiftSettings ?? []) + [define]
+}
+
+// SwiftPM recompiles a target only when a direct dependency changes. Without these, a new enum case or field in a
+// re-exported module would leave stale code in an incremental build.
+let reexports: KeyValuePairs = [
+    "Monitor": ["MonitorServices"], "MonitorServices": ["CephCommands", "Consensus"],
+    "CephTypes": ["CephCluster", "CephCommon", "CephPlacement"],
+]
+for target in package.targets {
+    for (module, exported) in reexports {
+        let names = target.dependencies.compactMap {
+            if case .byNameItem(let name, _) = $0 { name } else { nil }
+        }
+        guard names.contains(module) else { continue }
+        target.dependencies += exported.filter { !names.contains($0) }.map { .byName(name: $0) }
+    }
 }
 
 // tools/dev/test-module and tools/release build only some targets and their dependencies.

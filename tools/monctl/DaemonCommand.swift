@@ -27,14 +27,14 @@ struct DaemonCommand: AsyncParsableCommand {
                     "expected 'daemon NAME COMMAND', as in 'monctl daemon mon.a mon_status'")
             }
             let options = monctl.connection
-            let socket = try AdminSocket(
+            let socket = try AdminSocketClient(
                 of: words[0], configuration: options.configurationPath, cluster: options.cluster,
                 timeout: options.effectiveTimeout)
             try send(Array(words.dropFirst()), to: socket, printer)
         }
     }
 
-    private func send(_ command: [String], to socket: AdminSocket, _ printer: ReplyPrinter) throws {
+    private func send(_ command: [String], to socket: AdminSocketClient, _ printer: ReplyPrinter) throws {
         let commands = try CommandLineMatcher(
             describedBy: socket.send(#"{"prefix":"get_command_descriptions"}"#))
         guard command.first != "help" else {

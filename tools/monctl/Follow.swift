@@ -3,6 +3,7 @@ import CLinux
 import CephTypes
 import ClusterArchive
 import ClusterClient
+import ClusterReaders
 import ClusterWatch
 import FoundationEssentials
 import Messenger

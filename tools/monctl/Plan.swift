@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterClient
 import ClusterPlan
+import ClusterReaders
 
 /// `monctl plan`
 struct Plan: AsyncParsableCommand {

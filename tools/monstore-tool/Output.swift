@@ -88,3 +88,9 @@ struct FormatOption: ParsableArguments {
         if style != .jsonPretty { try output.line("") }
     }
 }
+
+extension Output {
+    mutating func table(_ rows: [[String]], alignment: [TextTable.Alignment] = []) throws {
+        for text in TextTable.lines(rows, alignment: alignment) { try line(text) }
+    }
+}

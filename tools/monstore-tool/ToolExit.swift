@@ -25,7 +25,7 @@ enum ToolExit {
         case is StoreRebuild.Failure, is CrushRewrite.Failure, is CrushTextError, is Rescue.Failure:
             printError("\(error)")
             exit(65)
-        case is MonMapChange.Failure, is MonHostError, is LostThings.Failure:
+        case is MonMapChange.Failure, is MonHostError, is RestorableItems.Failure:
             printError("\(error)")
             exit(64)
         case let error as MonitorStartError:

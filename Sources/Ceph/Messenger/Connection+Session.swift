@@ -13,7 +13,7 @@ struct OutgoingBatch {
     /// Bounds a batch, because a socket holds its data in memory until the peer reads it.
     private static let maximumBytes = 256 << 10
 
-    private(set) var messages: [Session.Sent] = []
+    private(set) var messages: [MessengerSession.Sent] = []
     private(set) var bytes = 0
     let hasKeepalive: Bool
     /// The last message received, which this batch acknowledges.
@@ -25,7 +25,7 @@ struct OutgoingBatch {
     /// Whether there may be more messages.
     var isFull: Bool { messages.count >= Self.maximumMessages || bytes >= Self.maximumBytes }
 
-    mutating func append(_ message: Session.Sent) {
+    mutating func append(_ message: MessengerSession.Sent) {
         messages.append(message)
         bytes += message.item.size
     }

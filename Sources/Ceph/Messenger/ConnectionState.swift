@@ -51,7 +51,7 @@ struct ConnectionState: Sendable {
     var isV2: Bool
     var mode = ConnectionMode.unknown
     var compression: FrameCompression?
-    var session = Session()
+    var session = MessengerSession()
 
     var transport: Transport? { didSet { if transport?.id != oldValue?.id { inSocket = nil } } }
     var inSocket: SocketLoad?

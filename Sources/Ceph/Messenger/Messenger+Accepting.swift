@@ -139,7 +139,7 @@ extension Messenger {
     /// - Returns: nil if that has changed since the decision, because its own socket runs on another thread.
     private func takeOver(
         _ incoming: Incoming, _ known: Connection?, _ registry: inout Registry, isReset: Bool,
-        _ change: (inout Session) -> SessionReply
+        _ change: (inout MessengerSession) -> SessionReply
     ) -> Step? {
         guard let known else { return Step(verdict: open(incoming, &registry)) }
         let address = incoming.fresh.socketAddress
@@ -169,7 +169,9 @@ extension Messenger {
     }
 
     /// The answer with which this side opens the session.
-    private func accept(_ incoming: Incoming, _ session: inout Session, inSeq: UInt64?) -> SessionAcceptance {
+    private func accept(_ incoming: Incoming, _ session: inout MessengerSession, inSeq: UInt64?)
+        -> SessionAcceptance
+    {
         let isLossy = incoming.policy.isLossy
         session.peerGlobalSeq = incoming.request.globalSeq
         if case .new(let cookie) = incoming.request.kind {

@@ -55,7 +55,7 @@ package final class QuorumMember {
     private(set) lazy var permits = Permits(member: self)
     private(set) lazy var repair = PlannedRepair(member: self)
     /// Set while this monitor only copies a peer's store, to replace its corrupt one.
-    private(set) var rebuild: StoreRebuild?
+    private(set) var rebuild: StoreResync?
 
     package init(
         name: String, monmap: MonMap, environment: any ConsensusEnvironment, tunables: ConsensusTunables,
@@ -106,7 +106,7 @@ package final class QuorumMember {
 
     /// Makes this member do nothing but copy a peer's store. Must be called before it starts.
     package func rebuildStore(advice: String, canGoBack: Bool) {
-        rebuild = StoreRebuild(member: self, advice: advice, canGoBack: canGoBack)
+        rebuild = StoreResync(member: self, advice: advice, canGoBack: canGoBack)
     }
 
     /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephTypes
-@_exported import Consensus
+@_exported import MonitorServices
 import MonitorStore
 import NIOCore
 
@@ -62,7 +62,7 @@ public final class Monitor {
     }
     private var cachedCommandDescriptions: ByteBuffer?
     /// The cache of large command replies.
-    let documents = Documents()
+    package let documents = Documents()
 
     // Services.
     private(set) lazy var serviceSet = ServiceSet(monitor: self)

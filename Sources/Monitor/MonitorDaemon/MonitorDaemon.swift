@@ -181,7 +181,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         try monitor.load()
         monitor.changeOptions { $0.isRunning = true }
         snapshot.update(auth.keyServer)
-        if monitor.options.isSet(.auth_supported), monitor.level >= .tentacle {
+        if monitor.options.isSet(.auth_supported), monitor.release >= .tentacle {
             log.note(
                 "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)

@@ -43,7 +43,7 @@ final class SimulatedProcess: Environment {
     func boot() throws {
         monitor = Monitor(
             name: host.name, monmap: try MonMap.stored(in: host.disk), environment: self,
-            moreServices: { [RegisterService(monitor: $0, name: RegisterService.prefix)] })
+            moreServices: { [RegisterService(context: $0, name: RegisterService.prefix)] })
         monitor.member.program = host.program
         monitor.tunables = simulation.plan.tunables
         monitor.listeningAddresses = host.addresses

@@ -18,7 +18,7 @@ extension Simulation {
 
     /// The release that the cluster needs of its monitors.
     public var level: CephRelease {
-        hosts.compactMap { $0.process?.monitor.level }.max() ?? checker.level
+        hosts.compactMap { $0.process?.monitor.release }.max() ?? checker.level
     }
 
     /// Installs another program on a host that is down. Like an operator, it chooses no release below the
@@ -51,7 +51,7 @@ extension Simulation {
 extension InvariantChecker {
     /// Checks that the cluster's release never falls, and never exceeds what a quorum member supports.
     func checkRelease(of monitor: Monitor) {
-        let found = monitor.level
+        let found = monitor.release
         if monitor.monmap.epoch > levelEpoch {
             if found < level {
                 report(.level, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(level)")

@@ -1,6 +1,6 @@
 /// A self-contained HTML page for both a running monitor, which it polls every few seconds, and an offline store.
 package enum StatusPage {
-    /// - Parameter data: the JSON of a ``ClusterPicture``.
+    /// - Parameter data: the JSON of a ``ClusterOverview``.
     package static func html(showing data: [UInt8]) -> [UInt8] {
         let mark = Array("\"DATA\"".utf8)
         let page = PackageResources.page_html

@@ -80,8 +80,7 @@ struct Compare: ParsableCommand {
                 state.joined(separator: ", "),
             ])
         }
-        try TextColumns(rows: rows).write(
-            to: &output, alignment: [.left, .right, .right, .left, .right, .left])
+        try output.table(rows, alignment: [.left, .right, .right, .left, .right, .left])
         try output.line("")
         if ranking.clusters.count > 1 {
             try output.line("clusters: \(ranking.clusters.map(\.description).joined(separator: ", "))")

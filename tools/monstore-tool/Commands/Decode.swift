@@ -117,8 +117,9 @@ private struct CorpusReport {
             let cells = rows.map {
                 [$0.type, $0.version, "\($0.objects)", "\($0.decoded)", "\($0.equal)", $0.firstProblem]
             }
-            try TextColumns(rows: [["TYPE", "VERSION", "OBJECTS", "DECODED", "EQUAL", ""]] + cells)
-                .write(to: &output, alignment: [.left, .left, .right, .right, .right, .left])
+            try output.table(
+                [["TYPE", "VERSION", "OBJECTS", "DECODED", "EQUAL", ""]] + cells,
+                alignment: [.left, .left, .right, .right, .right, .left])
         }
         try output.finish()
         if rows.contains(where: { $0.decoded < $0.objects }) { throw ToolExit.notFound }

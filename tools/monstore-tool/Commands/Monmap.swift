@@ -174,7 +174,7 @@ struct Monmap: ParsableCommand {
             rows.append(["mon.\(name)", what, addresses])
         }
         var output = Output()
-        try TextColumns(rows: rows).write(to: &output, alignment: [])
+        try output.table(rows)
         try output.line(
             "quorum requires \(new.majority) of \(new.count) monitors (was \(old.majority) of "
                 + "\(old.count))")

@@ -55,7 +55,7 @@ struct Report: ParsableCommand {
             ofDirectory: files.path, in: try MonMap.stored(in: reader))
         let monitor = try Monitor.offline(
             store: warning == nil ? reader : repairedCopy(store.directory, scratch), name: name, now: now)
-        var picture = ClusterPicture(of: monitor)
+        var picture = ClusterOverview(of: monitor)
         picture.isLive = false
         picture.storeBytes = files.bytes
         picture.findings = found.filter { $0.severity != .info }.map { finding in

@@ -77,8 +77,7 @@ struct Summary: ParsableCommand {
         }
         if !growth.reasons.isEmpty { try output.line("") }
         let rows = prefixes.sorted { $0.bytes > $1.bytes }.map { $0.row(total: bytes) }
-        try TextColumns(rows: [PrefixSummary.headings] + rows)
-            .write(to: &output, alignment: PrefixSummary.alignment)
+        try output.table([PrefixSummary.headings] + rows, alignment: PrefixSummary.alignment)
     }
 
     /// Prints the store's cluster, its monitors and the time of its last write.
@@ -161,7 +160,7 @@ struct PrefixSummary: CephDumpable {
     }
 
     static let headings = ["PREFIX", "KEYS", "BYTES", "SHARE", "", "VERSIONS", "LARGEST", "VALUE"]
-    static let alignment: [TextColumns.Alignment] = [
+    static let alignment: [TextTable.Alignment] = [
         .left, .right, .right, .right, .left, .left, .right, .left,
     ]
 
@@ -186,28 +185,5 @@ struct PrefixSummary: CephDumpable {
         let partial = ["", "▏", "▎", "▍", "▌", "▋", "▊", "▉"][eighths % 8]
         let drawn = String(repeating: "█", count: eighths / 8) + partial
         return drawn.isEmpty && share > 0 ? "▏" : drawn
-    }
-}
-
-/// Rows with aligned columns, separated by two spaces.
-struct TextColumns {
-    enum Alignment { case left, right }
-
-    let rows: [[String]]
-
-    func write(to output: inout Output, alignment: [Alignment]) throws {
-        let count = rows.map(\.count).max() ?? 0
-        let widths = (0..<count).map { column in
-            rows.map { column < $0.count ? $0[column].count : 0 }.max() ?? 0
-        }
-        for row in rows {
-            let cells = row.enumerated().map { column, cell in
-                let padding = String(repeating: " ", count: widths[column] - cell.count)
-                let isRight = column < alignment.count && alignment[column] == .right
-                return isRight ? padding + cell : cell + padding
-            }
-            let line = cells.joined(separator: "  ")
-            try output.line(String(line.reversed().drop { $0 == " " }.reversed()))
-        }
     }
 }

@@ -39,7 +39,7 @@ struct CompletionWords {
         case "ask": return readOnlyCommandWords(after: given)
         case "show-versions", "diff": return given.isEmpty ? Self.maps : []
         case "blame" where given.isEmpty: return BlameSubject.Kind.allCases.map(\.rawValue)
-        case "undelete" where given.isEmpty: return LostThing.Kind.allCases.map(\.rawValue)
+        case "undelete" where given.isEmpty: return RestorableItem.Kind.allCases.map(\.rawValue)
         case "get" where given.isEmpty: return Self.maps + prefixes(of: path)
         default: return Self.takesPrefix.contains(command) && given.isEmpty ? prefixes(of: path) : []
         }

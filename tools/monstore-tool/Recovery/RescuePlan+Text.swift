@@ -7,8 +7,7 @@ extension RescuePlan {
     func write(to output: inout Output) throws {
         try writeWarnings(to: &output)
         try output.line("found:")
-        try TextColumns(rows: rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })
-            .write(to: &output, alignment: [])
+        try output.table(rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })
         let losses = rescue.losses
         try output.line(losses.isEmpty ? "missing: nothing" : "missing or changed:")
         for loss in losses {

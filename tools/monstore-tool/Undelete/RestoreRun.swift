@@ -12,10 +12,10 @@ struct RestoreFiles {
     /// The directory for the commands' input files. Their output files always go to the current directory.
     var directory = FileManager.default.currentDirectoryPath
 
-    func text(of things: [LostThing]) throws -> String {
-        try things.map { thing in
-            "# \(thing.description)\n"
-                + (try thing.script.text(
+    func text(of restorables: [RestorableItem]) throws -> String {
+        try restorables.map { restorable in
+            "# \(restorable.description)\n"
+                + (try restorable.script.text(
                     freePath: { Self.freePath($0, in: FileManager.default.currentDirectoryPath) },
                     write: { file in
                         let path = Self.freePath(file.name, in: directory)
@@ -35,11 +35,11 @@ struct RestoreFiles {
 
 /// Prints restore commands and runs them.
 struct RestoreRun {
-    private let things: [LostThing]
+    private let restorables: [RestorableItem]
     private let scratch: ScratchDirectory
 
-    init(_ things: [LostThing], _ scratch: ScratchDirectory) {
-        (self.things, self.scratch) = (things, scratch)
+    init(_ restorables: [RestorableItem], _ scratch: ScratchDirectory) {
+        (self.restorables, self.scratch) = (restorables, scratch)
     }
 
     /// - Parameters:
@@ -48,11 +48,11 @@ struct RestoreRun {
     func run(on fsid: CephUUID?, state: any KeyValueReader, asking: Bool) throws {
         let directory = try scratch.newPath()
         try FileSystem.makeDirectory(directory, mode: 0o700)
-        let text = try RestoreFiles(directory: directory).text(of: things)
+        let text = try RestoreFiles(directory: directory).text(of: restorables)
         var output = Output()
         try output.write(text)
         try output.finish()
-        guard things.contains(where: \.script.hasCommands) else {
+        guard restorables.contains(where: \.script.hasCommands) else {
             throw ToolError(status: 1, description: "nothing done: no command can restore this object")
         }
         printPlan(on: state)
@@ -81,7 +81,9 @@ struct RestoreRun {
 
     /// The report is only advice: a store that is too corrupt for a plan must not prevent a restore.
     private func printPlan(on state: any KeyValueReader) {
-        let commands = things.flatMap(\.script.commands).map { PlannedCommand($0.words, input: $0.input) }
+        let commands = restorables.flatMap(\.script.commands).map {
+            PlannedCommand($0.words, input: $0.input)
+        }
         do {
             let source = PlanSource.offline(state, options: StoreSettings.shared.general)
             let report = try Planner.plan(PlanRequest(commands: commands), on: source)

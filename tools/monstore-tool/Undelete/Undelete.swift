@@ -55,7 +55,7 @@ struct Undelete: ParsableCommand {
         defer { withExtendedLifetime(scratch) {} }
         let (before, oldWarning) = try EarlierState.open(from, of: store, scratch)
         let (now, warning) = try store.openSalvaging(scratch)
-        let lost = try LostThings(before: before, now: now)
+        let lost = try RestorableItems(before: before, now: now)
         for problem in [oldWarning, warning].compactMap(\.self) + lost.problems { Terminal.note(problem) }
         let chosen = lost.named(what)
         guard !chosen.isEmpty || what.isEmpty else { throw noMatchError(lost) }
@@ -73,9 +73,10 @@ struct Undelete: ParsableCommand {
             try write(chosen, withCommands: !isList, style, to: &output)
         } else if isList || what.isEmpty {
             let width = min(48, chosen.map(\.title.count).max() ?? 0)
-            for thing in chosen {
-                let title = thing.title.padding(to: width)
-                try output.line("\(title)  \(thing.isChanged ? "changed" : "gone   ")  \(thing.summary)")
+            for restorable in chosen {
+                let title = restorable.title.padding(to: width)
+                try output.line(
+                    "\(title)  \(restorable.isChanged ? "changed" : "gone   ")  \(restorable.summary)")
             }
             if chosen.isEmpty, lost.otherChanges.isEmpty, lost.problems.isEmpty {
                 Terminal.hint("nothing was deleted or changed")
@@ -94,10 +95,10 @@ struct Undelete: ParsableCommand {
             (["undelete cannot revert these changes:"] + changes.prefix(20) + more).joined(separator: "\n  "))
     }
 
-    private func noMatchError(_ lost: LostThings) -> ToolError {
+    private func noMatchError(_ lost: RestorableItems) -> ToolError {
         let name = what.map(ShellWord.quoted).joined(separator: " ")
-        guard LostThing.Kind(rawValue: what[0]) != nil else {
-            let kinds = LostThing.Kind.allCases.map(\.rawValue).joined(separator: ", ")
+        guard RestorableItem.Kind(rawValue: what[0]) != nil else {
+            let kinds = RestorableItem.Kind.allCases.map(\.rawValue).joined(separator: ", ")
             return ToolError(
                 status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
         }
@@ -109,14 +110,17 @@ struct Undelete: ParsableCommand {
     }
 
     private func write(
-        _ things: [LostThing], withCommands: Bool, _ style: CephFormatter.Style, to output: inout Output
+        _ restorables: [RestorableItem], withCommands: Bool, _ style: CephFormatter.Style,
+        to output: inout Output
     ) throws {
         try FormatOption.write(style, to: &output) { formatter in
             try formatter.array("lost") { list in
-                for thing in things {
+                for restorable in restorables {
                     try list.object("thing") { object in
-                        thing.dump(to: &object)
-                        if withCommands { object.string("commands", try RestoreFiles().text(of: [thing])) }
+                        restorable.dump(to: &object)
+                        if withCommands {
+                            object.string("commands", try RestoreFiles().text(of: [restorable]))
+                        }
                     }
                 }
             }

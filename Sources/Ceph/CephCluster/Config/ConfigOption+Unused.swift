@@ -10,7 +10,7 @@ extension ConfigOption {
         [
             BoolOption.allCases.map(\.rawValue), IntOption.allCases.map(\.rawValue),
             FloatOption.allCases.map(\.rawValue), StringOption.allCases.map(\.rawValue),
-            ForwardedOption.allCases.map(\.rawValue),
+            KeylessOption.allCases.map(\.rawValue),
         ].flatMap(\.self)
     }
 

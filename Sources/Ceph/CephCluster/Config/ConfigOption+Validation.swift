@@ -53,7 +53,7 @@ extension ConfigOption {
         case .float: return .float(try ConfigNumberReader.float(text))
         case .bool: return .bool(try Self.flag(text))
         case .size: return .size(try ConfigNumberReader.size(CephNumberText.withShortUnit(text, at: release)))
-        case .secs: return .seconds(try ConfigTimespanReader.seconds(text))
+        case .secs: return .seconds(try Timespan.seconds(text))
         case .millisecs: return .uint(try Self.milliseconds(text))
         case .addr:
             if let address = ConfigAddressReader.address(text, at: release) { return .address(address) }

@@ -101,7 +101,9 @@ package enum StringOption: String, CaseIterable, Sendable {
     case auth_supported, chdir, clog_to_graylog, clog_to_graylog_host, clog_to_graylog_port
     case clog_to_monitors, clog_to_syslog, clog_to_syslog_facility, clog_to_syslog_level, crash_dir
     case debug_auth, debug_mon, debug_paxos, enable_experimental_unrecoverable_data_corrupting_features
-    case erasure_code_dir, fsid, heartbeat_file, key, keyring, log_file, log_graylog_host, log_stderr_prefix
+    case erasure_code_dir, fsid, heartbeat_file, key, keyfile, keyring
+    case mon_rocksdb_options
+    case log_file, log_graylog_host, log_stderr_prefix
     case mgr_initial_modules, mon_auth_emergency_allowed_ciphers, mon_cluster_log_file
     case mon_cluster_log_file_level, mon_cluster_log_level, mon_cluster_log_to_graylog
     case mon_cluster_log_to_graylog_host, mon_cluster_log_to_graylog_port, mon_cluster_log_to_journald
@@ -118,10 +120,11 @@ package enum StringOption: String, CaseIterable, Sendable {
     case tmp_file_template
 }
 
-/// The options that reach their readers by name, such as those of RocksDB.
-enum ForwardedOption: String, CaseIterable {
-    case cluster_addr, container_image, crush_location, host, keyfile, mds_session_blocklist_on_evict
-    case mds_session_blocklist_on_timeout, mon_rocksdb_options, no_config_file, osd_objectstore
+/// The options of ceph-mon that need no key and no warning: RocksDB's, which are passed on by name, and those that clusters set
+/// for other daemons.
+enum KeylessOption: String, CaseIterable {
+    case cluster_addr, container_image, crush_location, host, mds_session_blocklist_on_evict
+    case mds_session_blocklist_on_timeout, no_config_file, osd_objectstore
     case rbd_blocklist_expire_seconds, rbd_blocklist_on_break_lock, rocksdb_block_size
     case rocksdb_bloom_bits_per_key, rocksdb_cache_index_and_filter_blocks
     case rocksdb_cache_index_and_filter_blocks_with_high_priority, rocksdb_cache_shard_bits

@@ -21,6 +21,8 @@ public struct TextTable: Sendable {
     /// The spaces printed before every column.
     private let margin: String
     private let separator: String
+    /// Ceph measures cells in bytes. This project's own reports measure them in characters.
+    package var countsCharacters = false
 
     /// - Parameters:
     ///   - indent: the number of spaces before every column, not just the first.
@@ -35,7 +37,7 @@ public struct TextTable: Sendable {
         columns.append(
             Column(
                 heading: heading, headingAlignment: headingAlignment, alignment: alignment,
-                width: heading.cephBytes.count))
+                width: length(of: heading)))
     }
 
     /// Adds a row. Missing cells are blank, and cells beyond the last column are dropped.
@@ -43,7 +45,7 @@ public struct TextTable: Sendable {
         var cells = Array(cells.prefix(columns.count))
         cells += repeatElement("", count: columns.count - cells.count)
         for (index, cell) in cells.enumerated() {
-            columns[index].width = max(columns[index].width, cell.cephBytes.count)
+            columns[index].width = max(columns[index].width, length(of: cell))
         }
         rows.append(cells)
     }
@@ -51,12 +53,13 @@ public struct TextTable: Sendable {
     /// Removes all rows and resets each column to the width of its heading.
     public mutating func removeAllRows() {
         rows = []
-        for index in columns.indices { columns[index].width = columns[index].heading.cephBytes.count }
+        for index in columns.indices { columns[index].width = length(of: columns[index].heading) }
     }
 
-    /// Pads a cell. Like Ceph, this counts bytes, not displayed characters.
-    private static func pad(_ text: String, to width: Int, _ alignment: Alignment) -> String {
-        let length = text.cephBytes.count
+    private func length(of text: String) -> Int { countsCharacters ? text.count : text.cephBytes.count }
+
+    private func pad(_ text: String, to width: Int, _ alignment: Alignment) -> String {
+        let length = length(of: text)
         let missing = max(0, width - length)
         let left =
             switch alignment {
@@ -73,9 +76,9 @@ public struct TextTable: Sendable {
 extension TextTable: CustomStringConvertible {
     /// The table as text. As in Ceph, every line ends with a newline and the last column is padded too.
     public var description: String {
-        var text = line(columns.map { Self.pad($0.heading, to: $0.width, $0.headingAlignment) })
+        var text = line(columns.map { pad($0.heading, to: $0.width, $0.headingAlignment) })
         for row in rows {
-            text += line(zip(row, columns).map { Self.pad($0, to: $1.width, $1.alignment) })
+            text += line(zip(row, columns).map { pad($0, to: $1.width, $1.alignment) })
         }
         return text
     }

@@ -1,7 +1,8 @@
 import CephEncoding
 
 /// The subset of JSON in which lrc profiles give their layers and steps: arrays, strings, numbers, and
-/// objects with string values. As in Ceph, an array may have a trailing comma.
+/// objects with string values. As in Ceph, an array may have a trailing comma. A JSON reader would reject that, and would not
+/// give the columns that Ceph's error messages have.
 enum LayerText: Hashable {
     case list([LayerText])
     case text(String)

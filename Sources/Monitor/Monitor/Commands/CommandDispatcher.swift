@@ -47,13 +47,13 @@ struct CommandDispatcher: MonitorComponent {
     private func run(_ arguments: CommandArguments, _ request: Request) {
         monitor.settle(request) {
             guard arguments.prefix != "get_command_descriptions" else {
-                var formatter = CephFormatter(.json, level: monitor.level)
+                var formatter = CephFormatter(.json, level: monitor.release)
                 monitor.commands.dump(
                     to: &formatter, with: monitor.manager.registeredCommands,
                     for: request.isLocal ? .reef : request.session.features)
                 return .reply(CommandReply(output: formatter.output))
             }
-            let call = CommandCall(monitor: monitor, arguments: arguments, request: request)
+            let call = CommandCall(context: monitor, arguments: arguments, request: request)
             let command = try command(of: call)
             request.command = (command, arguments)
             AuditLog(monitor: monitor).record(request, command, "dispatch")
@@ -68,9 +68,9 @@ struct CommandDispatcher: MonitorComponent {
     func resume(_ request: Request) {
         if monitor.forwarder.answerIfApplied(request) { return }
         monitor.settle(request) {
-            guard let (command, arguments) = request.command else { return .answered }
+            guard let (command, arguments) = request.command else { return .replied }
             try checkAccess(
-                CommandCall(monitor: monitor, arguments: arguments, request: request), to: command)
+                CommandCall(context: monitor, arguments: arguments, request: request), to: command)
             runHandler(request)
             return .later
         }
@@ -133,7 +133,7 @@ struct CommandDispatcher: MonitorComponent {
     /// Runs a command's handler, or makes the request wait, or forwards it to the leader.
     private func runHandler(_ request: Request) {
         guard let (command, arguments) = request.command else { return }
-        let call = CommandCall(monitor: monitor, arguments: arguments, request: request)
+        let call = CommandCall(context: monitor, arguments: arguments, request: request)
         let service = command.owner.flatMap(monitor.serviceSet.service(ofKind:))
         if mustWaitForQuorum(command, request) { return monitor.settle(request) { .retry(.whenInQuorum) } }
         guard let service else { return monitor.settle(request) { try command.handler(nil, call) } }

@@ -3,8 +3,6 @@ import CephTypes
 
 /// The commands that a cluster has beyond the table of its release, because of what the monitor observes in it.
 struct CommandExtras: Equatable, Sendable {
-    /// The options that come with the cipher commands.
-    static let cipherOptions: Set = ["mon_auth_allow_insecure_key", "mon_auth_emergency_allowed_ciphers"]
 
     /// Commands that are new with `cephx_auth_aes256k`, or that have a `key_type` parameter.
     private static let cipherCommands: Set = [
@@ -26,10 +24,10 @@ struct CommandExtras: Equatable, Sendable {
 
     init(of monitor: Monitor) {
         hasNewerDaemons = monitor.isInQuorum && !UnsupportedRelease.versions(in: monitor).isEmpty
-        guard monitor.level < .tentacle else { return }
+        guard monitor.release < .tentacle else { return }
         hasCiphers = monitor.monmap.hasCiphers
-        hasSquidCommands = monitor.level == .reef && monitor.has(.squidCommands)
-        hasGateways = monitor.level == .squid && !monitor.service(NVMeofService.self).map.groups.isEmpty
+        hasSquidCommands = monitor.release == .reef && monitor.has(.squidCommands)
+        hasGateways = monitor.release == .squid && !monitor.service(NVMeofService.self).map.groups.isEmpty
     }
 
     func table(at level: CephRelease) -> [CommandDescription] {

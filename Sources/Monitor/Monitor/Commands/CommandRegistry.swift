@@ -1,113 +1,6 @@
 import CephEncoding
 import CephTypes
 
-/// One command: its description from the table, and its handler.
-///
-/// `read` commands are answered by any member of the quorum whose lease is valid; `write` commands by the
-/// leader, whose handler changes the service's pending state. Commands of the monitor itself (`status`,
-/// `mon_status`, …) belong to no service and need no quorum unless they say so.
-public final class Command: Sendable {
-    typealias Handler = @Sendable ((any PaxosService)?, CommandCall) throws -> RequestOutcome
-
-    /// The words before the first parameter, which clients send as `prefix`.
-    public let prefix: String
-    /// The command's entry in ``CommandTable`` for the cluster's release.
-    public let description: CommandDescription
-
-    enum Kind: Sendable { case read, write, monitor }
-    let kind: Kind
-    /// The service that owns the command.
-    let owner: ObjectIdentifier?
-    let handler: Handler
-
-    public var signature: CommandSignature { CommandSignature(description.signature) }
-    public var flags: CommandDescription.Flags { description.flags }
-    /// The service whose capability a caller needs: `mon`, `osd`, `auth`, `config-key`, ….
-    var module: String { description.module }
-    /// Whether the command may change the cluster.
-    public var changesSomething: Bool { kind == .write || kind == .monitor && needs.contains(.write) }
-    /// Whether the command changes a service's state through Paxos.
-    package var changesMaps: Bool { kind == .write }
-
-    private init(
-        _ description: CommandDescription, _ kind: Kind, _ owner: ObjectIdentifier?,
-        _ handler: @escaping Handler
-    ) {
-        prefix = CommandSignature.prefix(of: description.signature)
-        self.description = description
-        self.kind = kind
-        self.owner = owner
-        self.handler = handler
-    }
-
-    /// - Parameter signature: only the prefix for a command in the table; the full signature for a command
-    ///   that Ceph does not have.
-    private convenience init(
-        _ signature: String, _ kind: Kind, _ owner: ObjectIdentifier?, _ handler: @escaping Handler
-    ) {
-        let description = CommandDescription(
-            signature: signature, help: "", module: "mon", requiredPermissions: kind == .write ? "rw" : "r")
-        self.init(description, kind, owner, handler)
-    }
-
-    /// The same handler with another description.
-    func described(by description: CommandDescription) -> Command {
-        Command(description, kind, owner, handler)
-    }
-
-    /// A command that reads a service's state.
-    public static func read<S: PaxosService>(
-        _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> CommandReply
-    ) -> Command {
-        reading(words) { (service: S, call) in .reply(try body(service, call)) }
-    }
-
-    /// A command that reads a service's state and may reply later.
-    static func reading<S: PaxosService>(
-        _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> RequestOutcome
-    ) -> Command {
-        Command(words, .read, ObjectIdentifier(S.self)) { service, call in
-            guard let service = service as? S else { throw CommandError(.invalid, "no such service") }
-            return try body(service, call)
-        }
-    }
-
-    /// A command that changes a service's state.
-    public static func write<S: PaxosService>(
-        _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> RequestOutcome
-    ) -> Command {
-        Command(words, .write, ObjectIdentifier(S.self)) { service, call in
-            guard let service = service as? S else { throw CommandError(.invalid, "no such service") }
-            return try body(service, call)
-        }
-    }
-
-    /// A command that the monitor answers itself, whatever state it is in.
-    public static func monitor(
-        _ words: String, _ body: @escaping @Sendable (Monitor, CommandCall) throws -> RequestOutcome
-    ) -> Command {
-        Command(words, .monitor, nil) { _, call in try body(call.monitor, call) }
-    }
-
-    /// The handler for obsolete commands, which are still listed but always rejected.
-    fileprivate static let obsolete = Command.monitor("") { _, _ in
-        throw CommandError.obsolete
-    }
-
-    var needs: CapPermissions {
-        var needs: CapPermissions = []
-        for letter in description.requiredPermissions.utf8 {
-            switch letter {
-            case UInt8(ascii: "r"): needs.insert(.read)
-            case UInt8(ascii: "w"): needs.insert(.write)
-            case UInt8(ascii: "x"): needs.insert(.execute)
-            default: break
-            }
-        }
-        return needs
-    }
-}
-
 /// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
 public struct CommandRegistry: Sendable {
     let level: CephRelease
@@ -181,5 +74,48 @@ public struct CommandRegistry: Sendable {
                 }
             }
         }
+    }
+}
+
+extension CommandRegistry {
+    /// A matcher for the commands that the monitor handles itself.
+    public var matcher: CommandLineMatcher {
+        CommandLineMatcher(
+            commands.map(\.description),
+            ofOthers: CommandTable.ofManagers[level].map { CommandSignature.prefix(of: $0.signature) })
+    }
+
+    /// The command that fits the words best, with its arguments.
+    /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason why the closest one does not.
+    public func match(_ typed: [String]) throws -> CommandArguments {
+        // Parsing all signatures is slow, and only the error message needs those with another first word.
+        let first = typed.first?.split(separator: " ").first ?? ""
+        let related = commands.map(\.description).filter { $0.signature.hasPrefix(first) }
+        var arguments = try (try? CommandLineMatcher(related).match(typed)) ?? matcher.match(typed)
+        // The command goes to the monitor itself, never to a manager.
+        arguments["target"] = nil
+        return arguments
+    }
+
+    /// The usage and description of each command that begins with these words.
+    public func help(on words: [String]) -> String { matcher.help(on: words) }
+}
+
+extension Command {
+    /// A command that the monitor answers itself, whatever state it is in.
+    public static func monitor(
+        _ words: String, _ body: @escaping @Sendable (Monitor, CommandCall) throws -> RequestOutcome
+    ) -> Command {
+        Command(words, .monitor, nil) { _, call in
+            guard let monitor = call.context as? Monitor else {
+                throw CommandError(.invalid, "no such service")
+            }
+            return try body(monitor, call)
+        }
+    }
+
+    /// The handler for obsolete commands, which are still listed but always rejected.
+    fileprivate static let obsolete = Command.monitor("") { _, _ in
+        throw CommandError.obsolete
     }
 }

@@ -6,7 +6,7 @@ import NIOCore
 struct DaemonCommands: MonitorComponent {
     let monitor: Monitor
 
-    private var inventory: DaemonInventory { DaemonInventory(monitor: monitor) }
+    private var inventory: DaemonInventory { monitor.inventory }
 
     static let all: [Command] = [
         .monitor("node ls") { monitor, call in
@@ -28,7 +28,7 @@ struct DaemonCommands: MonitorComponent {
                     formatter.object("version") { section in
                         var overall: CephMap<String, Int> = [:]
                         // Up to 16.2, kinds without daemons are shown too.
-                        for (kind, counts) in kinds where call.level < .reef || !counts.isEmpty {
+                        for (kind, counts) in kinds where call.release < .reef || !counts.isEmpty {
                             counts.dump(kind, to: &section)
                             for (version, count) in counts { overall[version, default: 0] += count }
                         }

@@ -45,7 +45,7 @@ struct QuorumCommands: MonitorComponent {
     private func mayStop(_ names: [String]) throws -> CommandReply {
         let unknown = names.filter { !monmap.contains($0) }
         // Since release 18, Ceph lists unknown monitors in the status text but still returns success.
-        guard monitor.level < .reef || unknown.isEmpty else {
+        guard monitor.release < .reef || unknown.isEmpty else {
             return CommandReply(
                 status: "invalid mon(s) specified: [\(unknown.joined(separator: ","))]", text: "")
         }

@@ -14,7 +14,7 @@ struct ReportCommand: MonitorComponent {
             guard monitor.isLeader else { return .forward }
             let tags = try call.arguments.strings("tags")
             let fingerprint = try MonitorMetadataStore(monitor: monitor).fingerprint()
-            let form = ReplyFormat(style: call.style ?? .jsonPretty, level: call.level)
+            let form = ReplyFormat(style: call.style ?? .jsonPretty, level: call.release)
             let write = Self(monitor: monitor).parts(tags, fingerprint).writer(named: "report", form)
             monitor.environment.compute {
                 let text = write()
@@ -41,7 +41,9 @@ struct ReportCommand: MonitorComponent {
         ]
         for service in order {
             parts += service.reportParts()
-            guard monitor.level >= .reef, service is MgrStatService || service is LogService else { continue }
+            guard monitor.release >= .reef, service is MgrStatService || service is LogService else {
+                continue
+            }
             parts.append(
                 .small {
                     $0.int("\(service.name)_first_committed", service.firstCommitted)

@@ -11,7 +11,7 @@ enum StatusCommands {
                     CommandReply(
                         output: .streamed(StatusReport(monitor: monitor).statusText(for: call.session))))
             }
-            var formatter = CephFormatter(style, level: call.level)
+            var formatter = CephFormatter(style, level: call.release)
             StatusReport(monitor: monitor).dumpClusterStatus(for: call.session, to: &formatter)
             return .reply(CommandReply(output: CephFormatter.streamed(formatter.output)))
         },
@@ -23,9 +23,9 @@ enum StatusCommands {
                 let text = report.summary(now: now) + "\n" + (isDetailed ? report.details(now: now) : "")
                 return .reply(CommandReply(text: text))
             }
-            var formatter = CephFormatter(style, level: call.level)
+            var formatter = CephFormatter(style, level: call.release)
             formatter.object("health") { report.dump(to: &$0, withDetail: isDetailed) }
-            return .reply(CommandReply(text: formatter.text + (call.level >= .reef ? "\n" : "")))
+            return .reply(CommandReply(text: formatter.text + (call.release >= .reef ? "\n" : "")))
         },
         .monitor("time-sync-status") { monitor, call in
             .reply(
@@ -47,7 +47,7 @@ enum StatusCommands {
                 let text = digest.clusterStats + "\n \n" + digest.poolUsage(pools, detailed: isDetailed)
                 return .reply(CommandReply(output: .streamed(text)))
             }
-            var formatter = CephFormatter(style, level: call.level)
+            var formatter = CephFormatter(style, level: call.release)
             formatter.object("stats") {
                 digest.dumpClusterStats(to: &$0)
                 digest.dumpPoolUsage(pools, detailed: isDetailed, to: &$0)
@@ -66,22 +66,4 @@ enum StatusCommands {
                             })))
         },
     ]
-}
-
-extension ByteBuffer {
-    /// Reply data with the line ending that Ceph gives output collected in a stream
-    /// (``CephFormatter/streamed(_:)``).
-    static func streamed(_ text: String) -> ByteBuffer {
-        ByteBuffer(bytes: CephFormatter.streamed(text.cephBytes))
-    }
-}
-
-extension CommandCall {
-    /// Output in the requested format, or in JSON where that is plain text.
-    func text(_ fallback: CephFormatter.Style = .jsonPretty, _ body: (inout CephFormatter) -> Void) -> String
-    {
-        var formatter = CephFormatter(style ?? fallback, level: level)
-        body(&formatter)
-        return formatter.text
-    }
 }

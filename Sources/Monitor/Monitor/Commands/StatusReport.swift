@@ -40,7 +40,7 @@ struct StatusReport: MonitorComponent {
         let health = monitor.service(HealthService.self).report.summary(
             now: now, lead: indent, separator: indent)
         var text = "  cluster:\n    id:     \(monmap.fsid)\n"
-        if monitor.level >= .tentacle, monitor.isStretched { text += "    stretch_mode: ENABLED\n" }
+        if monitor.release >= .tentacle, monitor.isStretched { text += "    stretch_mode: ENABLED\n" }
         text += "    health: \(health)\n\n"
         text += "\n \n  services:\n" + servicesText(now, monitor.fsMap.visible(to: session))
         if stat.serviceMap.hasRunningTasks {
@@ -78,7 +78,7 @@ struct StatusReport: MonitorComponent {
         let age = UTime(nanosecondCount: (environment.monotonicTime - monitor.quorumSince).nanosecondCount)
         var text = "\(monmap.count) daemons, quorum \(monitor.quorumNames.joined(separator: ","))"
         text += " (age \(age.roughly))"
-        if monitor.level >= .tentacle { text += " [leader: \(monmap.name(ofRank: monitor.leader) ?? "")]" }
+        if monitor.release >= .tentacle { text += " [leader: \(monmap.name(ofRank: monitor.leader) ?? "")]" }
         let missing = monmap.ranks.indices.filter { !monitor.quorum.contains($0) }.map { monmap.ranks[$0] }
         return missing.isEmpty ? text : text + ", out of quorum: " + missing.joined(separator: ", ")
     }
@@ -131,7 +131,7 @@ struct StatusReport: MonitorComponent {
 
     /// Replies to `ceph ping` with this monitor's health and status, even without a quorum (`handle_ping`).
     func replyToPing(_ request: Request) {
-        var formatter = CephFormatter(.jsonPretty, level: monitor.level)
+        var formatter = CephFormatter(.jsonPretty, level: monitor.release)
         formatter.object("pong") { pong in
             pong.object("health") {
                 monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)

@@ -21,7 +21,7 @@ package struct SandboxState: Sendable {
         keys = monitor.service(AuthService.self).state.keys.secrets
         (digest, options) = (monitor.digest, monitor.options)
         var checks = monitor.service(OSDMapService.self).healthChecks()
-        checks.merge(fsMap.healthChecks(at: monitor.level))
+        checks.merge(fsMap.healthChecks(at: monitor.release))
         checks.merge(monMap.healthChecks)
         health = checks
     }
@@ -32,15 +32,4 @@ package struct ConfigKeyChange: Sendable {
     package let key: String
     package let old: ByteBuffer?
     package let new: ByteBuffer?
-}
-
-/// Connected peers of one type with the same features, as `ceph features` lists them.
-package struct ClientGroup: Sendable {
-    package let type: EntityType
-    package let features: CephFeatures
-    package let count: Int
-
-    package init(type: EntityType, features: CephFeatures, count: Int) {
-        (self.type, self.features, self.count) = (type, features, count)
-    }
 }

@@ -82,7 +82,7 @@ extension Monitor {
     }
 
     /// Returns the rank of a session's peer; nil if the peer is not a monitor of the monmap.
-    func rank(of session: Session) -> Int? { session.monitorPeer.flatMap(member.rank(of:)) }
+    package func rank(of session: Session) -> Int? { session.monitorPeer.flatMap(member.rank(of:)) }
 
     /// The members' clock skews and round trips in seconds, by rank, as the leader last found them.
     package var clockComparison: (skews: CephMap<Int32, Double>, latencies: CephMap<Int32, Double>) {
@@ -102,5 +102,19 @@ extension Session {
         guard name.type == .mon else { return nil }
         return MonitorPeer(
             connection: connection, number: Int(name.number), addresses: addresses, features: features)
+    }
+}
+
+extension Monitor {
+    /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
+    public func requestCrushLocation(_ words: [String]) throws {
+        member.request(location: words.isEmpty ? [:] : try MonMemberCommands.location(words))
+    }
+
+    /// Updates the monitor's state after its monmap has changed.
+    func mapChanged(from old: MonMap) {
+        if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { releaseChanged() }
+        // The map may come from a peer's probe reply, without a commit.
+        service(AuthService.self).ciphersChanged()
     }
 }

@@ -28,7 +28,7 @@ struct MessageDispatcher: MonitorComponent {
     }
 
     func dispatch(_ request: Request) {
-        guard !monitor.gate.isStale(request), !request.isAnswered else { return }
+        guard !monitor.gate.isStale(request), !request.hasReply else { return }
         // The client may have resent the request to another monitor long ago. Running it now could undo later
         // changes, so it is dropped, as in `PaxosService::dispatch`.
         guard !request.isAbandoned else {
@@ -102,7 +102,7 @@ struct MessageDispatcher: MonitorComponent {
             return monitor.gate.pass(
                 request, to: service,
                 version: (request.message.body as? any PaxosServiceMessage)?.paxos.version ?? 0,
-                read: { try service.preprocess(request) ? .answered : nil },
+                read: { try service.preprocess(request) ? .replied : nil },
                 change: { try service.prepare(request) })
         }
         environment.log(1, .mon, "no service handles \(type(of: request.message.body))")

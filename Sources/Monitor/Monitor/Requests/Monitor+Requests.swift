@@ -27,17 +27,17 @@ extension Monitor {
     }
 
     /// The request being handled, to which the services attribute their changes.
-    var handledRequest: Request? { gate.currentRequest }
+    package var handledRequest: Request? { gate.currentRequest }
 
     /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
-    func settle(
+    package func settle(
         _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
     ) {
         gate.settle(request, service, handle)
     }
 
     /// The mark by which a Paxos value names a request; nil for a request from within this process.
-    func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
+    package func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
         forwarder.mark(for: request, answer)
     }
 
@@ -45,7 +45,7 @@ extension Monitor {
 
     /// Sends the one reply to a request, through the forwarding peon if there is one.
     public func reply(to request: Request, _ body: any CephMessage) {
-        guard request.takeAnswer() else { return }
+        guard request.claimReply() else { return }
         let envelope = MessageEnvelope(
             body, tid: request.message.tid, source: EntityName(.mon, Int64(rank)))
         if let localReply = request.localReply {
@@ -60,7 +60,7 @@ extension Monitor {
     /// Replies to a command.
     /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
     public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
-        guard !request.isAnswered, let command = request.message.body.as(MMonCommand.self) else { return }
+        guard !request.hasReply, let command = request.message.body.as(MMonCommand.self) else { return }
         var ack = MMonCommandAck(
             result: answer.code, resultString: answer.status, command: command.command, data: answer.output)
         ack.paxos.version = version ?? paxos.lastCommitted
@@ -68,14 +68,9 @@ extension Monitor {
     }
 
     /// Finishes a request that gets no reply, and notifies the forwarding peon if there is one.
-    func endWithoutReply(_ request: Request) {
-        guard request.takeAnswer(), let proxy = request.session.proxy else { return }
+    package func endWithoutReply(_ request: Request) {
+        guard request.claimReply(), let proxy = request.session.proxy else { return }
         forwarder.sendRoute(nil, for: request, to: proxy)
     }
 
-    /// Sends a session a message that is not a reply, such as a map update.
-    public func push(_ body: any CephMessage, to session: Session) {
-        environment.send(
-            MessageEnvelope(body, source: EntityName(.mon, Int64(rank))), on: session.connection)
-    }
 }

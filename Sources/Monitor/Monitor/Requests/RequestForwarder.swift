@@ -96,7 +96,7 @@ final class RequestForwarder: MonitorComponent {
         let waiting = routed.sorted { $0.key < $1.key }
         for (tid, entry) in waiting where entry.epoch != monitor.electionEpoch {
             routed[tid] = nil
-            if entry.request.isAnswered || answerIfApplied(entry.request) { continue }
+            if entry.request.hasReply || answerIfApplied(entry.request) { continue }
             monitor.redispatch(entry.request)
         }
     }
@@ -111,7 +111,7 @@ final class RequestForwarder: MonitorComponent {
         else { return }
         if message.sendOSDMapFirst > 0 { sendMaps(to: routed.request.session, from: message.sendOSDMapFirst) }
         guard let answer = message.message else { return monitor.endWithoutReply(routed.request) }
-        guard routed.request.takeAnswer() else { return }
+        guard routed.request.claimReply() else { return }
         if let localReply = routed.request.localReply {
             localReply(answer.message)
         } else {
@@ -138,7 +138,7 @@ final class RequestForwarder: MonitorComponent {
         guard let proxy = request.session.proxy,
             proxy.tid & RequestMark.readByPeonBit == 0 || proxy.tid & Self.sendsMapsBit != 0
         else { return false }
-        if request.takeAnswer() { sendRoute(nil, for: request, to: proxy, mapsFrom: epoch) }
+        if request.claimReply() { sendRoute(nil, for: request, to: proxy, mapsFrom: epoch) }
         return true
     }
 
@@ -195,11 +195,11 @@ final class RequestForwarder: MonitorComponent {
     func mark(for request: Request, _ answer: CommandReply?) -> RequestMark? {
         if let proxy = request.session.proxy {
             return request.session.proxyName.map {
-                RequestMark(monitor: $0, number: proxy.tid, answer: answer, request: request)
+                RequestMark(monitor: $0, number: proxy.tid, reply: answer, request: request)
             }
         }
         guard !request.isLocal else { return nil }
-        return RequestMark(monitor: monitor.name, number: number(request), answer: answer)
+        return RequestMark(monitor: monitor.name, number: number(request), reply: answer)
     }
 
     /// Finds this monitor's requests among the marks of a committed value and records that they were
@@ -215,7 +215,7 @@ final class RequestForwarder: MonitorComponent {
     /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor
     /// serves reads from the state before it, so the client need not wait until this monitor has applied it.
     private func answerRouted(by mark: RequestMark) {
-        guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.answer,
+        guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.reply,
             routed[mark.number]?.epoch == monitor.electionEpoch,
             let entry = routed.removeValue(forKey: mark.number)
         else { return }
@@ -230,12 +230,12 @@ final class RequestForwarder: MonitorComponent {
         guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }
             // The outcome is unknown, so close the connection and leave the retry to the client.
-            if request.takeAnswer() { environment.close(request.session.connection) }
+            if request.claimReply() { environment.close(request.session.connection) }
             return true
         }
         environment.log(5, .mon, "request \(number) was executed by an earlier leader")
         switch request.message.body {
-        case is MMonCommand: monitor.reply(to: request, mark.answer ?? CommandReply())
+        case is MMonCommand: monitor.reply(to: request, mark.reply ?? CommandReply())
         // These senders need a reply that only the old leader had, so the requests run again. That is safe:
         // an existing object is not created twice, and a second snapshot ID only leaves the first one unused.
         case is MPoolOp, is MRemoveSnaps, is MOSDMarkMeDown: return false

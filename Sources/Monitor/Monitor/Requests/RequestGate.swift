@@ -4,7 +4,7 @@ import CephTypes
 /// The single path by which a message or command reaches its service and its reply reaches the sender.
 ///
 /// A request that has to wait or be forwarded later takes this path again from the start. It is still
-/// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (`Request.takeAnswer`).
+/// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (`Request.claimReply`).
 final class RequestGate: MonitorComponent {
     unowned let monitor: Monitor
     /// The request whose handler is running.
@@ -29,7 +29,7 @@ final class RequestGate: MonitorComponent {
     ///   - change: changes the pending state, on the leader.
     func pass(
         _ request: Request, to service: any PaxosService, version: UInt64 = 0,
-        read: () throws -> RequestOutcome?, change: () throws -> RequestOutcome = { .answered }
+        read: () throws -> RequestOutcome?, change: () throws -> RequestOutcome = { .replied }
     ) {
         if let command = request.command { monitor.turns.begin(.command(command.arguments.prefix)) }
         settle(request, service) {
@@ -37,7 +37,7 @@ final class RequestGate: MonitorComponent {
                 return service.isBehind(request, version) ?? .retry(.whenReadable(service, version))
             }
             if let outcome = try read() { return outcome }
-            if monitor.forwarder.answerIfApplied(request) { return .answered }
+            if monitor.forwarder.answerIfApplied(request) { return .replied }
             guard monitor.isLeader else { return .forward }
             guard service.isWriteable else { return .retry(.whenWriteable(service)) }
             guard try service.mayChange(request) else { return .later }
@@ -49,13 +49,13 @@ final class RequestGate: MonitorComponent {
     func settle(
         _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
     ) {
-        guard monitor.state != .shutdown, !request.isAnswered, !isStale(request) else { return }
+        guard monitor.state != .shutdown, !request.hasReply, !isStale(request) else { return }
         let outer = currentRequest
         currentRequest = request
         defer { currentRequest = outer }
         do {
             switch try handle() {
-            case .answered: monitor.endWithoutReply(request)
+            case .replied: monitor.endWithoutReply(request)
             case .later: break
             case .reply(let answer): monitor.reply(to: request, answer)
             case .forward: monitor.forwarder.forward(request)
@@ -64,7 +64,7 @@ final class RequestGate: MonitorComponent {
             case .propose(let answer, let now):
                 propose(request, service, answer, now: now) { [self] in
                     AuditLog(monitor: monitor).finished(request)
-                    if request.isAnsweredByValue { _ = request.takeAnswer() }
+                    if request.hasReplyInValue { _ = request.claimReply() }
                     monitor.reply(to: request, answer)
                 }
             }
@@ -130,10 +130,4 @@ final class RequestGate: MonitorComponent {
             service?.proposeWhenDue()
         }
     }
-}
-
-extension PaxosService {
-    /// Makes a request wait until this service is writeable. For handlers that change a second service
-    /// besides their own.
-    func mustBeWriteable() throws(Retry) { if !isWriteable { throw .whenWriteable(self) } }
 }

@@ -115,16 +115,11 @@ extension Monitor {
     /// The duration of the longest turn in the last one to two minutes.
     public var longestTurn: Duration { turns.longest }
 
-    /// Runs `action` as a turn of its own, once `delay` has passed.
-    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
-        environment.schedule(after: delay) { [self] in turn(action) }
-    }
-
     /// Runs `action` when the requests of this turn are done. Starts a turn if none is running.
     package func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
         turns.add(action, to: phase)
     }
 
     /// Queues a waiting request for another attempt, after the requests that are already queued.
-    func redispatch(_ request: Request) { turns.retry(request) }
+    package func redispatch(_ request: Request) { turns.retry(request) }
 }

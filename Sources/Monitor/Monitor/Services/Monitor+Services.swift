@@ -7,14 +7,6 @@ extension Monitor {
 
     public var services: [any PaxosService] { serviceSet.all }
 
-    /// Returns the service of the given type. There is one instance of each type.
-    public func service<S: PaxosService>(_ type: S.Type = S.self) -> S {
-        guard let found: ServiceState = serviceSet.service(ofKind: ObjectIdentifier(type)) else {
-            preconditionFailure("ServiceSet creates one \(type)")
-        }
-        return unsafeDowncast(found, to: type)
-    }
-
     /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
     /// round.
     public var isGathering: Bool {
@@ -23,7 +15,7 @@ extension Monitor {
     }
 
     /// Proposes the changes of all services that are due, when the requests of this turn are done.
-    func proposeDueServices() { proposer.proposeDueServices() }
+    package func proposeDueServices() { proposer.proposeDueServices() }
 }
 
 extension CommandRegistry {

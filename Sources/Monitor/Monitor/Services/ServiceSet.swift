@@ -2,16 +2,33 @@ import CephTypes
 
 /// A monitor's services: creates them, and lets them read the store and each commit.
 final class ServiceSet: MonitorComponent {
+    private struct Entry {
+        let type: any PaxosService.Type
+        let make: (Monitor) -> any PaxosService
+
+        init<Service: PaxosService>(
+            _ create: @escaping (any ServiceContext, String) -> Service, _ name: String
+        ) {
+            (type, make) = (Service.self, { create($0, name) })
+        }
+    }
+
     /// The services, in the order in which Ceph lets them see a commit (src/mon/mon_types.h).
-    private static let serviceTypes: [(type: any PaxosService.Type, name: String)] = [
-        (MDSMapService.self, "mdsmap"), (OSDMapService.self, "osdmap"), (LogService.self, "logm"),
-        (MonMapService.self, "monmap"), (AuthService.self, "auth"), (MgrService.self, "mgr"),
-        (MgrStatService.self, "mgrstat"), (HealthService.self, "health"), (ConfigService.self, "config"),
-        (KeyValueService.self, "kv"), (NVMeofService.self, "nvmeofgw"), (PGMapService.self, "pgmap"),
-    ]
+    private static var entries: [Entry] {
+        [
+            Entry(MDSMapService.init, "mdsmap"), Entry(OSDMapService.init, "osdmap"),
+            Entry(LogService.init, "logm"),
+            Entry(MonMapService.init, "monmap"), Entry(AuthService.init, "auth"),
+            Entry(MgrService.init, "mgr"),
+            Entry(MgrStatService.init, "mgrstat"), Entry(HealthService.init, "health"),
+            Entry(ConfigService.init, "config"),
+            Entry(KeyValueService.init, "kv"), Entry(NVMeofService.init, "nvmeofgw"),
+            Entry(PGMapService.init, "pgmap"),
+        ]
+    }
 
     /// The commands of Ceph's services.
-    static var commands: [Command] { serviceTypes.flatMap { $0.type.commands } }
+    static var commands: [Command] { entries.flatMap { $0.type.commands } }
 
     unowned let monitor: Monitor
     private(set) var all: [any PaxosService] = []
@@ -22,7 +39,7 @@ final class ServiceSet: MonitorComponent {
     init(monitor: Monitor) { self.monitor = monitor }
 
     func create(adding more: [any PaxosService]) {
-        all = Self.serviceTypes.map { $0.type.init(monitor: monitor, name: $0.name) } + more
+        all = Self.entries.map { $0.make(monitor) } + more
         kinds = all.map { ObjectIdentifier(type(of: $0)) }
     }
 

@@ -13,7 +13,7 @@ struct MapRequests: MonitorComponent {
         let session = request.session
         if !message.hostname.isEmpty { session.remoteHost = message.hostname }
         environment.log(10, .mon, "\(session.name) subscribes: \(message)")
-        for (name, item) in message.what where session.maySubscribe(to: name, at: monitor.level) {
+        for (name, item) in message.what where session.maySubscribe(to: name, at: monitor.release) {
             // A session subscribes to one log level at a time, and the last request wins.
             if ClogType(subscription: name) != nil {
                 session.subscriptions = session.subscriptions.filter { ClogType(subscription: $0.key) == nil }
@@ -58,7 +58,7 @@ struct MapRequests: MonitorComponent {
                 answer.version = service.lastCommitted
                 answer.oldestVersion = service.firstCommitted
                 monitor.reply(to: request, answer)
-                return .answered
+                return .replied
             })
     }
 }

@@ -7,10 +7,10 @@ extension Monitor {
     public var sessions: [ConnectionID: Session] { sessionTable.sessions }
 
     /// All sessions, oldest first.
-    var sessionsInOrder: [Session] { sessionTable.inOrder }
+    package var sessionsInOrder: [Session] { sessionTable.inOrder }
 
     /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
-    var isOutForTooLong: Bool { sessionTable.isOutForTooLong }
+    package var isOutForTooLong: Bool { sessionTable.isOutForTooLong }
 
     /// The addresses that this monitor had before it moved, and the clients that still use them.
     public var formerAddresses: FormerAddresses {
@@ -23,18 +23,14 @@ extension Monitor {
     public func sessionClosed(_ connection: ConnectionID) { sessionTable.close(connection) }
 
     /// Handles a client that has authenticated through messages.
-    func sessionAuthenticated(_ session: Session, withMonMap epoch: UInt32) {
+    package func sessionAuthenticated(_ session: Session, withMonMap epoch: UInt32) {
         sessionTable.authenticated(session, withMonMap: epoch)
     }
 
     /// Closes a session and its connection.
-    func end(_ session: Session) { sessionTable.end(session) }
+    package func end(_ session: Session) { sessionTable.end(session) }
 
     /// Applies changes of keys and capabilities to the open sessions.
-    func keysChanged() { sessionTable.keysChanged() }
+    package func keysChanged() { sessionTable.keysChanged() }
 
-    /// Sends the monmap (`send_latest_monmap`).
-    func sendMonMap(to session: Session) {
-        push(MMonMap(monMap: encoded(monmap, features: session.features)), to: session)
-    }
 }

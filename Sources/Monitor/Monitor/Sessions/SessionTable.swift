@@ -29,7 +29,7 @@ final class SessionTable: MonitorComponent {
     /// The features of this monitor and of the clients and daemons connected to it.
     var featureMap: FeatureMap {
         var map = FeatureMap()
-        map.add(.mon, .all(of: monitor.level))
+        map.add(.mon, .all(of: monitor.release))
         for session in sessions.values where session.name.type != .mon {
             map.add(session.name.type, session.features)
         }
@@ -163,7 +163,7 @@ final class SessionTable: MonitorComponent {
         else { return revoke(session) }
         guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
         session.subscriptions = session.subscriptions.filter {
-            session.maySubscribe(to: $0.key, at: monitor.level)
+            session.maySubscribe(to: $0.key, at: monitor.release)
         }
     }
 

@@ -42,7 +42,7 @@ final class LivePage {
         if osds?.epoch != map.epoch { osds = OSDPicture(map) }
         let log = monitor.service(LogService.self)
         if events?.version != log.lastCommitted { events = EventPicture(log, after: events) }
-        var picture = ClusterPicture(of: monitor, osds: osds, events: events)
+        var picture = ClusterOverview(of: monitor, osds: osds, events: events)
         picture.absences = absences
         picture.lastQuorum = monitor.isInQuorum ? nil : lastQuorum
         picture.commits = history.samples

@@ -71,7 +71,7 @@ struct ReplacementCheck {
         let monitor = try Monitor.tryStart(on: store, name: configuration.id, options: configuration.options)
         add(
             "store", .passed,
-            "\(path), \(directory.engine.rawValue), release \(monitor.level); read all \(count) keys")
+            "\(path), \(directory.engine.rawValue), release \(monitor.release); read all \(count) keys")
         return (monitor, directory)
     }
 

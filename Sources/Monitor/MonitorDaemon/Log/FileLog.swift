@@ -43,8 +43,8 @@ final class FileLog: DaemonLog {
     }
 
     private struct Files {
-        var own: LogFile?
-        var cluster: [String: LogFile] = [:]
+        var own: TextLogFile?
+        var cluster: [String: TextLogFile] = [:]
         /// The cluster log paths that were already tried, so that a failure to open one is reported only
         /// once.
         var missing: Set<String> = []
@@ -132,9 +132,10 @@ final class FileLog: DaemonLog {
         if new.path != old.path || new.cluster != old.cluster { reopen() }
     }
 
-    fileprivate static func open(_ path: String, mode: mode_t = 0o644, isSilent: Bool = false) -> LogFile? {
+    fileprivate static func open(_ path: String, mode: mode_t = 0o644, isSilent: Bool = false) -> TextLogFile?
+    {
         do {
-            return try LogFile(path, mode: mode)
+            return try TextLogFile(path, mode: mode)
         } catch {
             if !isSilent { StandardError.write("cannot open log file \(path): \(error)\n") }
             return nil

@@ -77,7 +77,7 @@ extension MonitorDaemon {
         }
         let keys = monitor.service(AuthService.self).keyServer
         return RepairFiles.Settings(
-            monMap: CephEncoder.encode(monitor.monmap, level: monitor.level),
+            monMap: CephEncoder.encode(monitor.monmap, level: monitor.release),
             isEnabled: monitor.tunables.selfRepair,
             key: keys?.monitorsKey == keys?.keyring.keys[AuthEntityName(.mon)]?.key ? nil : keys?.monitorsKey)
     }

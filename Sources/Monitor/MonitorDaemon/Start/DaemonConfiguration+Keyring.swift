@@ -12,7 +12,7 @@ extension DaemonConfiguration {
     var monitorKeyring: KeyRing {
         let candidates =
             ["\(dataDirectory)/keyring", commandLine.keyring].compactMap(\.self).flatMap(paths(in:))
-            + paths(in: path("keyring"))
+            + paths(in: path(.keyring))
         for path in candidates {
             guard let data = FileSystem.contents(ofRegularFile: path),
                 let keyring = try? KeyRing(bytes: ByteBuffer(bytes: data)).monitors, !keyring.keys.isEmpty
@@ -30,7 +30,7 @@ extension DaemonConfiguration {
 
     /// The secret in `key`, or in the file that `keyfile` names; empty if neither is set.
     func givenKey() throws -> String {
-        let (key, file) = (options.string(.key), path("keyfile"))
+        let (key, file) = (options.string(.key), path(.keyfile))
         guard key.isEmpty, !file.isEmpty else { return key }
         let data = try Files.contents(of: file == "-" ? "/dev/stdin" : file, for: "the mon. key")
         return String(decoding: data, as: UTF8.self).filter { !$0.isWhitespace }

@@ -5,7 +5,7 @@ import NIOCore
 
 /// Appends every store transaction to a file (`mon_debug_dump_transactions`), as a trace or as a JSON array.
 final class TransactionDump {
-    private let file: LogFile
+    private let file: TextLogFile
     private let isJSON: Bool
     private var separator = ""
 
@@ -13,7 +13,7 @@ final class TransactionDump {
     init?(_ options: MonitorOptions) throws {
         guard options.bool(.mon_debug_dump_transactions) else { return nil }
         // Transactions contain the cluster's keys.
-        file = try LogFile(options.string(.mon_debug_dump_location), mode: 0o600)
+        file = try TextLogFile(options.string(.mon_debug_dump_location), mode: 0o600)
         isJSON = options.bool(.mon_debug_dump_json)
         if isJSON { file.write("[\n".utf8) }
     }

@@ -1,3 +1,4 @@
+import CephCommands
 import CephEncoding
 import CephTypes
 
@@ -10,15 +11,15 @@ extension LoggedCommand {
         // After an omitted parameter, an optional value would take that parameter's position.
         var needsNames = false
         for parameter in Self.parameters[prefix] ?? [] {
-            guard let index = rest.firstIndex(where: { parameter.first == "name=\($0.name)" }) else {
+            guard let index = rest.firstIndex(where: { parameter.name == $0.name }) else {
                 needsNames = true
                 continue
             }
             let argument = rest.remove(at: index)
-            if parameter.contains("type=CephBool"), argument.values == ["false"] { continue }
+            if parameter.type == "CephBool", argument.values == ["false"] { continue }
             let isNamed =
-                needsNames && parameter.contains("req=false") && !parameter.contains("n=N")
-                || parameter.contains("positional=false")
+                needsNames && !parameter.isRequired && !parameter.isList
+                || !parameter.isPositional
             line += (isNamed && !argument.isFlag ? [argument.option] : []) + words(of: argument)
             if argument.isFlag || isNamed { needsNames = true }
         }
@@ -32,15 +33,10 @@ extension LoggedCommand {
         return argument.isFlag ? [argument.option] : argument.values.map(ShellWord.quoted)
     }
 
-    /// The attributes of each command's parameters, by prefix.
-    private static let parameters: [String: [[Substring]]] = Dictionary(
-        CommandTable.all[.newest].map { command in
-            let words = command.signature.split(separator: " ")
-            let prefix = words.prefix { !$0.contains("=") }
-            return (
-                prefix.joined(separator: " "), words.dropFirst(prefix.count).map { $0.split(separator: ",") }
-            )
-        }, uniquingKeysWith: { $0.count > $1.count ? $0 : $1 })
+    /// Each command's parameters, by prefix.
+    private static let parameters = Dictionary(
+        CommandTable.all[.newest].map { CommandSignature($0.signature) }.map { ($0.prefix, $0.parameters) },
+        uniquingKeysWith: { $0.count > $1.count ? $0 : $1 })
 }
 
 extension LoggedCommand.Argument {

@@ -1,4 +1,5 @@
 import CephEncoding
+import CephTypes
 
 /// A time as people type it, or copy it from a log: `2026-11-21`, `2026-11-21 07:50`, `2026-11-21T08:50:03.123+0100`.
 /// Without an offset it is in UTC, like all times that the tools print.
@@ -121,32 +122,11 @@ public struct TypedTime: Hashable, Sendable {
 
 /// A duration as people type it: `90s`, `1h30m`, `5min`, `1 hour`, `2 days`.
 package enum TypedSpan {
-    private static let units: [(names: [String], seconds: UInt32)] = [
-        (["s", "sec", "secs", "second", "seconds"], 1), (["m", "min", "mins", "minute", "minutes"], 60),
-        (["h", "hr", "hrs", "hour", "hours"], 3600), (["d", "day", "days"], 86400),
-        (["w", "week", "weeks"], 604_800),
-    ]
 
     /// - Returns: nil for any other text, and where a number has no unit.
     package static func seconds(_ text: String) -> UInt32? {
-        var rest = text.lowercased()[...]
-        var total: UInt32 = 0
-        var isFirst = true
-        while isFirst || !rest.isEmpty {
-            isFirst = false
-            let digits = rest.prefix { $0.isASCII && $0.isNumber }
-            rest = rest[digits.endIndex...].drop { $0 == " " }
-            let name = String(rest.prefix { $0.isLetter })
-            rest = rest.dropFirst(name.count).drop { $0 == " " }
-            guard let count = UInt32(digits), let unit = units.first(where: { $0.names.contains(name) })
-            else {
-                return nil
-            }
-            let (part, isTooLong) = count.multipliedReportingOverflow(by: unit.seconds)
-            let (sum, isTooMuch) = total.addingReportingOverflow(part)
-            guard !isTooLong, !isTooMuch else { return nil }
-            total = sum
-        }
-        return total
+        let text = text.lowercased().replacing(/(sec|min|hr)s/) { $0.1 }
+        guard text.last(where: { $0 != " " })?.isLetter == true else { return nil }
+        return (try? Timespan.seconds(text, wraps: false)).flatMap { UInt32(exactly: $0) }
     }
 }

@@ -3,13 +3,13 @@ import CephTypes
 
 /// Finds changes to the entire CRUSH map, and to single rules.
 enum LostCrush {
-    static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    static func find(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         guard before.epoch > 0, before.crush != now.crush else { return [] }
         var changes = ChangeList()
         now.crush.compare(with: before.crush, &changes)
         let lines = changes.lines.map { $0.hasPrefix("crush: ") ? String($0.dropFirst(7)) : $0 }
         let firstChanges = lines.prefix(3).joined(separator: "; ") + (lines.count > 3 ? "; …" : "")
-        let map = LostThing(
+        let map = RestorableItem(
             .crush, isChanged: true, summary: "\(counted(lines.count, "change")) since: \(firstChanges)",
             script: mapScript(before, now, lines))
         return [map] + before.crush.ruleNames.compactMap { _, name in rule(name, before, now) }
@@ -55,7 +55,7 @@ enum LostCrush {
     }
 
     /// Returns the rule if it was removed or changed.
-    static func rule(_ name: String, _ before: OSDMap, _ now: OSDMap) -> LostThing? {
+    static func rule(_ name: String, _ before: OSDMap, _ now: OSDMap) -> RestorableItem? {
         guard let number = before.crush.rule(named: name), let rule = before.crush.rule(number) else {
             return nil
         }
@@ -63,7 +63,7 @@ enum LostCrush {
         let present = crush.rule(named: name)
         let steps = before.crush.steps(of: rule, in: crush)
         if let present, crush.rule(present)?.steps == steps { return nil }
-        return LostThing(
+        return RestorableItem(
             .rule, name, isChanged: present != nil, summary: before.crush.summary(of: rule),
             script: ruleScript(name, number, before.crush, now, &crush))
     }

@@ -3,10 +3,10 @@ import CephTypes
 
 /// Finds removed file systems, and changed settings of the remaining ones.
 enum LostFilesystems {
-    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
+    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [RestorableItem] {
         let (old, new) = (try before.fsMap, try now.fsMap)
         let (oldPools, newPools) = (try before.osdMap, try now.osdMap)
-        return old.filesystems.flatMap { id, filesystem -> [LostThing] in
+        return old.filesystems.flatMap { id, filesystem -> [RestorableItem] in
             guard let present = new.filesystems[id] else {
                 return [removed(filesystem, old, oldPools, newPools)]
             }
@@ -14,30 +14,33 @@ enum LostFilesystems {
         }
     }
 
-    private static func changed(_ old: MDSMap, _ new: MDSMap, _ pools: OSDMap) -> [LostThing] {
-        func thing(_ setting: String, _ was: String, _ is: String, _ commands: [[String]]) -> LostThing {
+    private static func changed(_ old: MDSMap, _ new: MDSMap, _ pools: OSDMap) -> [RestorableItem] {
+        func restorable(_ setting: String, _ was: String, _ is: String, _ commands: [[String]])
+            -> RestorableItem
+        {
             var script = RestoreScript()
             for words in commands { script.ceph(words) }
-            return LostThing(
+            return RestorableItem(
                 .fs, new.fsName, setting, isChanged: true, summary: "was \(was), is \(`is`)", script: script)
         }
-        var things = zip(old.settings, new.settings).filter { $0.value != $1.value }.map {
+        var restorables = zip(old.settings, new.settings).filter { $0.value != $1.value }.map {
             was, present in
-            thing(was.name, was.value, present.value, [words(new.fsName, was.name, was.value)])
+            restorable(was.name, was.value, present.value, [words(new.fsName, was.name, was.value)])
         }
         let features = featureWords(old, new)
         if !features.isEmpty {
-            things.append(
-                thing(
+            restorables.append(
+                restorable(
                     "required_client_features", "\(old.requiredClientFeatures)",
                     "\(new.requiredClientFeatures)", features))
         }
         for pool in old.dataPools where !new.isDataPool(pool) {
             guard let name = pools.poolNames[pool] else { continue }
-            things.append(
-                thing("data pool \(name)", "added", "removed", addition(of: name, to: new.fsName, in: pools)))
+            restorables.append(
+                restorable(
+                    "data pool \(name)", "added", "removed", addition(of: name, to: new.fsName, in: pools)))
         }
-        return things
+        return restorables
     }
 
     /// A former data pool keeps its tag, and monitors refuse to add a pool that has one.
@@ -70,7 +73,7 @@ enum LostFilesystems {
 
     private static func removed(
         _ filesystem: Filesystem, _ old: FSMap, _ oldPools: OSDMap, _ newPools: OSDMap
-    ) -> LostThing {
+    ) -> RestorableItem {
         let map = filesystem.mdsMap
         func name(_ pool: Int64) -> String {
             newPools.poolNames[pool] ?? oldPools.poolNames[pool] ?? "\(pool)"
@@ -91,7 +94,7 @@ enum LostFilesystems {
                 """)
         }
         if lost.isEmpty { create(filesystem, old, newPools, name, &script) }
-        return LostThing(
+        return RestorableItem(
             .fs, map.fsName,
             summary:
                 "metadata in '\(name(map.metadataPool))', data in \(map.dataPools.map { "'\(name($0))'" }.joined(separator: ", "))",

@@ -4,9 +4,9 @@ import NIOCore
 
 /// Finds auth entities that were removed, or whose key or capabilities changed.
 enum LostKeys {
-    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
+    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [RestorableItem] {
         let (present, release) = (try now.keys, try now.reader.minMonRelease())
-        return try before.keys.compactMap { name, auth -> LostThing? in
+        return try before.keys.compactMap { name, auth -> RestorableItem? in
             let current = present[name]
             var parts: [String] = []
             if let current {
@@ -15,7 +15,7 @@ enum LostKeys {
                 guard !parts.isEmpty else { return nil }
             }
             let caps = auth.capTexts.map { "\($0.service) '\($0.text)'" }.joined(separator: ", ")
-            return LostThing(
+            return RestorableItem(
                 .auth, "\(name)", isChanged: current != nil,
                 summary: (parts.isEmpty ? "" : "\(parts.joined(separator: ", ")) now; ")
                     + "had \(caps.isEmpty ? "no capabilities" : caps)",

@@ -6,15 +6,15 @@ import NIOCore
 /// Finds OSDs that were purged or destroyed, and whose disks may still have their data.
 enum LostOSDs {
     /// - Parameter secrets: the earlier state, which has the OSDs' keys.
-    static func find(_ before: OSDMap, _ now: OSDMap, secrets: ClusterState) throws -> [LostThing] {
-        try before.osdNumbers.compactMap { osd -> LostThing? in
+    static func find(_ before: OSDMap, _ now: OSDMap, secrets: ClusterState) throws -> [RestorableItem] {
+        try before.osdNumbers.compactMap { osd -> RestorableItem? in
             guard before.exists(osd), !before.isDestroyed(osd) else { return nil }
             let isGone = !now.exists(osd)
             let isReplaced = !isGone && now.uuid(of: osd) != before.uuid(of: osd)
             guard isGone || isReplaced || now.isDestroyed(osd) else { return nil }
             let state = isReplaced ? "its id now belongs to another disk" : isGone ? "removed" : "destroyed"
             let location = before.crush.location(of: osd).first.map { ", in \($0.type) '\($0.name)'" } ?? ""
-            return LostThing(
+            return RestorableItem(
                 .osd, "\(osd)", isChanged: !isGone,
                 summary: "\(state); disk \(before.uuid(of: osd))\(location)",
                 script: isReplaced ? taken(osd) : try script(osd, before, now, secrets))
@@ -70,27 +70,28 @@ extension OSDMap {
 
 /// Finds changed flags, ratios, weights and upmaps.
 enum LostOSDSettings {
-    static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    static func find(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         flags(before, now) + groupFlags(before, now) + weights(before, now) + ratios(before, now)
             + upmaps(before, now)
     }
 
-    private static func flags(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    private static func flags(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         let lost = before.flags.subtracting(now.flags)
         let names = OSDMapFlags.settable(at: .newest).filter { lost.isSuperset(of: $0.flags) }.map(\.name)
-        return names.map { thing(.flag, $0, isChanged: false, "was set", ["osd", "set", $0]) }
+        return names.map { restorable(.flag, $0, isChanged: false, "was set", ["osd", "set", $0]) }
     }
 
-    private static func thing(
-        _ kind: LostThing.Kind, _ name: String, isChanged: Bool = true, _ summary: String, _ words: [String]
-    ) -> LostThing {
+    private static func restorable(
+        _ kind: RestorableItem.Kind, _ name: String, isChanged: Bool = true, _ summary: String,
+        _ words: [String]
+    ) -> RestorableItem {
         var script = RestoreScript()
         script.ceph(words)
-        return LostThing(kind, name, isChanged: isChanged, summary: summary, script: script)
+        return RestorableItem(kind, name, isChanged: isChanged, summary: summary, script: script)
     }
 
     /// Flags of single OSDs, of buckets and of device classes.
-    private static func groupFlags(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    private static func groupFlags(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         let settable: OSDState = [.noUp, .noDown, .noIn, .noOut]
         var lost: [(who: String, flags: OSDState)] = []
         for osd in before.osdNumbers where now.exists(osd) {
@@ -109,22 +110,22 @@ enum LostOSDSettings {
             }
             lost.append((name, flags.subtracting(now.deviceClassFlags[present] ?? [])))
         }
-        return lost.compactMap { who, flags -> LostThing? in
+        return lost.compactMap { who, flags -> RestorableItem? in
             let names = flags.intersection(settable).names.joined(separator: ",")
             guard !names.isEmpty else { return nil }
-            return thing(.flag, who, isChanged: false, "had \(names)", ["osd", "set-group", names, who])
+            return restorable(.flag, who, isChanged: false, "had \(names)", ["osd", "set-group", names, who])
         }
     }
 
-    private static func weights(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
-        before.osdNumbers.filter { before.exists($0) && now.exists($0) }.flatMap { osd -> [LostThing] in
-            var things: [LostThing] = []
+    private static func weights(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
+        before.osdNumbers.filter { before.exists($0) && now.exists($0) }.flatMap { osd -> [RestorableItem] in
+            var restorables: [RestorableItem] = []
             func add(_ name: String, _ command: String, _ was: UInt32, _ is: UInt32) {
                 guard was != `is` else { return }
                 var script = RestoreScript()
                 script.ceph("osd", command, "\(osd)", exactText(was))
-                things.append(
-                    LostThing(
+                restorables.append(
+                    RestorableItem(
                         .osd, "\(osd)", name, isChanged: true,
                         summary: "was \(weightText(was)), is \(weightText(`is`))", script: script))
             }
@@ -135,23 +136,23 @@ enum LostOSDSettings {
             add(
                 "primary-affinity", "primary-affinity", before.primaryAffinity(of: osd),
                 now.primaryAffinity(of: osd))
-            return things
+            return restorables
         }
     }
 
-    private static func ratios(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    private static func ratios(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         guard before.epoch > 0 else { return [] }
         return [
             ("nearfull", before.nearFullRatio, now.nearFullRatio),
             ("backfillfull", before.backfillFullRatio, now.backfillFullRatio),
             ("full", before.fullRatio, now.fullRatio),
         ].filter { $0.1 != $0.2 }.map { name, was, present in
-            thing(.ratio, name, "was \(was), is \(present)", ["osd", "set-\(name)-ratio", "\(was)"])
+            restorable(.ratio, name, "was \(was), is \(present)", ["osd", "set-\(name)-ratio", "\(was)"])
         }
     }
 
     /// Finds changed upmaps. The balancer adds and removes hundreds of them, so they are reported as one item.
-    private static func upmaps(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
+    private static func upmaps(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         var script = RestoreScript()
         var count = 0
         func add(_ command: String, _ pg: PGID, _ osds: [Int32]) {
@@ -168,7 +169,7 @@ enum LostOSDSettings {
         }
         guard count > 0 else { return [] }
         return [
-            LostThing(
+            RestorableItem(
                 .upmap, isChanged: true, summary: counted(count, "upmap"), script: script)
         ]
     }

@@ -5,9 +5,9 @@ import NIOCore
 
 /// Finds changed or removed options of the central configuration.
 enum LostOptions {
-    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
+    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [RestorableItem] {
         let modules = try now.mgrMap.availableModules
-        return try StoredKeyChange.all(before, now).compactMap { change -> LostThing? in
+        return try StoredKeyChange.all(before, now).compactMap { change -> RestorableItem? in
             guard change.key.hasPrefix(ConfigMap.keyPrefix) else { return nil }
             let (who, name) = ConfigMap.parseKey(String(change.key.dropFirst(ConfigMap.keyPrefix.count)))
             let (old, new) = (
@@ -31,7 +31,7 @@ enum LostOptions {
                 script.ceph(
                     "config-key", "set", change.key, input: .bytes(.init(name: name, bytes: change.old)))
             }
-            return LostThing(
+            return RestorableItem(
                 .config, who.isEmpty ? "global" : who, name, isChanged: new != nil,
                 summary: "was \(shown(old))" + (new.map { ", is \(shown($0))" } ?? ""), script: script)
         }
@@ -49,8 +49,8 @@ enum LostOptions {
 
 /// Finds changed or removed config-keys.
 enum LostConfigKeys {
-    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [LostThing] {
-        try StoredKeyChange.all(before, now).compactMap { change -> LostThing? in
+    static func find(_ before: ClusterState, _ now: ClusterState) throws -> [RestorableItem] {
+        try StoredKeyChange.all(before, now).compactMap { change -> RestorableItem? in
             guard !change.key.hasPrefix(ConfigMap.keyPrefix),
                 !change.key.hasPrefix(ConfigChangeSet.historyPrefix)
             else { return nil }
@@ -61,7 +61,7 @@ enum LostConfigKeys {
             } else {
                 script.ceph("config-key", "set", change.key, input: .bytes(file))
             }
-            return LostThing(
+            return RestorableItem(
                 .configKey, change.key, isChanged: change.new != nil,
                 summary: "had \(counted(change.old.readableBytes, "byte"))", script: script)
         }

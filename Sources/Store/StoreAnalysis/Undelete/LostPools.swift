@@ -3,8 +3,8 @@ import CephTypes
 
 /// Finds removed pools, and changed settings of the remaining ones.
 enum LostPools {
-    static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
-        before.pools.flatMap { number, pool -> [LostThing] in
+    static func find(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
+        before.pools.flatMap { number, pool -> [RestorableItem] in
             let name = before.poolNames[number] ?? "\(number)"
             guard let present = now.pools[number] else { return [removed(number, name, pool, before, now)] }
             return changed(name, pool, before, now.poolNames[number] ?? name, present, now)
@@ -13,14 +13,14 @@ enum LostPools {
 
     private static func changed(
         _ oldName: String, _ old: PGPool, _ before: OSDMap, _ name: String, _ new: PGPool, _ now: OSDMap
-    ) -> [LostThing] {
-        var things: [LostThing] = []
+    ) -> [RestorableItem] {
+        var restorables: [RestorableItem] = []
         func add(_ setting: String, _ was: String, _ is: String, _ words: [[String]]) {
             var script = RestoreScript()
             for line in words { script.ceph(line) }
             if words.isEmpty { script.remark("No command can undo this change.") }
-            things.append(
-                LostThing(
+            restorables.append(
+                RestorableItem(
                     .pool, name, setting, isChanged: true, summary: "was \(was), is \(`is`)", script: script))
         }
         let present = Dictionary(
@@ -47,7 +47,7 @@ enum LostPools {
         if oldName != name {
             add("name", "'\(oldName)'", "'\(name)'", [["osd", "pool", "rename", name, oldName]])
         }
-        return things
+        return restorables
     }
 
     private static func applicationText(_ pairs: CephMap<String, String>) -> String {

@@ -3,8 +3,8 @@ import CephTypes
 
 /// Finds changed or removed erasure code profiles.
 enum LostProfiles {
-    static func find(_ before: OSDMap, _ now: OSDMap) -> [LostThing] {
-        before.erasureCodeProfiles.compactMap { name, profile -> LostThing? in
+    static func find(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
+        before.erasureCodeProfiles.compactMap { name, profile -> RestorableItem? in
             let present = now.erasureCodeProfiles[name]
             guard present != profile else { return nil }
             var script = RestoreScript()
@@ -19,7 +19,7 @@ enum LostProfiles {
                 }
             }
             script.ceph(words(name, profile, replaces: present != nil, before.requireOSDRelease))
-            return LostThing(
+            return RestorableItem(
                 .profile, name, isChanged: present != nil, summary: profile.pairsText, script: script)
         }
     }

@@ -5,7 +5,7 @@ extension LostPools {
     /// A pool whose objects the OSDs are deleting, or have deleted.
     static func removed(
         _ number: Int64, _ name: String, _ pool: PGPool, _ before: OSDMap, _ now: OSDMap
-    ) -> LostThing {
+    ) -> RestorableItem {
         let applications = pool.applicationMetadata.keys
         let isReplaced = now.pool(named: name) != nil
         var summary = "\(pool.typeName), size \(pool.size), \(counted(Int(pool.pgNum), "PG"))"
@@ -15,7 +15,7 @@ extension LostPools {
         needs(pool, before, now, &script)
         create(name, pool, before, &script)
         summary += isReplaced ? "; the pool of that name is a new one" : "; its objects are being deleted"
-        return LostThing(.pool, name, isChanged: isReplaced, summary: summary, script: script)
+        return RestorableItem(.pool, name, isChanged: isReplaced, summary: summary, script: script)
     }
 
     /// Adds advice on saving objects while the OSDs are still deleting them.

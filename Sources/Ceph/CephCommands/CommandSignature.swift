@@ -1,0 +1,107 @@
+import CephEncoding
+import CephTypes
+
+/// A command's words and parameters in Ceph's descriptor grammar (src/common/cmdparse.cc), e.g.
+/// `osd pool create name=pool,type=CephPoolname name=pg_num,type=CephInt,range=0,req=false`.
+public struct CommandSignature: Sendable {
+    /// A word, or a parameter with its attributes in the order in which they are shown.
+    public enum Part: Sendable {
+        case word(String)
+        case parameter(CommandParameter)
+    }
+
+    /// The text of the declaration.
+    public let text: String
+    public let parts: [Part]
+    /// The words before the first parameter, which clients send as `prefix`.
+    public let prefix: String
+
+    public init(_ text: String) {
+        self.text = text
+        parts = text.split(separator: " ").map { part in
+            part.contains("=") ? .parameter(CommandParameter(part)) : .word(String(part))
+        }
+        prefix = Self.prefix(of: text)
+    }
+
+    /// The words before the first parameter of a signature.
+    package static func prefix(of text: String) -> String {
+        guard let first = text.firstIndex(of: "=") else { return text }
+        return String(text[..<(text[..<first].lastIndex(of: " ") ?? text.startIndex)])
+    }
+
+    public var parameters: [CommandParameter] {
+        parts.compactMap { if case .parameter(let parameter) = $0 { parameter } else { nil } }
+    }
+
+    /// `sig` of `get_command_descriptions` (`dump_cmd_to_json`).
+    /// - Parameter peer: the features of the requesting client. Older clients crash on unknown attributes.
+    public func dump(to formatter: inout CephFormatter, for peer: CephFeatures = .reef) {
+        formatter.array("sig") { list in
+            for part in parts {
+                switch part {
+                case .word(let word): list.string("word", word)
+                case .parameter(let parameter):
+                    list.object(parameter.name) { parameter.dump(to: &$0, for: peer) }
+                }
+            }
+        }
+    }
+}
+
+/// `name=…,type=…,…`
+public struct CommandParameter: Sendable {
+    /// Sorted by name, as Ceph shows them.
+    public let attributes: [(name: String, value: String)]
+
+    init(_ text: some StringProtocol) {
+        // Values may contain commas: a piece without `=` belongs to the value before it.
+        var pairs: [(name: String, value: String)] = []
+        for piece in text.split(separator: ",", omittingEmptySubsequences: false) {
+            if let separator = piece.firstIndex(of: "=") {
+                pairs.append((String(piece[..<separator]), String(piece[piece.index(after: separator)...])))
+            } else if !pairs.isEmpty {
+                pairs[pairs.count - 1].value += ",\(piece)"
+            }
+        }
+        attributes = pairs.sorted { $0.name < $1.name }
+    }
+
+    public subscript(attribute: String) -> String? { attributes.first { $0.name == attribute }?.value }
+
+    public var name: String { self["name"] ?? "" }
+    public var type: String { self["type"] ?? "CephString" }
+    /// Whether the parameter is required. Any value of `req` other than `true` or `True` counts as false.
+    public var isRequired: Bool { isTrue("req") }
+    /// Whether the value may be given without the parameter's name.
+    public var isPositional: Bool { isTrue("positional") }
+    /// Whether the parameter takes any number of values.
+    public var isList: Bool { self["n"] == "N" }
+    /// The words that a `CephChoices` parameter accepts; empty for other types.
+    public var choices: [String] { self["strings"].map { $0.split(separator: "|").map(String.init) } ?? [] }
+
+    private func isTrue(_ attribute: String) -> Bool {
+        self[attribute].map { ["true", "True"].contains($0) } ?? true
+    }
+
+    func dump(to formatter: inout CephFormatter, for peer: CephFeatures) {
+        let isNew = formatter.level >= .reef && peer.contains(.serverQuincy)
+        for (name, value) in attributes(for: peer) {
+            // These attributes are JSON booleans since release 18. Any other spelling counts as false.
+            if isNew, name == "req" || name == "positional" {
+                formatter.bool(name, value == "true" || value == "True")
+            } else if isNew || formatter.level < .reef || name != "positional" {
+                formatter.string(name, value)
+            }
+        }
+    }
+
+    /// The attributes for a client. Before release 14 there was no `CephBool`, so a flag is described as a
+    /// choice of one word.
+    private func attributes(for peer: CephFeatures) -> [(name: String, value: String)] {
+        guard type == "CephBool", !peer.contains(.serverNautilus) else { return attributes }
+        let word = "--" + name.replacing("_", with: "-")
+        let others = attributes.filter { $0.name != "type" && $0.name != "strings" }
+        return (others + [("strings", word), ("type", "CephChoices")]).sorted { $0.name < $1.name }
+    }
+}

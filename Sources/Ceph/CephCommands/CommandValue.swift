@@ -1,0 +1,47 @@
+import CephEncoding
+import CephTypes
+import FoundationEssentials
+
+/// One argument from the command's JSON (src/common/cmdparse.h: `cmd_vartype`).
+public enum CommandValue: Hashable, Sendable {
+    case string(String)
+    case bool(Bool)
+    case int(Int64)
+    case float(Double)
+    case strings([String])
+    case ints([Int64])
+    case floats([Double])
+
+    /// The text that capabilities compare (`cmd_vartype_stringify`).
+    public var text: String {
+        switch self {
+        case .string(let text): text
+        case .bool(let value): value ? "1" : "0"
+        case .int(let value): String(value)
+        case .float(let value): CommandValue.text(of: value)
+        case .strings(let values): CommandValue.list(values)
+        case .ints(let values): CommandValue.list(values.map(String.init))
+        case .floats(let values): CommandValue.list(values.map(CommandValue.text(of:)))
+        }
+    }
+
+    private static func list(_ items: [String]) -> String { "[" + items.joined(separator: ",") + "]" }
+
+    /// Six significant digits, as C++ streams print a double.
+    private static func text(of value: Double) -> String { CephNumber.general(value) }
+}
+
+extension CommandValue: Encodable {
+    public func encode(to encoder: any Encoder) throws {
+        var container = encoder.singleValueContainer()
+        switch self {
+        case .string(let value): try container.encode(value)
+        case .bool(let value): try container.encode(value)
+        case .int(let value): try container.encode(value)
+        case .float(let value): try container.encode(value)
+        case .strings(let values): try container.encode(values)
+        case .ints(let values): try container.encode(values)
+        case .floats(let values): try container.encode(values)
+        }
+    }
+}

@@ -1,0 +1,105 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// Chooses the peer from which a monitor with a corrupt store may copy a new one.
+///
+/// Such a monitor has forgotten which values it accepted, and a committed value may have depended on its
+/// acceptance. If it copied a peer that lacks the value and then voted, the two could form a quorum that loses the
+/// value. So it neither votes nor answers probes, and it copies only after two proofs:
+///
+/// 1. A majority of the monmap reports the same leader and a quorum without this monitor. That majority overlaps
+///    every quorum that this monitor was ever in, so the reported quorum is newer than all of those.
+/// 2. One of those monitors then answers a read. A monitor answers reads only after Paxos recovery, so its store has every
+///    value that an earlier quorum may have committed.
+///
+/// Both proofs use messages that Ceph's monitors answer too.
+final class StoreResync {
+    private unowned let member: QuorumMember
+    /// Advice for the operator in case no quorum forms.
+    let advice: String
+    /// The leader that each peer has reported in the current round of probes, by rank.
+    private var reportedLeaders: [Int: Int] = [:]
+    /// The peers that were asked for a read after the first proof.
+    private var asked: Set<EntityAddressVector> = []
+    /// Distinguishes replies to this process from replies to an earlier process.
+    private let handle: UInt64
+
+    /// Whether the monitor can still run on its old store, which it does if no copy makes progress.
+    private let canGoBack: Bool
+    private lazy var timer = OneShotTimer(member)
+    private var waited = Duration.zero
+
+    init(member: QuorumMember, advice: String, canGoBack: Bool) {
+        self.canGoBack = canGoBack
+        self.member = member
+        self.advice = advice
+        handle = member.environment.randomBytes(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
+
+    func start() {
+        guard canGoBack else { return }
+        timer.start(after: .seconds(1)) { [self] in
+            let (tunables, now) = (member.tunables, member.environment.monotonicTime)
+            if member.state != .synchronizing || now - member.sync.lastProgress > tunables.lease {
+                waited += .seconds(1)
+            }
+            // ceph-mon needs this long to form a quorum without this monitor.
+            guard waited > tunables.leaseAckTimeout + tunables.electionTimeout + tunables.probeTimeout * 2
+            else { return start() }
+            member.exit(for: .abandoned)
+        }
+    }
+
+    /// Begins a round of probes. Ranks may have changed since the last round.
+    func beginRound() { reportedLeaders = [:] }
+
+    func take(_ reply: MMonProbe, from session: MonitorPeer) {
+        if member.hasFault(.copyFromAnyPeer) {
+            return member.sync.start(from: session.addresses, full: true)
+        }
+        guard let sender = member.rank(of: session), isOfCurrentMap(reply) else { return }
+        let isIndependent =
+            reply.quorum.contains(Int32(clamping: sender))
+            && !reply.quorum.contains(Int32(clamping: member.rank))
+        let leader = Int(reply.leader)
+        reportedLeaders[sender] = isIndependent ? leader : nil
+        let witnesses = reportedLeaders.filter { $0.value == leader }.keys.sorted()
+        guard witnesses.count >= member.monmap.majority else { return }
+        let addresses = member.addressesByRank
+        guard
+            let provider = ([leader] + witnesses).first(where: {
+                addresses.indices.contains($0) && !member.sync.hasRefused(addresses[$0])
+            })
+        else { return }
+        asked.insert(addresses[provider])
+        member.send(MMonGetVersion(handle: handle, what: "monmap"), toRank: provider)
+    }
+
+    func take(_ reply: MMonGetVersionReply, from session: MonitorPeer) {
+        guard reply.handle == handle, reply.version == UInt64(member.monmap.epoch),
+            member.state == .probing,
+            let sender = member.rank(of: session), let peer = member.monmap.info(ofRank: sender),
+            asked.contains(peer.publicAddresses)
+        else { return }
+        member.environment.log(0, .mon, "self-repair: copying the store of mon.\(peer.name)")
+        member.sync.start(from: session.addresses, full: true)
+    }
+
+    private func isOfCurrentMap(_ reply: MMonProbe) -> Bool {
+        (try? CephDecoder.decode(MonMap.self, from: reply.monMap))?.epoch == member.monmap.epoch
+    }
+}
+
+/// The reason why a monitor exits to restart on another store.
+public enum StoreChange: Sendable {
+    /// A scrub has shown that the store differs from the stores of a majority.
+    case diverged
+    /// A part of the store that the monitor has not needed so far is unreadable.
+    case partlyUnreadable
+    /// No copy could be made, and the monitor goes back to its partly unreadable store.
+    case abandoned
+    /// The store is now a complete copy of a peer's, and can replace the corrupt one.
+    case rebuilt
+}

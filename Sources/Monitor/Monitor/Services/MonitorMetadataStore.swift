@@ -1,0 +1,110 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+
+/// Reads and proposes the monitors' metadata (`ceph mon metadata`, `ceph versions`) and the cluster's fingerprint.
+struct MonitorMetadataStore: MonitorComponent {
+    let monitor: Monitor
+
+    /// `MONITOR_STORE_PREFIX`
+    private static let metadataKey = StoreKey("monitor_store", "last_metadata")
+
+    /// Metadata of this process, its host and its addresses (`collect_metadata`).
+    var own: DaemonMetadata {
+        var values = environment.metadata().values
+        values["ceph_version"] = monitor.version.pretty
+        values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
+        values["ceph_release"] = monitor.version.release.name
+        if !monitor.member.program.isCephMon { values[MonitorProgram.metadataKey] = "swift-ceph-mon" }
+        values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
+        return DaemonMetadata(values)
+    }
+
+    /// The committed metadata of all monitors, by rank.
+    func stored() throws -> MonitorMetadata {
+        guard let value = try environment.store.value(of: Self.metadataKey) else { return MonitorMetadata() }
+        return try CephDecoder.decode(MonitorMetadata.self, from: value, named: "\(Self.metadataKey)")
+    }
+
+    /// Adds the metadata of a new quorum's members to the first value that it commits. The metadata of other
+    /// monitors stays as it was.
+    func propose(_ members: [Int: DaemonMetadata]) {
+        do {
+            let known = try stored()
+            var all = known
+            for rank in all.monitors.keys where !monmap.ranks.indices.contains(Int(rank)) {
+                all.monitors[rank] = nil
+            }
+            for (rank, metadata) in members { all.monitors[Int32(clamping: rank)] = metadata }
+            guard all != known else { return }
+            var transaction = StoreTransaction()
+            transaction.put(Self.metadataKey.prefix, Self.metadataKey.key, CephEncoder.encode(all))
+            paxos.queue(transaction) { _ in }
+        } catch {
+            monitor.fail("\(error)")
+        }
+    }
+
+    /// Lets the recorded versions of swift-ceph-mon follow an upgrade of Ceph's daemons. Monitors report their metadata
+    /// only in elections, and this program need not restart for an upgrade.
+    func proposeVersionsIfOutdated() {
+        guard monitor.isLeader, paxos.isActive, !paxos.hasQueuedChanges,
+            let wanted = monitor.versionOfCephDaemons, let known = try? stored()
+        else { return }
+        // Where Ceph is installed, a newer version means that the upgrade has begun with that monitor's host.
+        let keepsNewer = monitor.installedVersion?.release == monitor.release
+        var changed: [Int: DaemonMetadata] = [:]
+        for (rank, metadata) in known.monitors where metadata[MonitorProgram.metadataKey] != nil {
+            let old = ProgramVersion(pretty: metadata["ceph_version"] ?? "")
+            guard old != wanted, !(keepsNewer && wanted.isOlder(than: old)) else { continue }
+            var values = metadata.values
+            (values["ceph_version"], values["ceph_version_short"]) = (wanted.pretty, wanted.short)
+            values["ceph_release"] = wanted.release.name
+            changed[Int(rank)] = DaemonMetadata(values)
+        }
+        guard !changed.isEmpty else { return }
+        propose(changed)
+        paxos.triggerPropose()
+    }
+
+    /// Proposes a fingerprint if the cluster is older than fingerprints.
+    func proposeFingerprintIfMissing() {
+        guard monitor.isLeader, paxos.isActive, (try? fingerprint().isZero) == true else { return }
+        var transaction = StoreTransaction()
+        putNewFingerprint(into: &transaction)
+        paxos.queue(transaction) { _ in }
+        paxos.triggerPropose()
+    }
+
+    /// Adds a random number by which reports of one cluster are recognized (`prepare_new_fingerprint`).
+    func putNewFingerprint(into transaction: inout StoreTransaction) {
+        var random = EnvironmentRandom(environment)
+        transaction.put(
+            MonitorKeys.prefix, "cluster_fingerprint", CephEncoder.encode(CephUUID.random(using: &random)))
+    }
+
+    func fingerprint() throws -> CephUUID {
+        guard let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "cluster_fingerprint"))
+        else { return .zero }
+        return try CephDecoder.decode(CephUUID.self, from: value, named: "monitor/cluster_fingerprint")
+    }
+}
+
+extension Monitor {
+
+    /// The host of this monitor, as reported when it last joined a quorum.
+    package var committedHostname: String? {
+        guard let rank = monmap.ranks.firstIndex(of: name) else { return nil }
+        return (try? storedMonitorMetadata())?.monitors[Int32(clamping: rank)]?["hostname"]
+    }
+
+    /// The committed metadata of all monitors, by rank.
+    package func storedMonitorMetadata() throws -> MonitorMetadata {
+        try MonitorMetadataStore(monitor: self).stored()
+    }
+
+    /// Adds a random number that identifies the cluster in reports.
+    package func putNewFingerprint(into transaction: inout StoreTransaction) {
+        MonitorMetadataStore(monitor: self).putNewFingerprint(into: &transaction)
+    }
+}

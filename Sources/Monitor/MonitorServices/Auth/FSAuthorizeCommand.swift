@@ -1,0 +1,194 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// `fs authorize`: grants a client access to a file system, as mon, OSD and MDS capabilities.
+struct FSAuthorizeCommand: AuthCommands {
+    let service: AuthService
+
+    static let commands: [Command] = [write("fs authorize") { try $0.authorize($1) }]
+
+    private func authorize(_ call: CommandCall) throws -> RequestOutcome {
+        let name = try entity(call)
+        let kind = try service.keyKind(call)
+        let filesystem = try call.arguments.string("filesystem") ?? ""
+        let isAny = filesystem == "*" || filesystem == "all"
+        guard try isAny || hasFileSystem(filesystem) else {
+            throw CommandError(.invalid, "filesystem \(filesystem) does not exist.")
+        }
+        let list = try FileSystemCaps(
+            try call.arguments.strings("caps"), of: filesystem, isAny: isAny, at: call.release
+        ).list
+        if call.release >= .squid {
+            return try extendCaps(of: name, kind, try checkedCaps(list), call)
+        }
+        return try AuthEntityCommands(service: service).getOrCreate(
+            name, kind, try checkedCaps(list), { call.newKeyring($0, $1) },
+            mismatch: { _ in
+                """
+                \(name) already has fs capabilities that differ from those supplied. To generate a new auth key for \
+                \(name), first remove \(name) from configuration files, execute 'ceph auth rm \(name)', then execute \
+                this command again.
+                """
+            })
+    }
+
+    private func hasFileSystem(_ name: String) throws -> Bool {
+        guard let latest = try store.version("mdsmap", "last_committed"), latest > 0,
+            let value = try store.value(of: StoreKey("mdsmap", String(latest)))
+        else { return false }
+        let map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(latest)")
+        return map.filesystems.values.contains { $0.mdsMap.fsName == name }
+    }
+
+    /// Adds capabilities to an existing entity, as since 19.2. Ceph loses part of the old ones: it reduces
+    /// `allow rwx pool=a` to `allow rwx`, which covers every pool, and drops those of other services.
+    private func extendCaps(
+        of name: AuthEntityName, _ kind: CryptoKey.Kind, _ caps: CephMap<String, ByteBuffer>,
+        _ call: CommandCall
+    ) throws -> RequestOutcome {
+        if service.isPending(name) { return .retry(.whenCommitted) }
+        let known = service.auth(of: name)
+        var new = known ?? EntityAuth(key: service.newKey(kind))
+        for (service, text) in EntityAuth(caps: caps).capTexts {
+            var old = new.cap(for: service) ?? ""
+            // The legacy MDS capability is valid only alone.
+            if service == "mds", old == "allow" { old = "allow rwps" }
+            if let merged = FileSystemGrants.merge(text, into: old, isLeast: service == "mon") {
+                new.caps[service] = try checkedCaps([service, merged])[service]
+            }
+        }
+        guard new != known else {
+            return .reply(CommandReply(status: "no update for caps of \(name)"))
+        }
+        try service.add(.add(name, new))
+        let status = known == nil ? "" : "updated caps for \(name)"
+        return .propose(call.keyring(KeyRing([name: new]), status: status))
+    }
+}
+
+/// Splits and merges the individual grants of a capability.
+enum FileSystemGrants {
+    /// Each new grant replaces the old grant for the same directory or pools, or is appended.
+    /// - Parameter isLeast: whether to keep an old grant for the same subject, because it allows at least as much.
+    /// - Returns: nil if nothing changes.
+    static func merge(_ new: String, into old: String, isLeast: Bool) -> String? {
+        if old.isEmpty { return new }
+        // A comma inside quotes is not a separator, so such a capability is kept unsplit, at the front.
+        let isPlain = !old.contains { "\"';".contains($0) }
+        let before = isPlain ? split(old) : [old]
+        var grants = before
+        for grant in split(new) {
+            guard let index = grants.firstIndex(where: { isPlain && subject(of: $0) == subject(of: grant) })
+            else {
+                if !grants.contains(grant) { grants.append(grant) }
+                continue
+            }
+            guard !isLeast else { continue }
+            // `fs authorize` can add `root_squash`, but never removes it.
+            let keepsSquash = grants[index].hasSuffix(" root_squash") && !grant.hasSuffix(" root_squash")
+            grants[index] = keepsSquash ? grant + " root_squash" : grant
+        }
+        return grants == before ? nil : grants.joined(separator: ", ")
+    }
+
+    /// Splits a capability into grants. Paths lose their leading slash, as they do when Ceph merges grants.
+    private static func split(_ text: String) -> [String] {
+        var grants: [String] = []
+        for piece in text.split(separator: ",") {
+            // A comma before a digit separates gids, not grants.
+            if piece.first?.isNumber == true, let start = grants.popLast() {
+                grants.append("\(start),\(piece)")
+            } else {
+                grants.append(String(piece))
+            }
+        }
+        return grants.map { grant in
+            grant.split(whereSeparator: \.isWhitespace).compactMap(normalized).joined(separator: " ")
+        }.filter { !$0.isEmpty }
+    }
+
+    /// A word of a grant, with a path made relative; nil for the root path, which restricts nothing.
+    private static func normalized(_ word: Substring) -> String? {
+        guard word.hasPrefix("path=/") else { return String(word) }
+        let path = word.dropFirst("path=".count).drop { $0 == "/" }
+        return path.isEmpty ? nil : "path=\(path)"
+    }
+
+    /// The subject of a grant: a file system, a directory in it, or its pools.
+    /// - Returns: nil for a grant that `fs authorize` would not make.
+    private static func subject(of grant: String) -> [Substring]? {
+        let words = grant.split(separator: " ")
+        guard words.count > 1, words[0] == "allow" else { return nil }
+        let isPlain = words[1].first == "r" && words[1].allSatisfy("rwps".contains)
+        guard isPlain || words[1] == "*" && words.count > 2 else { return nil }
+        return words.dropFirst(2).filter { $0 != "root_squash" }
+    }
+}
+
+/// The capabilities that `fs authorize` makes of directories and permissions.
+private struct FileSystemCaps {
+    /// Services and capabilities, as `auth` takes them.
+    let list: [String]
+
+    init(_ arguments: [String], of filesystem: String, isAny: Bool, at level: CephRelease) throws {
+        let restriction = isAny ? "" : " fsname=\(filesystem)"
+        var grants: [String] = []
+        var objects = "r"
+        var position = 0
+        while position + 1 < arguments.count {
+            let (path, permissions) = (arguments[position], arguments[position + 1])
+            try level >= .squid ? Self.check(permissions) : Self.checkLoosely(permissions, at: level)
+            if permissions.hasPrefix("rw") || permissions == "*" { objects = "rw" }
+            var grant = "allow \(permissions)\(restriction)" + (path == "/" ? "" : " path=\(path)")
+            position += 2
+            if position < arguments.count, arguments[position] == "root_squash" {
+                grant += " root_squash"
+                position += 1
+            }
+            grants.append(grant)
+        }
+        list = [
+            "mon", "allow r\(restriction)", "osd", "allow \(objects) tag cephfs data=\(filesystem)", "mds",
+            grants.joined(separator: ", "),
+        ]
+    }
+
+    private static func check(_ permissions: String) throws {
+        guard permissions != "*", permissions != "r" else { return }
+        if let unknown = permissions.first(where: { !"rwps*".contains($0) }) {
+            throw CommandError(.invalid, "Unknown permission flag '\(unknown)'.")
+        }
+        guard permissions.hasPrefix("r") else {
+            throw CommandError(
+                .invalid,
+                "Permission flags in MDS capability string must be '*' or 'all' or must start with 'r'")
+        }
+        let others = permissions.dropFirst(2)
+        if permissions.hasPrefix("rw"), others.contains("*") {
+            throw CommandError(.invalid, "Permission '*' implies all, remove other caps.")
+        }
+        guard permissions.hasPrefix("rw"), ["", "p", "s", "ps"].contains(others) else {
+            throw CommandError(
+                .invalid, "Permission flags (except 'rw') must be specified in alphabetical order.")
+        }
+    }
+
+    /// The lenient check up to 18.2, which leaves most validation to the daemon that parses the capability.
+    private static func checkLoosely(_ permissions: String, at level: CephRelease) throws {
+        if level >= .reef {
+            guard permissions != "*" else { return }
+            guard permissions == "all" || permissions.hasPrefix("r") else {
+                throw CommandError(
+                    .invalid,
+                    "Permission flags in MDS caps must start with 'r' or 'rw' or be '*' or 'all'")
+            }
+        } else if permissions != "r", !permissions.hasPrefix("rw") {
+            throw CommandError(.invalid, "Permission flags must start with 'r' or 'rw'.")
+        }
+        if let unknown = permissions.dropFirst(2).first(where: { $0 != "p" && $0 != "s" }) {
+            throw CommandError(.invalid, "Unknown permission flag '\(unknown)'.")
+        }
+    }
+}

@@ -1,0 +1,229 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// A family of maps that is changed through Paxos (src/mon/PaxosService.h).
+///
+/// A service keeps its newest state in memory. ``updateFromPaxos()`` reads that state from the store after
+/// every commit that touches the service's prefix. The leader also keeps a pending state, the changes
+/// collected since the last commit, which ``encodePending(into:)`` encodes when they are proposed.
+///
+/// A service is a subclass of ``ServiceState``. A large service delegates to components (``ServiceComponent``)
+/// and command families (``CommandFamily``). A hook does no I/O, and takes time and randomness only from
+/// `environment`.
+///
+/// Unlike in Ceph, a proposal starts at the end of a turn, after every request that was waiting for the
+/// service has been handled. All requests that queue up during one round therefore share the next round.
+public protocol PaxosService: ServiceState {
+    // MARK: State
+
+    /// Reads the changes committed since the last call. Called at startup and after every commit that changes
+    /// a key under the service's own prefix, so any other key that the service reads must change in the same
+    /// commit.
+    func updateFromPaxos() throws
+    /// Drops the state read from the store, so that the next ``updateFromPaxos()`` reads it again even if the
+    /// version is the same. A store sync replaces keys without commits.
+    func forgetState()
+    /// Whether each commit stores a value under its version number. Otherwise only the counter changes.
+    var keepsVersions: Bool { get }
+    /// Verifies at startup that the records that the service will need later, and has not read yet, are
+    /// readable.
+    func checkNewest() throws
+    /// Called after every service has been updated.
+    func postPaxosUpdate()
+
+    // MARK: Changes
+
+    /// Whether a new cluster starts with a version of this service; false if the first version is created on
+    /// first use.
+    var hasInitialState: Bool { get }
+    /// Fills the pending state with a new cluster's initial state (`create_initial`).
+    func createInitial() throws
+    /// Makes the pending state equal to the committed one.
+    func createPending() throws
+    /// Encodes the pending state, including its version and counters (`encode_pending`).
+    func encodePending(into transaction: inout StoreTransaction) throws
+    /// Starts any work on another thread that ``encodePending(into:)`` needs. Returns false while that work runs; the service
+    /// then asks for a proposal again.
+    func prepareToEncode() -> Bool
+    /// Decodes a proposal as the quorum members will, and throws if that fails.
+    func read(_ proposal: StoreTransaction) throws
+    /// Encodes the full state in addition to the incrementals, if the service stores one (`encode_full`).
+    func encodeFull(into transaction: inout StoreTransaction) throws
+    /// Whether a full state is due in addition to the incrementals (`should_stash_full`).
+    func shouldStashFull() -> Bool
+    /// How long to gather changes before they are proposed; nil to go on gathering (`should_propose`).
+    func proposalDelay() -> Duration?
+    /// Whether clients wait for this service's changes. If so, the proposal interval adapts to the cost of a
+    /// version.
+    var isAwaited: Bool { get }
+    /// The estimated total cost of the newest version to the subscribers that must process it.
+    var publishingCost: Duration { get }
+    /// Whether the service's replies are large enough to be rendered off the monitor's thread and cached
+    /// (``Documents``).
+    var isLarge: Bool { get }
+    /// Whether further changes may join a pending state that is already due to be proposed.
+    var gathersChanges: Bool { get }
+    /// The oldest version to keep; 0 to trim nothing (`get_trim_to`).
+    func trimTarget() throws -> UInt64
+    /// Adds the changes that a trim needs besides erasing versions and full maps.
+    func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws
+
+    // MARK: Lifecycle
+
+    /// Called when the monitor is leader or peon and Paxos is active (`on_active`).
+    func onActive()
+    /// Called when the monitor leaves the quorum (`on_restart`).
+    func onRestart()
+    func onShutdown()
+    /// Called every `mon_tick_interval` on the leader.
+    func tick()
+    /// Called every `mon_tick_interval` on every quorum member, including the leader.
+    func tickAsMember()
+
+    // MARK: Requests
+
+    /// The commands that read and change this service.
+    static var commands: [Command] { get }
+    /// Whether this service handles messages of this type.
+    func handles(_ message: any CephMessage) -> Bool
+    /// Handles a message without changing any state. Returns false if the message must go on to
+    /// ``prepare(_:)``.
+    func preprocess(_ request: Request) throws -> Bool
+    /// Called when a request cannot be read at `version`, typically because its sender has seen a newer
+    /// version. Returns an outcome for the request, or nil to let it wait until the service is readable.
+    func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome?
+    /// On the leader: whether a request may change the pending state now. The service either queues the
+    /// request and returns false, or throws to refuse it.
+    func mayChange(_ request: Request) throws -> Bool
+    /// Handles a message on the leader, where it may change the pending state.
+    func prepare(_ request: Request) throws -> RequestOutcome
+
+    // MARK: Reports and subscriptions
+
+    /// The health checks of the committed state, as the service stored them with ``encodeHealth(_:into:)``.
+    func healthChecks() -> HealthCheckMap
+    /// Writes the service's section of `ceph report` into the formatter's open object.
+    func dumpReport(to formatter: inout CephFormatter)
+    /// The service's section of `ceph report`, split into parts if some of them are large.
+    func reportParts() -> [DocumentPart]
+    /// Sends a session the updates that it has subscribed to (`check_sub`).
+    func checkSubscriptions(of session: Session)
+    /// Called after a version has been sent to all subscribers.
+    func didPublish()
+}
+
+// Defaults of the optional hooks. The hooks that load, change and encode the state have no default, and neither
+// has `commands`, so that a service that misspells one does not compile.
+extension PaxosService {
+    public var keepsVersions: Bool { true }
+    public func checkNewest() throws {}
+    public func postPaxosUpdate() {}
+    public var hasInitialState: Bool { true }
+    public func prepareToEncode() -> Bool { true }
+    public func encodeFull(into transaction: inout StoreTransaction) throws {}
+    public func shouldStashFull() -> Bool {
+        guard let latest = try? number("full_latest") else { return true }
+        return latest == 0 || lastCommitted &- latest > context.tunables.stashFullInterval
+    }
+    public func proposalDelay() -> Duration? { gatheringDelay }
+    public var isAwaited: Bool { true }
+    public var publishingCost: Duration { .zero }
+    public var isLarge: Bool { false }
+    public var gathersChanges: Bool { true }
+    public func trimTarget() throws -> UInt64 { 0 }
+    public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
+    public func onActive() {}
+    public func onRestart() {}
+    public func onShutdown() {}
+    public func tick() {}
+    public func tickAsMember() {}
+    public func handles(_ message: any CephMessage) -> Bool { false }
+    public func preprocess(_ request: Request) throws -> Bool { false }
+    public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? { nil }
+    public func mayChange(_ request: Request) throws -> Bool { true }
+    public func prepare(_ request: Request) throws -> RequestOutcome { .replied }
+    public func healthChecks() -> HealthCheckMap { storedHealth }
+    public func dumpReport(to formatter: inout CephFormatter) {}
+    public func reportParts() -> [DocumentPart] { [.small { self.dumpReport(to: &$0) }] }
+    public func checkSubscriptions(of session: Session) {}
+    public func didPublish() {}
+}
+
+extension PaxosService {
+    /// Whether the service's state may be read at `version` or later. A service without an initial state is
+    /// readable, and empty, before its first version.
+    public func isReadable(_ version: UInt64 = 0) -> Bool {
+        if lastCommitted == 0 { return !hasInitialState && paxos.isReadable() }
+        return version <= lastCommitted && paxos.isReadable()
+    }
+
+    /// Updates the service at startup and after each commit that touched its prefix.
+    /// - Parameter changes: nil if the changes are not known.
+    package func refresh(_ changes: CommittedChanges? = nil) throws {
+        if let changes {
+            firstCommitted = changes.counter(name, "first_committed") ?? firstCommitted
+            lastCommitted = changes.counter(name, "last_committed") ?? lastCommitted
+            formatVersion = changes.counter(name, "format_version") ?? formatVersion
+        } else {
+            firstCommitted = try number("first_committed")
+            lastCommitted = try number("last_committed")
+            formatVersion = try number("format_version")
+        }
+        try Paxos.checkVersion(lastCommitted, name)
+        if firstCommitted > lastCommitted {
+            // `first_committed` only controls trimming, so clamping it loses no data and leaves the newest
+            // version intact.
+            environment.log(
+                -1, .mon,
+                "\(name)/first_committed is \(firstCommitted), above \(name)/last_committed, \(lastCommitted); "
+                    + "using \(lastCommitted) instead; run `monstore-tool PATH repair` to correct it")
+            firstCommitted = lastCommitted
+        }
+        try updateFromPaxos()
+    }
+
+    /// Reads the service from the store as a starting monitor does, without trusting any cache.
+    package func reread() throws {
+        context.documents.forget(self)
+        forgetState()
+        try refresh()
+        // Sessions survive a short store sync, and no commit will announce the versions that the sync copied.
+        guard context.state != .initializing, lastCommitted > 0 else { return }
+        context.atEndOfTurn(.publish) { [self] in checkSubscriptions() }
+    }
+
+    /// Verifies at startup that the newest version, and the records that the service needs with it, are in
+    /// the store.
+    package func checkStored() throws {
+        if keepsVersions, lastCommitted > 0, try value(lastCommitted) == nil {
+            throw MonitorStartError(
+                "\(name)/\(lastCommitted), the last committed version, is not in the store")
+        }
+        try checkNewest()
+    }
+
+    package func afterRefresh() {
+        postPaxosUpdate()
+        guard context.isPeon else { return }
+        for action in waitingForFinishedProposal.takeAll() { action(.again) }
+    }
+
+    /// Sends updates to all subscribed sessions (`check_subs`).
+    package func checkSubscriptions() {
+        let sessions = context.sessionsInOrder
+        context.beginPart(.step("publishing", of: name))
+        for start in stride(from: 0, to: sessions.count, by: 64) {
+            context.runOrPostpone { [self] in
+                // The end of a store sync publishes again.
+                guard context.state != .synchronizing else { return }
+                for session in sessions[start...].prefix(64) where !session.isClosed {
+                    checkSubscriptions(of: session)
+                }
+            }
+        }
+        didPublish()
+        pace.published(at: environment.monotonicTime, cost: publishingCost)
+    }
+}

@@ -1,0 +1,36 @@
+import CephEncoding
+import CephTypes
+
+/// Behavior of 20.2 that point releases of older branches have too, according to their release notes.
+package enum Backport {
+    case squidCommands, offlineRename, forcedModules, monitorLocationCheck, unscaledPoolUsage
+    case netsplitCheck, rankConfirmation, newMonitorGrace
+    case siteWeightTolerance, primaryUpmapCleanup
+
+    /// The first version of each branch that has the behavior.
+    fileprivate var firstVersions: [[Int]] {
+        switch self {
+        case .squidCommands, .offlineRename: [[18, 2, 8], [19]]
+        case .forcedModules, .monitorLocationCheck, .unscaledPoolUsage: [[18, 2, 8], [19, 2, 3]]
+        case .netsplitCheck, .rankConfirmation, .newMonitorGrace: [[19, 2, 4]]
+        case .siteWeightTolerance, .primaryUpmapCleanup: [[19, 2, 7]]
+        }
+    }
+}
+
+extension ServiceContext {
+    /// Whether the Ceph version that this cluster runs has a behavior.
+    package func has(_ backport: Backport) -> Bool {
+        guard release < .tentacle else { return true }
+        guard let first = backport.firstVersions.first(where: { $0.first == Int(release.rawValue) }) else {
+            return false
+        }
+        return !version.numbers.lexicographicallyPrecedes(first)
+    }
+
+    /// The options that the configuration database accepts besides those of the cluster's release. No program of 17.2, 19.2 or
+    /// 18.2.8 has verified their tables, and a daemon ignores an option that it does not know.
+    package var toleratedOptions: ConfigOptionTable? {
+        release == .quincy ? .at(.reef) : release < .tentacle && has(.squidCommands) ? .at(.tentacle) : nil
+    }
+}

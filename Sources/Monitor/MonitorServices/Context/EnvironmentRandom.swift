@@ -1,0 +1,10 @@
+/// A generator that takes its numbers from the environment's random bytes.
+package struct EnvironmentRandom: RandomNumberGenerator {
+    private let environment: any Environment
+
+    package init(_ environment: any Environment) { self.environment = environment }
+
+    package func next() -> UInt64 {
+        environment.randomBytes(8).reduce(0) { $0 << 8 | UInt64($1) }
+    }
+}

@@ -1,0 +1,179 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+/// Each monitor's checks of itself (`check_member_health`), and the leader's checks of the quorum
+/// (`check_leader_health`).
+extension HealthService {
+    /// - Returns: whether there is a change to propose. A peon reports to the leader instead.
+    func checkMember() -> Bool {
+        let rank = Int32(clamping: context.rank)
+        var next = HealthCheckMap()
+        checkRepairs(&next)
+        checkDisk(&next)
+        checkOptions(&next)
+        context.checkFormerAddresses(&next)
+        checkStoreEngine(&next)
+        UnsupportedRelease.check(context, &next)
+        if let known = quorumChecks.checks[rank] ?? (next.isEmpty ? next : nil), known == next {
+            return false
+        }
+        guard context.isLeader else {
+            context.sendToLeader(MMonHealthChecks(healthChecks: next))
+            return false
+        }
+        quorumChecks.checks[rank] = next
+        return true
+    }
+
+    private func checkDisk(_ next: inout HealthCheckMap) {
+        let stats = environment.dataStatistics()
+        let options = context.options
+        // An environment that cannot measure its disk reports 0.
+        if stats.bytesTotal > 0 {
+            let percent = Int(stats.availablePercent)
+            let detail = ["mon.\(context.name) has \(percent)% avail"]
+            if percent <= options.int(.mon_data_avail_crit) {
+                next.add(
+                    "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
+                    count: 1, detail: detail)
+            } else if percent <= options.int(.mon_data_avail_warn) {
+                next.add(
+                    "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space",
+                    count: 1, detail: detail)
+            }
+        }
+        let limit: UInt64 = options.int(.mon_data_size_warn)
+        let size = stats.storeStats.bytesTotal
+        if size >= limit {
+            let detail =
+                "mon.\(context.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn"
+                + " (\(CephUnits.bytes(limit)))"
+            next.add(
+                "MON_DISK_BIG", .warning, "mon%plurals% %names% %isorare% using a lot of disk space",
+                count: 1, detail: [detail])
+        }
+    }
+
+    private func checkOptions(_ next: inout HealthCheckMap) {
+        let options = context.options
+        if options.bool(.mon_warn_on_osd_down_out_interval_zero),
+            options.int(.mon_osd_down_out_interval) == 0
+        {
+            next.add(
+                "OSD_NO_DOWN_OUT_INTERVAL", .warning,
+                "mon%plurals% %names% %hasorhave% mon_osd_down_out_interval set to 0", count: 1,
+                detail: ["mon.\(context.name) has mon_osd_down_out_interval set to 0"])
+        }
+        guard options.bool(.auth_allow_insecure_global_id_reclaim) else { return }
+        if options.bool(.mon_warn_on_insecure_global_id_reclaim) { checkReclaims(&next) }
+        if options.bool(.mon_warn_on_insecure_global_id_reclaim_allowed) {
+            next.add(
+                "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED", .warning,
+                "mon%plurals% %isorare% allowing insecure global_id reclaim", count: 1,
+                detail: [
+                    "mon.\(context.name) has auth_allow_insecure_global_id_reclaim set to true"
+                ])
+        }
+    }
+
+    /// Warns of clients that have reclaimed their global id insecurely.
+    private func checkReclaims(_ next: inout HealthCheckMap) {
+        var detail = context.sessionsInOrder.filter {
+            $0.authentication.session?.globalIDStatus == .reclaimInsecure
+        }.map { "\($0.authName) at \($0.addresses) is using insecure global_id reclaim" }
+        guard !detail.isEmpty else { return }
+        let limit = max(1, context.options.int(.mon_health_max_detail))
+        if detail.count >= limit { detail = detail.prefix(limit) + ["..."] }
+        next.add(
+            "AUTH_INSECURE_GLOBAL_ID_RECLAIM", .warning,
+            "client%plurals% %isorare% using insecure global_id reclaim", count: Int64(detail.count),
+            detail: detail)
+    }
+
+    /// - Returns: whether there is something new to propose.
+    func checkLeader() -> Bool {
+        var next = HealthCheckMap()
+        checkVersions(&next)
+        let missing = context.monmap.ranks.indices.filter { !context.quorum.contains($0) }
+        checkQuorum(&next, without: missing)
+        checkNetsplits(&next, down: Set(missing.compactMap { context.monmap.name(ofRank: $0) }))
+        context.checkClocks(&next)
+        checkMessenger(&next)
+        context.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
+        checkLocations(&next)
+        context.checkScrub(&next)
+        context.checkSlowDisks(&next)
+        let gone = quorumChecks.checks.keys.filter { !context.quorum.contains(Int($0)) }
+        for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
+        guard next != leaderChecks else { return !gone.isEmpty }
+        leaderChecks = next
+        return true
+    }
+
+    /// Warns of monitors that are out of the quorum. A new cluster gets a grace period; newer releases also grant one
+    /// to each new monitor, and to all monitors after the leader starts.
+    private func checkQuorum(_ next: inout HealthCheckMap, without missing: [Int]) {
+        let (monmap, options, level) = (context.monmap, context.options, context.release)
+        let grace = options.duration(.mon_down_mkfs_grace)
+        guard !missing.isEmpty, environment.now > monmap.created.advanced(by: grace) else { return }
+        if level >= .reef, let runningSince {
+            let running = environment.monotonicTime - runningSince
+            guard running > options.duration(.mon_down_uptime_grace) else { return }
+        }
+        let graceOfNew = context.has(.newMonitorGrace) ? options.duration(.mon_down_added_grace) : .zero
+        let detail: [String] = missing.compactMap { rank in
+            let info = monmap.info(ofRank: rank)
+            if let info, environment.now < info.added.advanced(by: graceOfNew) { return nil }
+            return "mon.\(info?.name ?? "?") (rank \(rank)) addr \(info?.publicAddresses.description ?? "")"
+                + " is down (out of quorum)"
+        }
+        guard !detail.isEmpty else { return }
+        next.add(
+            "MON_DOWN", .warning,
+            "\(missing.count)/\(monmap.count) mons down, quorum \(context.quorumNames.joined(separator: ","))",
+            count: Int64(missing.count), detail: detail)
+    }
+
+    private func checkMessenger(_ next: inout HealthCheckMap) {
+        let options = context.options
+        guard options.bool(.mon_warn_on_msgr2_not_enabled), options.bool(.ms_bind_msgr2),
+            context.monmap.persistentFeatures.union(context.monmap.optionalFeatures).contains(.nautilus)
+        else { return }
+        let detail = context.monmap.monitors.filter {
+            $0.value.publicAddresses.addresses.allSatisfy { $0.kind != .msgr2 }
+        }.map { name, info in
+            "mon.\(name) is not bound to a msgr2 port, only \(info.publicAddresses)"
+        }
+        guard !detail.isEmpty else { return }
+        next.add(
+            "MON_MSGR2_NOT_ENABLED", .warning, "\(detail.count) monitors have not enabled msgr2",
+            count: Int64(detail.count), detail: detail)
+    }
+
+    /// Warns of daemons with different versions once that has lasted for `mon_warn_older_version_delay`.
+    private func checkVersions(_ next: inout HealthCheckMap) {
+        guard context.options.bool(.mon_warn_on_older_version) else { return }
+        let now = environment.monotonicTime
+        let since = oldVersionsSince ?? now
+        oldVersionsSince = since
+        guard now - since > context.options.duration(.mon_warn_older_version_delay) else { return }
+        let versions = context.inventory.daemonsByVersion()
+        guard versions.count > 1 else {
+            oldVersionsSince = nil
+            return
+        }
+        // The last version is the newest.
+        let old = versions.elements.dropLast()
+        let count = old.reduce(0) { $0 + $1.value.count }
+        let who = count == 1 ? "is a daemon" : "are daemons"
+        let what = old.count > 1 ? "multiple old versions" : "an older version"
+        next.add(
+            "DAEMON_OLD_VERSION", old.count > 1 ? .error : .warning, "There \(who) running \(what) of ceph",
+            count: Int64(old.count),
+            detail: old.map { version, daemons in
+                daemons.map { $0 + " " }.joined()
+                    + (daemons.count == 1 ? "is" : "are") + " running an older version of ceph: \(version)"
+            })
+    }
+}

@@ -1,0 +1,257 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The cluster's health (src/mon/HealthMonitor.h).
+///
+/// | key of `health` | holds |
+/// | --- | --- |
+/// | `quorum` | each member's checks of itself, by rank |
+/// | `leader` | the leader's checks of the quorum |
+/// | `mutes` | the checks that operators have muted |
+/// | `osdmap`, `mdsmap`, … | the checks of each service, written by it |
+/// | `health` | `quorum` and `leader` merged |
+///
+/// Its versions have no values of their own: they count changes.
+public final class HealthService: ServiceState, PaxosService {
+    /// The election epoch in which each slow peer last caused an update.
+    var slowPeerEpochs: [String: UInt32] = [:]
+    static let prefix = "health"
+
+    var quorumChecks = QuorumHealth()
+    var leaderChecks = HealthCheckMap()
+    /// The committed checks. The leader changes its working copies before the commit; an election reverts them to
+    /// these.
+    private var committedChecks = (quorum: QuorumHealth(), leader: HealthCheckMap())
+    public private(set) var mutes: CephMap<String, HealthMute> = [:]
+    var pendingMutes: CephMap<String, HealthMute> = [:]
+
+    /// A cache of the stored values. Reading them after each commit would take longer than the commit.
+    private var known: [String: ByteBuffer] = [:]
+    /// The services' stored checks that have been read since the last commit.
+    private var storedChecks: [String: HealthCheckMap] = [:]
+    /// The checks that the cluster log has reported.
+    private var log = HealthLog()
+    /// The last summary in the cluster log.
+    private var lastSummary = ""
+    /// When the summary is next checked, and when it is logged again even if nothing has changed.
+    private var nextCheck: UTime?
+    private var nextSummary: UTime?
+    /// Since when daemons of different versions have been running together.
+    var oldVersionsSince: Duration?
+    /// When this monitor first checked its health.
+    private(set) var runningSince: Duration?
+    /// Since when this leader has known of each partition between monitors.
+    var netsplitsSince: [String: Duration] = [:]
+
+    /// Set by the daemon if its store is a LevelDB.
+    package var levelDBStore: LevelDBStoreNote?
+
+    public static var commands: [Command] { healthCommands }
+
+    // MARK: State
+
+    public var keepsVersions: Bool { false }
+
+    public func checkNewest() throws {
+        for service in context.services { _ = try stored(service.name, HealthCheckMap()) }
+    }
+
+    /// - Parameter changes: the committed changes; nil if they are unknown, which clears the cache.
+    package func take(_ changes: CommittedChanges?) {
+        if let changes { known.merge(changes.health) { $1 } } else { known = [:] }
+    }
+
+    public func forgetState() { known = [:] }
+
+    public func updateFromPaxos() throws {
+        storedChecks = [:]
+        committedChecks = (try stored("quorum", QuorumHealth()), try stored("leader", HealthCheckMap()))
+        mutes = try stored("mutes", HealthMutes()).mutes
+        // Other services' commits also write under this prefix, and must not discard the leader's pending checks.
+        if !hasPending { (quorumChecks, leaderChecks) = committedChecks }
+    }
+
+    private func stored<T: CephRecord>(_ key: String, _ absent: T) throws -> T {
+        let value = try known[key] ?? value(key) ?? ByteBuffer()
+        known[key] = value
+        guard value.readableBytes > 0 else { return absent }
+        return try CephDecoder.decode(T.self, from: value, named: "\(name)/\(key)")
+    }
+
+    /// A service's committed checks. Unreadable ones count as none, and are logged.
+    func stored(of service: String) -> HealthCheckMap {
+        if let known = storedChecks[service] { return known }
+        var checks = HealthCheckMap()
+        do {
+            checks = try stored(service, HealthCheckMap())
+        } catch {
+            environment.log(0, .mon, "cannot read health/\(service): \(error)")
+        }
+        storedChecks[service] = checks
+        return checks
+    }
+
+    /// The first version has no checks and no mutes.
+    public func createInitial() throws {}
+
+    public func createPending() throws {
+        (quorumChecks, leaderChecks) = committedChecks
+        pendingMutes = mutes
+    }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        putLastCommitted(lastCommitted + 1, into: &transaction)
+        transaction.put(name, "quorum", context.encoded(quorumChecks))
+        transaction.put(name, "leader", context.encoded(leaderChecks))
+        transaction.put(name, "mutes", context.encoded(HealthMutes(pendingMutes)))
+        var all = quorumChecks.combined { [context] in context.monmap.name(ofRank: Int($0)) }
+        all.merge(leaderChecks)
+        encodeHealth(all, into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws {
+        _ = try proposal.record(QuorumHealth.self, name, "quorum")
+        _ = try proposal.record(HealthCheckMap.self, name, "leader")
+        _ = try proposal.record(HealthMutes.self, name, "mutes")
+    }
+
+    /// Old versions are never read, so only a few are kept.
+    public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    public func shouldStashFull() -> Bool { false }
+
+    // MARK: Messages
+
+    public func handles(_ message: any CephMessage) -> Bool { message is MMonHealthChecks }
+
+    public func prepare(_ request: Request) throws -> RequestOutcome {
+        guard let message = request.message.body as? MMonHealthChecks,
+            let rank = context.rank(of: request.session)
+        else { return .replied }
+        // The peon reports only when its checks have changed.
+        quorumChecks.checks[Int32(clamping: rank)] = message.healthChecks
+        return .changed()
+    }
+
+    // MARK: Report
+
+    /// The checks of all services, and the mutes.
+    public var report: HealthReport {
+        var all = HealthCheckMap()
+        for service in context.services { all.merge(service.healthChecks()) }
+        return HealthReport(checks: all, mutes: mutes)
+    }
+
+    // MARK: Time
+
+    public func tickAsMember() {
+        if runningSince == nil { runningSince = environment.monotonicTime }
+        guard isActive else { return }
+        var isChanged = checkMember()
+        guard context.isLeader else { return }
+        if checkLeader() { isChanged = true }
+        if checkMutes() { isChanged = true }
+        if isChanged { proposeWhenDue() }
+        logPeriodically()
+    }
+
+    /// Ends mutes that have expired, or whose check went away or grew.
+    private func checkMutes() -> Bool {
+        let (before, checks, now) = (pendingMutes, report.checks.checks, environment.now)
+        for (code, mute) in before {
+            if let reason = mute.reasonToEnd(now: now, check: checks[code]) {
+                context.clusterLog(.info, "Health alert mute \(code) cleared (\(reason))")
+                pendingMutes.removeValue(forKey: code)
+            } else if !mute.isSticky, mute.count != 0, let check = checks[code], check.count < mute.count {
+                pendingMutes[code]?.count = check.count
+            }
+        }
+        return pendingMutes != before
+    }
+
+    public func onRestart() {
+        (quorumChecks, leaderChecks) = committedChecks
+        lastSummary = ""
+        nextCheck = nil
+        nextSummary = nil
+    }
+
+    // MARK: Cluster log
+
+    private var logs: Bool { context.options.bool(.mon_health_to_clog) }
+    private var logPeriod: UInt32 {
+        context.options.int(.mon_health_log_update_period)
+    }
+
+    /// The checks that are not logged while they fail. Releases before 20.2 log muted checks too.
+    private var unloggedCodes: Set<String> { context.release >= .tentacle ? Set(mutes.keys) : [] }
+
+    /// Logs the transitions when a service's checks change to `updated`.
+    func logTransition(to updated: HealthCheckMap, of service: any PaxosService) {
+        guard logs else { return }
+        let others = context.services.filter { $0 !== service }
+        log.mutedCodes = unloggedCodes
+        let lines = log.lines(
+            from: stored(of: service.name), to: updated, now: environment.now, period: logPeriod,
+            othersAreHealthy: others.allSatisfy { $0.healthChecks().isEmpty })
+        writeToClusterLog(lines)
+    }
+
+    private func writeToClusterLog(_ lines: [HealthLog.Line]) {
+        for line in lines { context.clusterLog(ClogType(line.severity), line.text) }
+    }
+
+    /// Logs checks that are still to be reported. Also logs the summary, when it has changed
+    /// (`mon_health_to_clog_tick_interval`) and from time to time (`mon_health_to_clog_interval`).
+    private func logPeriodically() {
+        guard logs else { return }
+        let (report, now, options) = (report, environment.now, context.options)
+        log.mutedCodes = unloggedCodes
+        writeToClusterLog(log.overdue(in: report.checks, now: now, period: logPeriod))
+        let interval: Int64 = options.int(.mon_health_to_clog_interval)
+        // A single monitor logs only changes (`Monitor::win_election`).
+        guard interval > 0, context.monmap.count > 1 else { return }
+        let isDue = nextSummary.map { $0 <= now } ?? true
+        guard isDue || nextCheck.map({ $0 <= now }) ?? true else { return }
+        nextCheck = now.advanced(by: options.duration(.mon_health_to_clog_tick_interval))
+        if isDue {
+            nextSummary = UTime(seconds: UInt32(clamping: (Int64(now.seconds) / interval + 1) * interval))
+        }
+        let summary = report.summary(now: now)
+        defer { lastSummary = summary }
+        guard isDue || summary != lastSummary else { return }
+        let level = ClogType(report.status)
+        if options.bool(.mon_health_detail_to_clog), summary != lastSummary, report.status != .ok {
+            context.clusterLog(level, "Health detail: \(summary)\n\(report.details(now: now))")
+        } else {
+            context.clusterLog(level, "overall \(summary)")
+        }
+    }
+}
+
+extension HealthMute {
+    /// The reason why the mute is over; nil while it is not.
+    fileprivate func reasonToEnd(now: UTime, check: HealthCheck?) -> String? {
+        if !expires.isZero && expires <= now { return "passed TTL \(expires)" }
+        if isSticky { return nil }
+        guard let check else { return "health alert cleared" }
+        if count != 0 {
+            return check.count > count ? "count increased from \(count) to \(check.count)" : nil
+        }
+        return check.summary == summary ? nil : "summary changed"
+    }
+}
+
+extension ClogType {
+    /// The level at which the cluster log shows a check (`LogChannel::health`).
+    init(_ status: HealthStatus) {
+        switch status {
+        case .error: self = .error
+        case .warning: self = .warn
+        default: self = .info
+        }
+    }
+
+}

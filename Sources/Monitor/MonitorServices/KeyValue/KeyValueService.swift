@@ -1,0 +1,122 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Keys and values of users and of the manager's modules: `config-key` (src/mon/KVMonitor.h).
+///
+/// The values are stored under the prefix `mon_config_key`. Each version of `kv` records the changes that it
+/// made.
+public final class KeyValueService: ServiceState, PaxosService {
+    /// The store prefix that holds the current values.
+    package static let valuePrefix = "mon_config_key"
+
+    /// The changes of the next version; nil erases a key.
+    public private(set) var pending = KeyValueVersion()
+
+    public static var commands: [Command] { keyValueCommands }
+
+    /// Values are read from the store on demand, so there is no state to update or to forget.
+    public func updateFromPaxos() throws {}
+    public func forgetState() {}
+
+    public func createInitial() throws { pending = KeyValueVersion() }
+    public func checkNewest() throws {
+        guard let value = try value(lastCommitted), lastCommitted > 0 else { return }
+        _ = try CephDecoder.decode(KeyValueVersion.self, from: value, named: "kv/\(lastCommitted)")
+    }
+
+    public func createPending() throws { pending = KeyValueVersion() }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        let version = lastCommitted + 1
+        putLastCommitted(version, into: &transaction)
+        put(version, context.encoded(pending), into: &transaction)
+        for (key, value) in pending.changes {
+            if let value {
+                transaction.put(Self.valuePrefix, key, value)
+            } else {
+                transaction.erase(Self.valuePrefix, key)
+            }
+        }
+    }
+
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(KeyValueVersion.self, in: proposal) }
+
+    public func trimTarget() throws -> UInt64 {
+        lastCommitted > KeyValueVersion.history ? lastCommitted - KeyValueVersion.history : 0
+    }
+
+    public func shouldStashFull() -> Bool { false }
+
+    /// As in Ceph, keys do not wait for `paxos_propose_interval`.
+    public func proposalDelay() -> Duration? {
+        expected.wait(at: environment.monotonicTime, present: changers.count)
+    }
+
+    // MARK: Changes, also for other services
+
+    /// The committed value of a key.
+    public func storedValue(_ key: String) throws -> ByteBuffer? {
+        try store.value(of: StoreKey(Self.valuePrefix, key))
+    }
+
+    /// Committed keys that begin with `prefix`, in order, with their values.
+    public func stored(beginningWith prefix: String) throws -> [(key: String, value: ByteBuffer)] {
+        try KeyScan(of: store, beginningWith: prefix, keepsValues: true).readAll()
+    }
+
+    /// Sets a key in the pending version.
+    public func set(_ key: String, to value: ByteBuffer) { pending.changes[key] = .some(value) }
+
+    /// Erases a key in the pending version.
+    public func erase(_ key: String) { pending.changes[key] = .some(nil) }
+
+    /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
+    /// with one of `prefixes`.
+    public func erase(keysWith prefixes: [String]) throws {
+        for key in try store.keys(of: Self.valuePrefix) where prefixes.contains(where: key.hasPrefix) {
+            erase(key)
+        }
+    }
+
+    // MARK: Subscribers
+
+    /// Serves `kv:PREFIX` subscriptions: first all keys with the prefix, then the changes to them
+    /// (`check_sub`).
+    public func checkSubscriptions(of session: Session) {
+        guard session.followsWrites else { return }
+        for name in session.subscriptions.keys where name.hasPrefix("kv:") { sendUpdates(session, name) }
+    }
+
+    private func sendUpdates(_ session: Session, _ name: String) {
+        guard let subscription = session.subscriptions[name], subscription.next <= lastCommitted else {
+            return
+        }
+        let prefix = String(name.dropFirst("kv:".count))
+        var update = MKVData()
+        update.version = lastCommitted
+        update.prefix = prefix
+        do {
+            if subscription.next > 1, subscription.next > firstCommitted {
+                update.isIncremental = true
+                for version in subscription.next...lastCommitted {
+                    guard let value = try value(version) else { continue }
+                    let changes = try CephDecoder.decode(
+                        KeyValueVersion.self, from: value, named: "kv/\(version)")
+                    for (key, value) in changes.changes where key.hasPrefix(prefix) {
+                        update.values[key] = .some(value)
+                    }
+                }
+            } else {
+                for (key, value) in try stored(beginningWith: prefix) { update.values[key] = .some(value) }
+            }
+        } catch {
+            return environment.log(0, .mon, "cannot serve subscription \(name): \(error)")
+        }
+        if !update.isIncremental || !update.values.isEmpty { context.push(update, to: session) }
+        session.subscriptions[name] =
+            subscription.isOneTime ? nil : Subscription(next: lastCommitted + 1, isOneTime: false)
+    }
+}

@@ -1,0 +1,256 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The cluster's log (src/mon/LogMonitor.h).
+///
+/// A version holds the lines of one commit. Up to 16.2, each has a `full_N` with the summary of the previous version,
+/// which serves `log last` and detects duplicate lines. Since 17, each line also has its own key, and the summary,
+/// which records the range of those keys, is written only periodically.
+public final class LogService: ServiceState, PaxosService {
+    public private(set) var summary = LogSummary()
+    /// The lines of the next version by time, equal times in order of arrival.
+    var pending: [LogEntry] = []
+    private var pendingKeys: Set<LogEntryKey> = []
+    /// This monitor's own lines that wait for a quorum.
+    private var unsent: [LogEntry] = []
+    /// The timer that sends unsent lines which are waiting to be batched.
+    private var unsentTimer: TimerID?
+    private var isSendingDue = false
+    /// The last version whose lines are in the log files.
+    private var writtenTo: UInt64?
+
+    public static var commands: [Command] { logCommands }
+
+    public func handles(_ message: any CephMessage) -> Bool { message is MLog }
+
+    // MARK: State
+
+    public func forgetState() { summary = LogSummary() }
+
+    public func updateFromPaxos() throws {
+        guard lastCommitted > summary.version || lastCommitted == 0 else { return }
+        let latest = try number("full_latest")
+        if latest > summary.version {
+            guard let value = try value(fullKey(latest)) else {
+                throw MonitorStartError("logm/full_\(latest), the latest summary, is not in the store")
+            }
+            summary = try CephDecoder.decode(LogSummary.self, from: value, named: "logm/full_\(latest)")
+        }
+        while summary.version < lastCommitted {
+            let next = summary.version + 1
+            guard let value = try value(next) else {
+                throw MonitorStartError("logm/\(next) is not in the store")
+            }
+            let version = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(next)")
+            // When a store has just been opened, its lines are in the files already.
+            if let writtenTo, next > writtenTo { environment.writeClusterLog(version.entries) }
+            summary.apply(version, keeping: maxSummary)
+        }
+        writtenTo = lastCommitted
+    }
+
+    private var maxSummary: Int { context.options.int(.mon_log_max_summary) }
+
+    public func createInitial() throws {
+        pending = []
+        add(
+            LogEntry(
+                name: AuthEntityName(.mon, context.name), rank: EntityName(.mon, Int64(context.rank)),
+                addresses: context.monmap.monitors[context.name]?.publicAddresses ?? EntityAddressVector(),
+                stamp: environment.now, priority: .info, message: "mkfs \(context.monmap.fsid)", channel: ""))
+    }
+
+    public func createPending() throws {
+        pending = []
+        pendingKeys = Set(minimumCapacity: min(pendingKeys.count, 2 * Self.mostLinesAtOnce))
+    }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        let version = lastCommitted + 1
+        let lines = context.release < .quincy ? LogVersion(pending) : numberedLines(into: &transaction)
+        let value = context.encoded(lines, features: context.quorumConnectionFeatures)
+        put(version, value, into: &transaction)
+        putLastCommitted(version, into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(LogVersion.self, in: proposal) }
+
+    public func shouldStashFull() -> Bool {
+        guard context.release >= .quincy else { return true }
+        guard let latest = try? number("full_latest") else { return true }
+        let period: UInt64 = min(
+            context.options.int(.mon_log_full_interval), context.options.int(.mon_max_log_epochs))
+        return lastCommitted &- latest > period
+    }
+
+    public func encodeFull(into transaction: inout StoreTransaction) throws {
+        let value = context.encoded(summary, features: context.quorumConnectionFeatures)
+        putFull(summary.version, value, into: &transaction)
+        noteWrittenLines()
+    }
+
+    public func onShutdown() {
+        if let unsentTimer { environment.cancel(unsentTimer) }
+        noteWrittenLines()
+    }
+
+    /// Records which lines are in the log files, so that a ceph-mon of 17 or later resumes from there.
+    private func noteWrittenLines() {
+        guard context.release >= .quincy, let writtenTo else { return }
+        environment.writeFile("external_log_to", "\(writtenTo)\n")
+    }
+
+    public func trimTarget() throws -> UInt64 {
+        let kept: UInt64 = context.options.int(.mon_max_log_epochs)
+        return lastCommitted > kept ? lastCommitted - kept : 0
+    }
+
+    /// Log lines are not urgent; Ceph's proposal interval of one second is soon enough.
+    public var isAwaited: Bool { false }
+
+    /// The number of pending lines that triggers a proposal. Every monitor writes a version's lines to its log files
+    /// synchronously while clients wait; with thousands of lines that is the longest stall in a busy cluster.
+    static let mostLinesAtOnce = 128
+
+    public func proposalDelay() -> Duration? {
+        // More versions mean more trims of the Paxos log, whose compactions rewrite a large cluster's osdmaps.
+        let batch = Self.mostLinesAtOnce * (context.service(OSDMapService.self).isLarge ? 8 : 1)
+        if pending.count >= batch, !context.tunables.proposeIntervalIsSet { return .zero }
+        let most = context.tunables.mostLogEntriesAtOnce
+        return most > 0 && pending.count >= most ? .zero : gatheringDelay
+    }
+
+    // MARK: Lines
+
+    /// Adds a line to the next version. False if it is there already.
+    @discardableResult
+    func add(_ entry: LogEntry) -> Bool {
+        guard !summary.contains(entry.key), pendingKeys.insert(entry.key).inserted else { return false }
+        insertByTime(entry)
+        return true
+    }
+
+    /// Adds a line from the `log` command without deduplication: the same text twice at one moment makes two lines.
+    func addAnyway(_ entry: LogEntry) {
+        pendingKeys.insert(entry.key)
+        insertByTime(entry)
+    }
+
+    private func insertByTime(_ entry: LogEntry) {
+        var position = pending.count
+        while position > 0, pending[position - 1].stamp > entry.stamp { position -= 1 }
+        pending.insert(entry, at: position)
+    }
+
+    /// Adds this monitor's own lines to the next version, or sends them to the leader.
+    /// - Parameter canWait: whether the lines may wait to be batched with others, for a tick at most.
+    package func append(_ entries: [LogEntry], canWait: Bool = false) {
+        unsent.append(contentsOf: entries)
+        // A monitor without a quorum cannot keep its lines for ever, so it drops the oldest.
+        if unsent.count > 10_000 { unsent.removeFirst(unsent.count - 10_000) }
+        guard canWait else { return sendAtEndOfTurn() }
+        guard unsentTimer == nil else { return }
+        unsentTimer = context.schedule(after: context.tunables.tickInterval) { [self] in
+            unsentTimer = nil
+            sendOwnLines()
+        }
+    }
+
+    private func sendAtEndOfTurn() {
+        guard !isSendingDue else { return }
+        isSendingDue = true
+        context.atEndOfTurn(.encode) { [self] in
+            isSendingDue = false
+            sendOwnLines()
+        }
+    }
+
+    private func sendOwnLines() {
+        guard !unsent.isEmpty, isReadable() || paxos.isWriting else { return }
+        if context.isLeader {
+            guard isWriteable else { return }
+            for entry in unsent { add(entry) }
+            unsent = []
+            proposeWhenDue()
+        } else if context.isPeon {
+            let entries = unsent
+            unsent = []
+            context.sendToLeader(MLog(fsid: context.monmap.fsid, entries: entries))
+        }
+    }
+
+    public func onActive() { sendOwnLines() }
+
+    // MARK: Messages
+
+    public func preprocess(_ request: Request) throws -> Bool {
+        guard let message = request.message.body as? MLog else { return true }
+        return !message.entries.contains { !summary.contains($0.key) }
+    }
+
+    public func prepare(_ request: Request) throws -> RequestOutcome {
+        guard let message = request.message.body as? MLog else { return .replied }
+        guard message.fsid == context.monmap.fsid, let last = message.entries.last else {
+            environment.log(0, .mon, "MLog for fsid \(message.fsid), ignored")
+            return .replied
+        }
+        for entry in message.entries { add(entry) }
+        return .changed { [context] in
+            context.reply(to: request, MLogAck(fsid: message.fsid, last: last.sequence))
+        }
+    }
+
+    // MARK: Subscribers
+
+    /// Serves `log-info` and similar subscriptions: the lines of a level, as they are committed (`check_sub`).
+    public func checkSubscriptions(of session: Session) {
+        guard session.followsWrites else { return }
+        for name in session.subscriptions.keys where name.hasPrefix("log-") { sendUpdates(session, name) }
+    }
+
+    private func sendUpdates(_ session: Session, _ name: String) {
+        guard let subscription = session.subscriptions[name], let level = ClogType(subscription: name) else {
+            return
+        }
+        guard lastCommitted >= subscription.next, lastCommitted > 0 else { return }
+        // A new subscriber that asks for no version gets the lines from now on.
+        let first = subscription.next == 0 ? lastCommitted : max(subscription.next, firstCommitted, 1)
+        var update = MLog(fsid: context.monmap.fsid)
+        update.paxos.version = lastCommitted
+        if subscription.next > 0, subscription.next < firstCommitted {
+            let text = "skipped log messages from \(subscription.next) to \(firstCommitted)"
+            update.entries.append(LogEntry(stamp: environment.now, priority: .warn, message: text))
+        }
+        for version in first...max(first, lastCommitted) {
+            do {
+                guard let value = try value(version) else { continue }
+                let lines = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)")
+                update.entries += lines.entries.filter { $0.priority.isAtLeast(level) }
+            } catch {
+                update.entries.append(
+                    LogEntry(
+                        stamp: environment.now, priority: .warn, message: "skipped log messages: \(error)"))
+            }
+        }
+        if !update.entries.isEmpty { context.push(update, to: session) }
+        session.subscriptions[name] =
+            subscription.isOneTime ? nil : Subscription(next: lastCommitted + 1, isOneTime: false)
+    }
+}
+
+extension ClogType {
+    /// The level of a subscription (`sub_name_to_id`).
+    package init?(subscription name: String) {
+        switch name {
+        case "log-debug": self = .debug
+        case "log-info": self = .info
+        case "log-sec": self = .security
+        case "log-warn": self = .warn
+        case "log-error": self = .error
+        default: return nil
+        }
+    }
+}

@@ -1,0 +1,187 @@
+import CephEncoding
+import CephTypes
+
+// The leader's regular work on file systems (src/mon/MDSMonitor.cc, tick).
+
+extension MDSMapService {
+    public func tick() {
+        guard context.isLeader, isWriteable else { return }
+        // Replacing an MDS blocklists it.
+        if !osdMaps.isWriteable { repeatTick(whenWriteable: osdMaps) }
+        var work = TickWork()
+        if pending.wantStandbys() { work.isChanged = true }
+        checkBeacons(&work)
+        checkAffinity(&work)
+        for fscid in pending.filesystems.keys where resize(fscid) { work.isChanged = true }
+        for fscid in pending.filesystems.keys where promoteStandbys(in: fscid) { work.isChanged = true }
+        if work.changesOSDMap { osdMaps.proposeNow() }
+        if work.isChanged { proposeNow() }
+        lastTick = environment.monotonicTime
+    }
+
+    /// The changes that a tick has made.
+    private struct TickWork {
+        var isChanged = false
+        var changesOSDMap = false
+
+        mutating func note(_ dropped: (isGone: Bool, changesOSDMap: Bool)) {
+            isChanged = isChanged || dropped.isGone
+            changesOSDMap = changesOSDMap || dropped.changesOSDMap
+        }
+    }
+
+    // MARK: Beacons
+
+    /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
+    private func checkBeacons(_ work: inout TickWork) {
+        let now = environment.monotonicTime
+        resetTimeoutsAfterDelay(at: now)
+        for gid in pending.roles.keys where !lastBeacons.contains(gid) {
+            lastBeacons[gid] = Beacon(time: now, sequence: 0)
+        }
+        lastBeacons.removeAll { pending.roles[$0.key] == nil }
+        let silent = silentDaemons(at: now)
+        for info in silent where !info.isLaggy {
+            environment.log(1, .mon, "marking mds gid \(info.globalID) laggy")
+            let since = environment.now
+            pending.modifyDaemon(info.globalID) { $0.laggySince = since }
+            work.isChanged = true
+        }
+        guard osdMaps.isWriteable, hasRecentBeacon(at: now) else { return }
+        for info in silent { replaceSilent(info.globalID, &work) }
+    }
+
+    /// After a long time without a tick (a slow election or a slow host), no MDS counts as laggy yet.
+    private func resetTimeoutsAfterDelay(at now: Duration) {
+        guard let lastTick, now - lastTick > settings.beaconGrace - settings.beaconInterval else { return }
+        environment.log(1, .mon, "mds: resetting beacon timeouts: no tick for \(now - lastTick)")
+        for gid in lastBeacons.keys { lastBeacons[gid]?.time = now }
+    }
+
+    /// Whether any MDS has sent a beacon recently. If none has, the fault may be the monitor's.
+    private func hasRecentBeacon(at now: Duration) -> Bool {
+        let latest = lastBeacons.values.map(\.time).max() ?? .zero
+        return now - latest < max(settings.beaconInterval, settings.beaconGrace * 0.5)
+    }
+
+    private func silentDaemons(at now: Duration) -> [MDSInfo] {
+        // An MDS may be connected to a monitor that is outside the quorum now.
+        let isMonitorDown = context.quorum.count < context.monmap.count
+        let isNewQuorum = now - context.quorumSince < settings.beaconMonitorDownGrace
+        let grace =
+            isMonitorDown || isNewQuorum
+            ? max(settings.beaconGrace, settings.beaconMonitorDownGrace) : settings.beaconGrace
+        return lastBeacons.filter { now - $0.value.time >= grace + paxos.requestDelay }.keys
+            .compactMap { pending.info(ofGID: $0) }
+    }
+
+    private func replaceSilent(_ gid: UInt64, _ work: inout TickWork) {
+        // Handling the previous MDS may have changed this one's state.
+        guard let info = pending.info(ofGID: gid), let fscid = pending.roles[gid] else { return }
+        let role = MDSRole(fscid: fscid, rank: info.rank)
+        let dropped = drop(info, for: info.rank >= 0 ? pending.replacement(for: role) : nil)
+        work.note(dropped)
+        if dropped.isGone {
+            context.clusterLog(
+                .info, "MDS \(info.humanName) is removed because it is dead or otherwise unavailable.")
+        }
+    }
+
+    // MARK: Affinity
+
+    /// Replaces MDS daemons that prefer another file system by standbys that prefer this one, one in each file system
+    /// at a time.
+    private func checkAffinity(_ work: inout TickWork) {
+        guard osdMaps.isWriteable else { return }
+        for fscid in pending.filesystems.keys {
+            guard let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,
+                !filesystem.mdsMap.flags.contains(.notJoinable)
+            else { continue }
+            for info in filesystem.mdsMap.info.values where info.joinFSCID != fscid {
+                guard let better = replacement(for: info, in: filesystem) else { break }
+                let isBetter =
+                    better.joinFSCID == fscid
+                    || (better.joinFSCID == MDSInfo.none && info.joinFSCID != MDSInfo.none)
+                guard isBetter else { continue }
+                replace(info, with: better, &work)
+                break
+            }
+        }
+    }
+
+    private func replacement(for info: MDSInfo, in filesystem: Filesystem) -> MDSInfo? {
+        if info.state == .standbyReplay { return pending.availableStandby(for: filesystem) }
+        return pending.replacement(for: MDSRole(fscid: filesystem.fscid, rank: info.rank))
+    }
+
+    private func replace(_ info: MDSInfo, with better: MDSInfo, _ work: inout TickWork) {
+        let isFollower = info.state == .standbyReplay
+        context.clusterLog(
+            .info,
+            "Dropping low affinity \(isFollower ? "standby-replay" : "active") \(info.humanName)"
+                + " in favor of higher affinity standby.")
+        // A new standby-replay daemon is chosen with the other standbys, at the end of the tick.
+        work.note(isFollower ? (true, failDaemon(info.globalID)) : drop(info, for: better))
+    }
+
+    // MARK: Ranks
+
+    /// Adds or removes one rank if a file system does not have as many as it should.
+    private func resize(_ fscid: Int32) -> Bool {
+        guard let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,
+            map.filesystems[fscid]?.mdsMap.isResizeable ?? true
+        else { return false }
+        let mdsMap = filesystem.mdsMap
+        let most = Int(mdsMap.maxMDS)
+        if mdsMap.ranks.count < most, !mdsMap.flags.contains(.notJoinable) { return grow(filesystem) }
+        guard mdsMap.ranks.count > most,
+            let last = mdsMap.info(ofRank: Int32(clamping: mdsMap.ranks.count - 1)), last.state == .active
+        else { return false }
+        context.clusterLog(.info, "stopping \(last.humanName)")
+        pending.modifyDaemon(last.globalID) { $0.state = .stopping }
+        return true
+    }
+
+    private func grow(_ filesystem: Filesystem) -> Bool {
+        var rank: Int32 = 0
+        while filesystem.mdsMap.isIn(rank) { rank += 1 }
+        let role = MDSRole(fscid: filesystem.fscid, rank: rank)
+        guard let standby = pending.replacement(for: role) else { return false }
+        context.clusterLog(
+            .info,
+            "\(standby.humanName) assigned to filesystem \(filesystem.mdsMap.fsName) as rank \(rank)"
+                + " (now has \(filesystem.mdsMap.ranks.count + 1) ranks)")
+        return pending.promote(standby.globalID, in: filesystem.fscid, rank: rank)
+    }
+
+    /// Gives failed ranks to standbys. If there are none, standbys follow ranks in standby-replay.
+    private func promoteStandbys(in fscid: Int32) -> Bool {
+        guard let filesystem = pending.filesystems[fscid],
+            !filesystem.mdsMap.flags.contains(.notJoinable)
+        else { return false }
+        var isChanged = false
+        for rank in filesystem.mdsMap.failed {
+            guard let standby = pending.replacement(for: MDSRole(fscid: fscid, rank: rank)) else { continue }
+            context.clusterLog(
+                .info,
+                "Standby \(standby.humanName) assigned to filesystem \(filesystem.mdsMap.fsName)"
+                    + " as rank \(rank)")
+            if pending.promote(standby.globalID, in: fscid, rank: rank) { isChanged = true }
+        }
+        return followRanks(of: fscid) || isChanged
+    }
+
+    /// Assigns standby-replay daemons, but not while the file system recovers: journals may be moving.
+    private func followRanks(of fscid: Int32) -> Bool {
+        var isChanged = false
+        while let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,
+            filesystem.mdsMap.flags.contains(.allowStandbyReplay),
+            let standby = pending.availableStandby(for: filesystem),
+            let rank = filesystem.mdsMap.ranks.first(where: filesystem.mdsMap.isFollowable),
+            pending.assignStandbyReplay(standby.globalID, to: fscid, rank: rank)
+        {
+            isChanged = true
+        }
+        return isChanged
+    }
+}

@@ -1,0 +1,69 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Subscriptions of managers and their clients: the map whenever it changes, and every few seconds a digest
+/// of the cluster's state.
+extension MgrService {
+    /// Sends a session the manager map and the digests that it lacks (`check_sub`).
+    public func checkSubscriptions(of session: Session) {
+        if var subscription = session.subscriptions["mgrmap"], subscription.next <= UInt64(map.epoch) {
+            context.push(MMgrMap(map: map), to: session)
+            subscription.next = UInt64(map.epoch) + 1
+            session.subscriptions["mgrmap"] = subscription.isOneTime ? nil : subscription
+        }
+        guard let subscription = session.subscriptions["mgrdigest"] else { return }
+        // A new subscription is answered at once.
+        if subscription.next == 0 {
+            session.subscriptions["mgrdigest"]?.next = 1
+            cancelDigests()
+        }
+        if digestTimer == nil { sendDigests() }
+    }
+
+    /// Sends digests immediately when the health checks change.
+    public func postPaxosUpdate() {
+        guard digestTimer != nil, isActive else { return }
+        if context.service(HealthService.self).report.checks != sentHealth { sendDigests() }
+    }
+
+    /// Sends digests to all subscribers, again every `mon_mgr_digest_period`.
+    func sendDigests() {
+        cancelDigests()
+        let receivers = context.sessions.values.filter { $0.subscriptions["mgrdigest"] != nil }
+        guard !receivers.isEmpty else {
+            sentHealth = nil
+            return
+        }
+        if isActive {
+            let report = context.service(HealthService.self).report
+            sentHealth = report.checks
+            let digest = makeDigest(report)
+            for session in receivers { context.push(digest, to: session) }
+        }
+        let period = context.options.duration(.mon_mgr_digest_period)
+        digestTimer = environment.schedule(after: period) { [weak self] in
+            self?.context.turn {
+                self?.digestTimer = nil
+                self?.sendDigests()
+            }
+        }
+    }
+
+    private func makeDigest(_ report: HealthReport) -> MMgrDigest {
+        var health = CephFormatter(.json, level: context.release)
+        health.object("health") { report.dump(to: &$0, withDetail: true) }
+        var status = CephFormatter(.json, level: context.release)
+        context.dumpStatus(to: &status)
+        var digest = MMgrDigest()
+        digest.health = health.output
+        digest.monStatus = status.output
+        return digest
+    }
+
+    func cancelDigests() {
+        if let digestTimer { environment.cancel(digestTimer) }
+        digestTimer = nil
+    }
+}

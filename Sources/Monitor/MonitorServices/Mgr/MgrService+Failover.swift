@@ -1,0 +1,107 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+
+/// Replaces the active manager when it fails.
+extension MgrService {
+    var osdMapService: OSDMapService { context.service(OSDMapService.self) }
+
+    /// Whether the clients of the old manager can be blocklisted now.
+    var canBlocklist: Bool { osdMapService.isWriteable }
+
+    /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
+    public func tick() {
+        guard isWriteable else { return }
+        let now = environment.monotonicTime
+        let grace = context.options.duration(.mon_mgr_beacon_grace)
+        let period = context.options.duration(.mgr_tick_period)
+        if let lastTick, now - lastTick > grace - period {
+            // The delay was caused by this monitor or by a long election, not by the managers.
+            for gid in lastBeacons.keys { lastBeacons[gid] = now }
+        }
+        lastTick = now
+        // A manager that has not sent a beacon to this leader gets its grace from now on.
+        let managers = pending.standbys.keys + (pending.activeGID == 0 ? [] : [pending.activeGID])
+        for gid in managers where lastBeacons[gid] == nil { lastBeacons[gid] = now }
+        let silent = managers.filter { (lastBeacons[$0] ?? now) < now - grace - paxos.requestDelay }
+
+        let before = pending
+        for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
+        if silent.contains(pending.activeGID) {
+            if canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMapService) }
+        } else if pending.activeGID == 0 {
+            promoteStandby()
+        }
+        // The old name of a module that always runs.
+        if context.monmap.minMonRelease >= .octopus { pending.modules.remove("orchestrator_cli") }
+        let mustWarn = !pending.isAvailable && !hasEverHadManager && downStatus != .ok
+        if pending != before || mustWarn && storedHealth.checks["MGR_DOWN"] == nil { proposeWhenDue() }
+    }
+
+    private func replaceActive() {
+        let name = pending.activeName
+        dropActive()
+        if promoteStandby() {
+            context.clusterLog(
+                .info,
+                "Manager daemon \(name) is unresponsive, replacing it with standby daemon"
+                    + " \(pending.activeName)")
+        } else {
+            context.clusterLog(
+                .info, "Manager daemon \(name) is unresponsive.  No standby daemons available.")
+        }
+    }
+
+    /// Makes the first standby the active manager.
+    /// - Returns: false if there is no standby, or none may be active.
+    @discardableResult
+    func promoteStandby() -> Bool {
+        guard pending.activeGID == 0, !pending.isDown, let (gid, standby) = pending.standbys.first else {
+            return false
+        }
+        pending.activeGID = gid
+        pending.activeName = standby.name
+        pending.availableModules = standby.availableModules
+        pending.activeFeatures = standby.features
+        pending.isAvailable = false
+        pending.activeAddresses = EntityAddressVector()
+        pending.activeChange = environment.now
+        context.clusterLog(.info, "Activating manager daemon \(standby.name)")
+        dropStandby(gid, withMetadata: false)
+        return true
+    }
+
+    /// Removes the active manager from the map, and blocklists it and the clients of its modules. The OSD map
+    /// must be writeable.
+    func dropActive() {
+        lastBeacons[pending.activeGID] = nil
+        let interval = context.options.float(.mon_mgr_blocklist_interval)
+        let until = environment.now.advanced(by: Duration(seconds: interval))
+        let epoch = osdMapService.blocklist(pending.activeAddresses, until: until)
+        for client in pending.clients { osdMapService.blocklist(client.addresses, until: until) }
+        pendingMetadataRemovals.insert(pending.activeName)
+        pendingMetadata.removeValue(forKey: pending.activeName)
+        pending.activeName = ""
+        pending.activeGID = 0
+        pending.activeChange = environment.now
+        pending.activeFeatures = 0
+        pending.isAvailable = false
+        pending.activeAddresses = EntityAddressVector()
+        pending.services.removeAll()
+        pending.clients.removeAll()
+        pending.lastFailureOSDEpoch = epoch
+        // Clients must know at once, and the next manager must not wait for its first digest.
+        osdMapService.proposeNow()
+        proposeNow()
+        cancelDigests()
+    }
+
+    func dropStandby(_ gid: UInt64, withMetadata: Bool = true) {
+        if withMetadata, let name = pending.standbys[gid]?.name {
+            pendingMetadataRemovals.insert(name)
+            pendingMetadata.removeValue(forKey: name)
+        }
+        pending.standbys.removeValue(forKey: gid)
+        lastBeacons[gid] = nil
+    }
+}

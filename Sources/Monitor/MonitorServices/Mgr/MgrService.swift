@@ -1,0 +1,182 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The active manager and its standbys (src/mon/MgrMonitor.h).
+///
+/// | prefix | key | holds |
+/// | --- | --- | --- |
+/// | `mgr` | version | the map |
+/// | `mgr` | `ever_had_active_mgr` | 1 once there was one |
+/// | `mgr_metadata` | name | the metadata of a manager and its host |
+/// | `mgr_command_descs` | (empty) | the commands that the active manager answers |
+public final class MgrService: ServiceState, PaxosService {
+    static let metadataPrefix = "mgr_metadata"
+    static let commandsPrefix = "mgr_command_descs"
+
+    /// The committed map.
+    public private(set) var map = MgrMap()
+    /// The commands of the active manager.
+    package var commandDescriptions: [CommandDescription] {
+        storedCommands ?? CommandTable.ofManagers[context.release]
+    }
+    private var storedCommands: [CommandDescription]?
+
+    var pending = MgrMap()
+    var pendingMetadata: CephMap<String, DaemonMetadata> = [:]
+    var pendingMetadataRemovals: CephSet<String> = []
+    var pendingCommands: [CommandDescription] = []
+
+    // Known to the leader only.
+    /// When each manager last sent a beacon, by global id.
+    var lastBeacons: [UInt64: Duration] = [:]
+    var lastTick: Duration?
+    /// Since when no manager has been available.
+    private(set) var inactiveSince: UTime?
+    private(set) var hasEverHadManager = false
+    var digestTimer: TimerID?
+    /// The health checks that were last sent to managers.
+    var sentHealth: HealthCheckMap?
+
+    public static var commands: [Command] { mgrCommands }
+
+    // MARK: State
+
+    public func forgetState() { (map, storedCommands) = (MgrMap(), nil) }
+
+    public func updateFromPaxos() throws {
+        guard lastCommitted > 0, lastCommitted != UInt64(map.epoch) else { return }
+        guard let value = try value(lastCommitted) else {
+            throw MonitorStartError("mgr/\(lastCommitted), the last committed map, is not in the store")
+        }
+        let old = map
+        map = try CephDecoder.decode(MgrMap.self, from: value, named: "mgr/\(lastCommitted)")
+        hasEverHadManager = try number("ever_had_active_mgr") != 0
+        inactiveSince = map.isAvailable ? nil : environment.now
+        let isNewManager = map.isAvailable && (!old.isAvailable || old.activeGID != map.activeGID)
+        if old.epoch == 0 || isNewManager { try loadCommands() }
+        // Stored values of module options get their types from the modules. At the start, the config service loads later.
+        guard context.state != .initializing, old.availableModules != map.availableModules else { return }
+        try context.service(ConfigService.self).reload()
+    }
+
+    private func loadCommands() throws {
+        guard let value = try store.value(of: StoreKey(Self.commandsPrefix, "")) else { return }
+        let stored = try CephDecoder.decode(
+            CommandDescriptions.self, from: value, named: "\(Self.commandsPrefix)/"
+        ).commands
+        if !stored.isEmpty { storedCommands = stored }
+    }
+
+    /// Modules that are a fixed part of the manager, by the manager's release, as monitors of this release list them.
+    private var alwaysOnModules: CephMap<UInt32, CephSet<String>> {
+        let common = ["balancer", "crash", "devicehealth", "progress", "rbd_support", "status", "volumes"]
+        let later = CephSet(common + ["orchestrator", "pg_autoscaler", "telemetry"])
+        var modules: CephMap<UInt32, CephSet<String>> = [:]
+        if context.release < .quincy {
+            modules[UInt32(CephRelease.nautilus.rawValue)] = CephSet(common + ["orchestrator_cli"])
+        }
+        for release in CephRelease.octopus.rawValue...context.release.rawValue {
+            modules[UInt32(release)] = later
+        }
+        return modules
+    }
+
+    public func createInitial() throws {
+        let modules = context.options.string(.mgr_initial_modules)
+        for module in modules.split(whereSeparator: { !$0.isLetter && !$0.isNumber && $0 != "_" }) {
+            pending.modules.insert(String(module))
+        }
+        pending.alwaysOnModules = alwaysOnModules
+        pendingCommands = CommandTable.ofManagers[context.release]
+    }
+
+    public func createPending() throws {
+        pending = map
+        pending.epoch &+= 1
+        pendingMetadata = [:]
+        pendingMetadataRemovals = []
+        pendingCommands = []
+    }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        let version = UInt64(pending.epoch)
+        let features = context.quorumConnectionFeatures
+        put(version, context.encoded(pending, features: features), into: &transaction)
+        putLastCommitted(version, into: &transaction)
+        for (name, metadata) in pendingMetadata {
+            transaction.put(Self.metadataPrefix, name, context.encoded(metadata))
+        }
+        for name in pendingMetadataRemovals { transaction.erase(Self.metadataPrefix, name) }
+        if pending.activeGID != 0 { transaction.put(name, "ever_had_active_mgr", version: 1) }
+        encodeHealth(pendingHealth, into: &transaction)
+        if !pendingCommands.isEmpty {
+            let marked = pendingCommands.map { command in
+                var command = command
+                command.flags.insert(.manager)
+                return command
+            }
+            let value = context.encoded(CommandDescriptions(marked))
+            transaction.put(Self.commandsPrefix, "", value)
+        }
+    }
+
+    public func read(_ proposal: StoreTransaction) throws { _ = try next(MgrMap.self, in: proposal) }
+
+    private var pendingHealth: HealthCheckMap {
+        var checks = HealthCheckMap()
+        if pending.activeGID == 0, downStatus != .ok {
+            checks.add("MGR_DOWN", downStatus, "no active mgr", count: 0)
+        }
+        return checks
+    }
+
+    /// The severity of having no manager: none in a new cluster, or in one without OSDs
+    /// (`should_warn_about_mgr_down`).
+    var downStatus: HealthStatus {
+        let (now, options) = (environment.now, context.options)
+        let grace = options.duration(.mon_mgr_mkfs_grace)
+        guard context.osdMap.osdCount > 0, now > context.monmap.created.advanced(by: grace) else {
+            return .ok
+        }
+        let inactiveGrace = options.duration(.mon_mgr_inactive_grace)
+        return inactiveSince.map { now.since($0) > inactiveGrace } ?? false ? .error : .warning
+    }
+
+    /// As many maps as `mon_max_mgrmap_epochs` are kept.
+    public func trimTarget() throws -> UInt64 {
+        let kept: UInt64 = context.options.int(.mon_max_mgrmap_epochs)
+        return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
+    }
+
+    public func shouldStashFull() -> Bool { false }
+
+    // MARK: Lifecycle
+
+    public func onActive() {
+        guard context.isLeader else { return }
+        context.clusterLog(.debug, "mgrmap e\(map.epoch): \(map.statusText(now: environment.now))")
+        guard pending.alwaysOnModules != alwaysOnModules else { return }
+        pending.alwaysOnModules = alwaysOnModules
+        proposeWhenDue()
+    }
+
+    public func onRestart() {
+        lastBeacons = [:]
+        lastTick = environment.monotonicTime
+    }
+
+    public func onShutdown() { cancelDigests() }
+
+    public func didPublish() { context.mgrMapChanged() }
+
+    // MARK: Metadata
+
+    /// The metadata of a manager; nil if none is stored.
+    func metadata(of name: String) throws -> DaemonMetadata? {
+        guard let value = try store.value(of: StoreKey(Self.metadataPrefix, name)) else { return nil }
+        return try DaemonMetadata.decode(from: value)
+    }
+}

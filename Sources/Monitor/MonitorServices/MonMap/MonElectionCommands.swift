@@ -1,0 +1,99 @@
+import CephEncoding
+import CephTypes
+
+/// Commands that change how monitors elect their leader.
+struct MonElectionCommands: MonMapCommands {
+    let service: MonMapService
+
+    static let commands: [Command] = [
+        write("mon set election_strategy") { handler, call in
+            let strategies: [String: MonMap.ElectionStrategy] = [
+                "classic": .classic, "disallow": .disallow, "connectivity": .connectivity,
+            ]
+            try handler.requirePinging("changing election strategies")
+            // Without connectivity scores, losing one site could bring down the other.
+            guard !handler.pending.stretchModeEnabled else {
+                throw CommandError(
+                    .invalid,
+                    "Stretch mode is enabled, so you cannot change the election strategy; please disable stretch mode"
+                        + " first!")
+            }
+            let name = try call.arguments.required("strategy")
+            guard let strategy = strategies[name] else {
+                throw call.release >= .reef ? CommandError.plain(.invalid) : CommandError(.invalid, "")
+            }
+            guard strategy != handler.pending.strategy else {
+                return unchanged(
+                    call.release >= .tentacle ? "You are already in \(name) election strategy" : "")
+            }
+            handler.pending.strategy = strategy
+            return .propose(CommandReply())
+        },
+        write("mon add disallowed_leader") { handler, call in
+            let name = try handler.leaderCandidate(call.arguments)
+            let known = handler.pending.disallowedLeaders
+            guard !known.contains(name) else { return unchanged("mon.\(name) is already disallowed") }
+            guard known.count != handler.pending.count - 1 else {
+                throw CommandError(.invalid, "mon.\(name) is the only remaining allowed leader!")
+            }
+            handler.pending.disallowedLeaders.insert(name)
+            return .propose(CommandReply())
+        },
+        write("mon rm disallowed_leader") { handler, call in
+            let name = try handler.leaderCandidate(call.arguments)
+            guard handler.pending.disallowedLeaders.remove(name) else {
+                return unchanged("mon.\(name) is already allowed")
+            }
+            return .propose(CommandReply())
+        },
+        write("mon set_new_tiebreaker") { try $0.setTiebreaker($1.arguments) },
+    ]
+
+    private func requirePinging(_ what: String) throws {
+        guard context.quorumMonFeatures.contains(.electorPinging) else {
+            throw CommandError(.notSupported, "Not all monitors support \(what); please upgrade first!")
+        }
+    }
+
+    private func leaderCandidate(_ arguments: CommandArguments) throws -> String {
+        try requirePinging("changing election strategies")
+        guard pending.strategy == .disallow || pending.strategy == .connectivity else {
+            throw CommandError(.invalid, "You cannot disallow monitors in your current election mode")
+        }
+        let name = try arguments.required("name")
+        try requireMember(name)
+        return name
+    }
+
+    private func setTiebreaker(_ arguments: CommandArguments) throws -> RequestOutcome {
+        guard pending.stretchModeEnabled else {
+            throw CommandError(.invalid, "Stretch mode is not enabled, so there is no tiebreaker")
+        }
+        let name = try arguments.required("name")
+        try requireMember(name)
+        let location = pending.monitors[name]?.crushLocation ?? [:]
+        guard !location.isEmpty else {
+            throw CommandError(.invalid, "mon.\(name) does not have a location specified")
+        }
+        let map = context.osdMap
+        let divider = map.crush.typeNames[map.stretchModeBucket] ?? ""
+        guard let site = location[divider] else {
+            throw CommandError(
+                .invalid,
+                "mon.\(name) has a specificed location, but not a \(divider), which is the stretch divider")
+        }
+        let others = pending.monitors.filter { other, info in
+            other != name && other != pending.tiebreakerMonitor && info.crushLocation[divider] == site
+        }
+        guard others.isEmpty else {
+            throw CommandError(
+                .invalid,
+                "mon.\(name) has location \(site), which matches mons \(others.keys.joined(separator: ","))"
+                    + " on the \(divider) dividing bucket for stretch mode. Pass --yes-i-really-mean-it if"
+                    + " you're sure you want to do this.(You really don't.)")
+        }
+        pending.tiebreakerMonitor = name
+        pending.disallowedLeaders.insert(name)
+        return .propose(CommandReply())
+    }
+}

@@ -1,0 +1,127 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The monmap service (src/mon/MonmapMonitor.h).
+public final class MonMapService: ServiceState, PaxosService {
+    /// The next map; valid while the leader has a pending state.
+    public var pending = MonMap()
+
+    public static var commands: [Command] {
+        [
+            MonMapReadCommands.commands, MonMemberCommands.commands, MonElectionCommands.commands,
+            MonStretchCommands.commands, MonCipherCommands.commands,
+        ].flatMap(\.self)
+    }
+
+    /// The version that this monitor reports depends on the other monitors' stored metadata.
+    public func forgetState() { context.chooseVersion() }
+
+    public func updateFromPaxos() throws {
+        guard lastCommitted > 0 else { return }
+        if UInt64(context.monmap.epoch) < lastCommitted { context.adopt(try committedMap()) }
+        // The remaining steps are needed even if the monitor has already adopted this map from a probe reply.
+        guard context.state != .initializing else { return }
+        // The release and the features decide which options exist.
+        try context.service(ConfigService.self).reload()
+        let release = context.monmap.minMonRelease
+        if release != .unknown { environment.writeFile("min_mon_release", "\(release)\n") }
+    }
+
+    private func committedMap() throws -> MonMap {
+        guard let value = try value(lastCommitted) else {
+            throw MonitorStartError("monmap/\(lastCommitted), the last committed monmap, is not in the store")
+        }
+        return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(lastCommitted)")
+    }
+
+    public func createInitial() throws {
+        pending = context.monmap
+        pending.epoch = 1
+        pending.created = environment.now
+        pending.ciphers = context.service(AuthService.self).initialCiphers ?? pending.ciphers
+        pending.lastChanged = pending.created
+        pending.minMonRelease = context.release
+        // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
+        if !context.options.bool(.mon_debug_no_initial_persistent_features) {
+            pending.persistentFeatures = .supported(by: context.release)
+            if context.version.numbers.lexicographicallyPrecedes([20, 2, 4]) {
+                pending.persistentFeatures.subtract(.ofPointReleases)
+            }
+        }
+        environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
+    }
+
+    public func createPending() throws {
+        pending = context.monmap
+        pending.epoch &+= 1
+        pending.lastChanged = environment.now
+        pending.removedRanks.removeAll()
+    }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        guard context.monmap.epoch + 1 == pending.epoch || pending.epoch == 1 else {
+            throw MonitorStartError("monmap epoch \(pending.epoch) would not follow \(context.monmap.epoch)")
+        }
+        let version = UInt64(pending.epoch)
+        let value = context.encoded(pending)
+        put(version, value, into: &transaction)
+        putLastCommitted(version, into: &transaction)
+        if version == 1 {
+            context.putNewFingerprint(into: &transaction)
+            // Once the first map is committed, the initial copy is not needed any more.
+            transaction.erase(MonitorKeys.mkfs, "monmap")
+        }
+        encodeHealth(pending.healthChecks, into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws {
+        guard let map = try next(MonMap.self, in: proposal), map.ranks.isEmpty else { return }
+        throw MonitorStartError("the monmap would have no monitor")
+    }
+
+    public func onActive() {
+        // Makes sure that this monitor never forms a quorum of its own again with an old initial map.
+        if lastCommitted >= 1 { context.markJoined() }
+        guard context.isLeader else { return }
+        context.clusterLog(.debug, "monmap \(context.monmap.summary)")
+        adoptQuorumFeatures()
+    }
+
+    /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
+    private func adoptQuorumFeatures() {
+        guard isWriteable, context.quorum.count >= context.monmap.count else { return }
+        let features = pending.persistentFeatures.union(context.automaticFeatures)
+        let release = max(pending.minMonRelease, context.quorumMinRelease)
+        guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
+        pending.persistentFeatures = features
+        pending.minMonRelease = release
+        proposeNow()
+    }
+
+    /// Sends a `monmap` subscriber the newest map if it lacks that map.
+    public func checkSubscriptions(of session: Session) {
+        let epoch = UInt64(context.monmap.epoch)
+        guard let subscription = session.subscriptions["monmap"], subscription.next <= epoch else { return }
+        context.sendMonMap(to: session)
+        session.subscriptions["monmap"] =
+            subscription.isOneTime ? nil : Subscription(next: epoch + 1, isOneTime: false)
+    }
+
+    public func shouldStashFull() -> Bool { false }
+
+    public func dumpReport(to formatter: inout CephFormatter) {
+        formatter.int("monmap_first_committed", firstCommitted)
+        formatter.int("monmap_last_committed", lastCommitted)
+        formatter.dump("monmap", context.monmap)
+        formatter.ints("quorum", each: "mon", context.quorum.sorted())
+    }
+
+    /// Each change is committed, and the remaining monitors have held a new election, before the next one is
+    /// considered. Majorities of two successive maps have a member in common only if they differ by one monitor
+    /// (`MonmapMonitor::should_propose`).
+    public func proposalDelay() -> Duration? { .zero }
+    public var gathersChanges: Bool { false }
+}

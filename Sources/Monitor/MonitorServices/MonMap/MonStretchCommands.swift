@@ -1,0 +1,103 @@
+import CephTypes
+
+/// `mon enable_stretch_mode`: a cluster over two sites, with a third one for the tiebreaker monitor.
+struct MonStretchCommands: MonMapCommands {
+    let service: MonMapService
+
+    static let commands: [Command] = [
+        write("mon enable_stretch_mode") { try $0.enableStretchMode($1) },
+        write("mon disable_stretch_mode") { try $0.disableStretchMode($1) },
+    ]
+
+    private func enableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
+        let osdMaps = context.service(OSDMapService.self)
+        try osdMaps.mustHaveSettledPools()
+        guard !context.monmap.stretchModeEnabled else {
+            throw CommandError(.invalid, "stretch mode is already engaged")
+        }
+        guard !pending.stretchModeEnabled else {
+            return .reply(CommandReply(status: "stretch mode currently committing", text: ""))
+        }
+        func argument(_ name: String, _ what: String) throws -> String {
+            guard let value = try call.arguments.string(name) else {
+                throw CommandError(.invalid, "must specify a \(what)")
+            }
+            return value
+        }
+        let tiebreaker = try argument("tiebreaker_mon", "tiebreaker monitor")
+        let rule = try argument(
+            "new_crush_rule", "new crush rule that spreads out copies over multiple sites")
+        let bucket = try argument("dividing_bucket", "dividing bucket")
+        try osdMaps.stretch.checkPoolsCanStretch(ruleName: rule)
+        try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
+        try osdMaps.stretch.enableStretchMode(dividingBucket: bucket, ruleName: rule)
+        pending.disallowedLeaders.insert(tiebreaker)
+        pending.tiebreakerMonitor = tiebreaker
+        pending.stretchModeEnabled = true
+        osdMaps.proposeNow()
+        return .propose(CommandReply(), now: true)
+    }
+
+    private func disableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
+        let osdMaps = context.service(OSDMapService.self)
+        try osdMaps.mustHaveSettledPools()
+        guard pending.stretchModeEnabled else {
+            throw CommandError(.invalid, "stretch mode is already disabled")
+        }
+        guard try call.isSure() else {
+            throw CommandError(
+                .operationNotPermitted,
+                " This command will disable stretch mode, which means all your pools will be reverted back"
+                    + " to the default size, min_size and crush_rule. Pass --yes-i-really-mean-it to proceed."
+            )
+        }
+        try osdMaps.stretch.disableStretchMode(ruleName: try call.arguments.string("crush_rule") ?? "")
+        pending.stretchModeEnabled = false
+        pending.tiebreakerMonitor = ""
+        pending.disallowedLeaders.removeAll()
+        pending.stretchMarkedDownMonitors.removeAll()
+        osdMaps.proposeNow()
+        return .propose(CommandReply(), now: true)
+    }
+
+    /// Checks that the monitors are in two buckets, and the tiebreaker in a third one.
+    private func checkSites(dividedBy bucket: String, tiebreaker: String) throws {
+        guard pending.strategy == .connectivity else {
+            throw CommandError(
+                .invalid, "Monitors must use the connectivity strategy to enable stretch mode")
+        }
+        guard pending.contains(tiebreaker) else {
+            throw CommandError(.noEntry, "mon \(tiebreaker)does not seem to exist")
+        }
+        var tiebreakerSite = ""
+        var sites: [String] = []
+        for (name, info) in context.monmap.monitors {
+            guard let site = info.crushLocation[bucket] else {
+                throw CommandError(
+                    .invalid, "Could not find location entry for \(bucket) on monitor \(name)")
+            }
+            if name == tiebreaker {
+                tiebreakerSite = site
+            } else if !sites.contains(site) {
+                sites.append(site)
+            }
+        }
+        guard sites.count <= 2 else {
+            throw CommandError(
+                .invalid,
+                "There are too many monitor buckets for stretch mode, found \(sites.joined(separator: ","))")
+        }
+        guard sites.count == 2 else {
+            throw CommandError(
+                .invalid,
+                "There are not enough monitor buckets for stretch mode; must have at least 2 plus the"
+                    + " tiebreaker but only found \(sites.first ?? "")")
+        }
+        guard !sites.contains(tiebreakerSite) else {
+            throw CommandError(
+                .invalid,
+                "The named tiebreaker monitor \(tiebreaker) is in the same CRUSH bucket \(tiebreakerSite)"
+                    + " as other monitors")
+        }
+    }
+}

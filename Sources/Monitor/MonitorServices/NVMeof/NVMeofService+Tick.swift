@@ -1,0 +1,115 @@
+import CephEncoding
+import CephTypes
+
+/// The leader's periodic work.
+extension NVMeofService {
+    public func onRestart() {
+        (leaderStates, failoversSuspendedUntil, lastTick) = ([:], [:], nil)
+        pending = NVMeofMap()
+    }
+
+    public func onActive() {
+        guard context.isLeader, hasInitialState else { return }
+        // A new leader starts the grace periods of serving gateways and of deletions again.
+        let now = environment.monotonicTime
+        for (key, group) in map.groups {
+            for (name, gateway) in group.gateways {
+                let gatewayID = GatewayID(group: key, name: name)
+                guard leaderStates[gatewayID] == nil else { continue }
+                if gateway.availability == .available {
+                    leaderStates[gatewayID] = LeaderState(lastBeacon: now)
+                }
+                if gateway.availability == .deleting {
+                    leaderStates[gatewayID] = LeaderState(beganDeletion: now)
+                }
+            }
+        }
+        // Enable differential beacons once all monitors support them, unless an operator has decided.
+        let knowsDifferences = context.monmap.requiredFeatures.contains(.nvmeofBeaconDiff)
+        guard isWriteable, lastCommitted > 0, knowsDifferences, pending.decidedOnDifferences == 0 else {
+            return
+        }
+        (pending.decidedOnDifferences, pending.tellsDifferences) = (1, 1)
+        proposeNow()
+    }
+
+    public func tick() {
+        guard isWriteable, hasInitialState else { return }
+        // A failover blocklists the gateway's clients.
+        let osdMaps = context.service(OSDMapService.self)
+        guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
+        let now = environment.monotonicTime
+        if let lastTick, now - lastTick > context.options.duration(.mon_tick_interval) * 2 {
+            // The delay was caused by this monitor or by a long election, not by the gateways.
+            for gatewayID in leaderStates.keys where leaderStates[gatewayID]?.lastBeacon != nil {
+                leaderStates[gatewayID]?.lastBeacon = now
+            }
+        }
+        lastTick = now
+        let before = pending
+        dropSilentGateways()
+        for key in pending.groups.keys {
+            change(key) { change in
+                change.expireTimers()
+                if !change.finishDeletion() { change.tidyUp() }
+            }
+        }
+        if hasChanged(since: before) || health(of: pending) != storedHealth { proposeWhenDue() }
+    }
+
+    /// Fails over the gateways that have sent no beacon for `mon_nvmeofgw_beacon_grace`.
+    func dropSilentGateways() {
+        let now = environment.monotonicTime
+        let grace = context.options.duration(.mon_nvmeofgw_beacon_grace) + paxos.requestDelay
+        for (key, group) in pending.groups {
+            for name in group.gateways.keys {
+                let gatewayID = GatewayID(group: key, name: name)
+                guard let last = leaderStates[gatewayID]?.lastBeacon, now - last > grace else { continue }
+                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(now - last)")
+                leaderStates[gatewayID]?.lastBeacon = nil
+                leaderStates[gatewayID]?.wentDown = now
+                leaderStates[gatewayID]?.sequence = BeaconSequence()
+                change(key) { $0.gatewayWentDown(name) }
+            }
+        }
+    }
+
+    func health(of map: NVMeofMap) -> HealthCheckMap {
+        var (alone, down, deleting): ([String], [String], [String]) = ([], [], [])
+        let grace = context.options.duration(.mon_nvmeofgw_delete_grace)
+        for (key, group) in map.groups {
+            if group.gateways.count == 1 {
+                alone.append("NVMeoF Gateway Group '\(key.second)' has 1 gateway.")
+            }
+            for (name, gateway) in group.gateways {
+                if gateway.availability == .unavailable {
+                    down.append("NVMeoF Gateway '\(name)' is unavailable.")
+                } else if gateway.availability == .deleting,
+                    let began = leaderStates[GatewayID(group: key, name: name)]?.beganDeletion,
+                    environment.monotonicTime - began > grace
+                {
+                    deleting.append("NVMeoF Gateway '\(name)' is in deleting state.")
+                }
+            }
+        }
+        var checks = HealthCheckMap()
+        func add(_ code: String, _ detail: [String], _ summary: String) {
+            guard !detail.isEmpty else { return }
+            checks.add(
+                code, .warning, "\(detail.count) \(summary)", count: Int64(detail.count), detail: detail)
+        }
+        add(
+            "NVMEOF_SINGLE_GATEWAY", alone,
+            "group(s) have only 1 nvmeof gateway; HA is not possible with single gateway.")
+        add(
+            "NVMEOF_GATEWAY_DOWN", down,
+            "gateway(s) are in unavailable state; gateway might be down, try to redeploy.")
+        add(
+            "NVMEOF_GATEWAY_DELETING", deleting,
+            """
+            gateway(s) are in deleting state; namespaces are automatically balanced across remaining gateways, \
+            this should take a few minutes.
+            """)
+        return checks
+    }
+}

@@ -1,0 +1,41 @@
+import CephEncoding
+import CephTypes
+
+/// Checks, adds and removes an OSD's keys in the services that keep them.
+struct OSDSecretStore: OSDMapComponent {
+    let service: OSDMapService
+
+    private var secretKeepers: [any OSDSecretKeeper] {
+        context.services.compactMap { $0 as? any OSDSecretKeeper }
+    }
+
+    /// - Parameter areKnown: whether the OSD exists already, so that its secrets must be the same.
+    func checkSecrets(_ secrets: OSDSecrets, areKnown: Bool) throws {
+        guard !secrets.isEmpty else { return }
+        guard !secretKeepers.isEmpty else {
+            throw CommandError(.notSupported, "no service stores OSD secrets; add them with `ceph auth`")
+        }
+        for keeper in secretKeepers {
+            try keeper.mustBeWriteable()
+            let isSame = try keeper.checkOSDSecrets(secrets)
+            if areKnown, !isSame {
+                throw CommandError(.exists, "osd.\(secrets.osd) exists but secrets do not match")
+            }
+        }
+    }
+
+    func addSecrets(_ secrets: OSDSecrets) throws {
+        guard !secrets.isEmpty else { return }
+        for keeper in secretKeepers {
+            try keeper.addOSDSecrets(secrets)
+            keeper.proposeNow()
+        }
+    }
+
+    func removeSecrets(of osd: Int32, uuid: CephUUID) throws {
+        for keeper in secretKeepers { try keeper.mustBeWriteable() }
+        for keeper in secretKeepers {
+            if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { keeper.proposeNow() }
+        }
+    }
+}

@@ -1,0 +1,193 @@
+import CephEncoding
+import CephTypes
+
+/// Commands that mark OSDs down, in or out, remove them, and set their weights.
+struct OSDStateCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        stateCommand("osd down") { handler, osd, batch in handler.markDown(osd, &batch) },
+        stateCommand("osd stop") { handler, osd, batch in handler.stop(osd, &batch) },
+        stateCommand("osd out") { handler, osd, batch in handler.markOut(osd, &batch) },
+        stateCommand("osd in", touchesOutOnly: true) { handler, osd, batch in handler.markIn(osd, &batch) },
+        stateCommand("osd rm") { handler, osd, batch in handler.remove(osd, &batch) },
+        write("osd reweight") { handler, call in
+            let (osd, weight, fixed) = try handler.weightArguments(call)
+            handler.pending.setWeight(of: osd, to: fixed)
+            return .propose(
+                "reweighted osd.\(osd) to \(CephNumber.general(weight)) (\(String(fixed, radix: 16)))")
+        },
+        write("osd reweightn") { try $0.reweightMany($1) },
+        write("osd primary-affinity") { try $0.setPrimaryAffinity($1) },
+    ]
+
+    /// The result so far of a command for several OSDs.
+    private struct Batch {
+        let call: CommandCall
+        let isDefinitelyDead: Bool
+        /// False if the command is for all OSDs. The reply then omits OSDs that need no change.
+        var isVerbose = true
+        var status = ""
+        var changes = false
+        var error: ErrorNumber?
+    }
+
+    private static func stateCommand(
+        _ prefix: String, touchesOutOnly: Bool = false,
+        _ body: @escaping @Sendable (Self, Int32, inout Batch) -> Void
+    ) -> Command {
+        write(prefix) { handler, call in
+            try handler.changeStates(call, touchesOutOnly: touchesOutOnly, body)
+        }
+    }
+
+    private func changeStates(
+        _ call: CommandCall, touchesOutOnly: Bool, _ body: (Self, Int32, inout Batch) -> Void
+    ) throws -> RequestOutcome {
+        var batch = Batch(call: call, isDefinitelyDead: try call.arguments.bool("definitely_dead"))
+        let names = try call.arguments.strings("ids")
+        if let first = names.first, ["any", "all", "*"].contains(first) {
+            batch.isVerbose = false
+            let map = map
+            for osd in map.osdNumbers where map.exists(osd) && (!touchesOutOnly || map.isOut(osd)) {
+                body(self, osd, &batch)
+            }
+        } else {
+            for name in names {
+                switch OSDName.parse(name) {
+                case .failure(let error):
+                    batch.status += "\(error.message)invalid osd id\(error.code)"
+                    batch.error = .invalid
+                case .success(let osd) where !map.exists(osd):
+                    batch.status += "osd.\(osd) does not exist. "
+                case .success(let osd): body(self, osd, &batch)
+                }
+            }
+        }
+        let reply = CommandReply(code: -(batch.error?.rawValue ?? 0), status: batch.status)
+        return batch.changes ? .propose(reply) : .reply(reply)
+    }
+
+    private func markDown(_ osd: Int32, _ batch: inout Batch) {
+        if map.isDown(osd) {
+            if batch.isVerbose { batch.status += "osd.\(osd) is already down. " }
+        } else {
+            pending.toggle(osd, .up)
+            batch.status += "marked down osd.\(osd). "
+            batch.changes = true
+        }
+        guard batch.isDefinitelyDead else { return }
+        let epoch = pending.epoch
+        var changes = false
+        pending.withXInfo(of: osd, in: map) {
+            changes = $0.deadEpoch < epoch
+            $0.deadEpoch = epoch
+        }
+        batch.changes = batch.changes || changes
+    }
+
+    private func markOut(_ osd: Int32, _ batch: inout Batch) {
+        guard !map.isOut(osd) else {
+            if batch.isVerbose { batch.status += "osd.\(osd) is already out. " }
+            return
+        }
+        pending.markOut(osd, in: map)
+        batch.status += "marked out osd.\(osd). "
+        batch.changes = true
+        var line = "Client \(batch.call.session.authName) marked osd.\(osd) out"
+        if map.isUp(osd) {
+            line += ", while it was still marked up"
+        } else {
+            let span = environment.now.since(service.timeouts.downTime(of: osd) ?? .zero)
+            line += ", after it was down for \(span.components.seconds) seconds"
+        }
+        context.clusterLog(.info, line)
+    }
+
+    private func markIn(_ osd: Int32, _ batch: inout Batch) {
+        guard map.isOut(osd) else {
+            if batch.isVerbose { batch.status += "osd.\(osd) is already in. " }
+            return
+        }
+        let old = map.osdXInfos[Int(osd)].oldWeight
+        if old > 0 {
+            pending.setWeight(of: osd, to: old)
+            pending.withXInfo(of: osd, in: map) { $0.oldWeight = 0 }
+        } else {
+            pending.setWeight(of: osd, to: OSDWeight.in)
+        }
+        batch.status += "marked in osd.\(osd). "
+        batch.changes = true
+    }
+
+    private func remove(_ osd: Int32, _ batch: inout Batch) {
+        if removeFromMap(osd) {
+            batch.status += batch.changes ? ", osd.\(osd)" : "removed osd.\(osd)"
+            batch.changes = true
+            batch.error = nil
+        } else {
+            batch.status += batch.changes ? ", " : ""
+            batch.status += "osd.\(osd) is still up; must be down before removal. "
+            batch.error = .busy
+        }
+    }
+
+    private func stop(_ osd: Int32, _ batch: inout Batch) {
+        guard !map.state(of: osd).contains(.stop) else {
+            if batch.isVerbose { batch.status += "osd.\(osd) is already stopped. " }
+            return
+        }
+        if map.isDown(osd) {
+            pending.toggle(osd, .stop)
+            batch.status += "stop down osd.\(osd). "
+        } else {
+            pending.toggle(osd, [.up, .stop])
+            batch.status += "stop osd.\(osd). "
+        }
+        batch.changes = true
+    }
+
+    // MARK: Weights
+
+    private func weightArguments(_ call: CommandCall) throws -> (osd: Int32, weight: Double, fixed: UInt32) {
+        let osd = try call.requiredOSD()
+        let weight = try call.arguments.requiredFloat("weight")
+        let fixed = (Double(OSDWeight.in) * weight).rounded(.towardZero)
+        guard fixed >= 0 else { throw CommandError(.invalid, "weight must be >= 0") }
+        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        return (osd, weight, UInt32(exactly: fixed) ?? .max)
+    }
+
+    private func setPrimaryAffinity(_ call: CommandCall) throws -> RequestOutcome {
+        try requireFirefly(for: "primary-affinity")
+        let (osd, weight, fixed) = try weightArguments(call)
+        pending.setPrimaryAffinity(of: osd, to: fixed)
+        // Ceph means to print hexadecimal, but prints two flags of its streams (8 and 2) around the number.
+        return .propose(
+            "set osd.\(osd) primary-affinity to \(CephNumber.general(weight)) (8\(fixed)2)")
+    }
+
+    /// Sets several weights from a text such as `{'0': '65536', …}`.
+    private func reweightMany(_ call: CommandCall) throws -> RequestOutcome {
+        let text = try call.arguments.required("weights")
+        func failure(_ number: ErrorNumber) -> CommandError {
+            CommandError(number, "unable to parse 'weights' value '\(text)'")
+        }
+        let json = text.map { $0 == "'" ? "\"" : String($0) }.joined()
+        guard let weights = try? CommandJSON.values(in: Array(json.utf8)) else { throw failure(.invalid) }
+        var parsed: [Int32: UInt32] = [:]
+        for (name, value) in weights.sorted(by: { $0.key < $1.key }) {
+            guard let osd = Int32(name) else { throw failure(.invalid) }
+            guard map.exists(osd) else { throw failure(.noEntry) }
+            guard case .string(let digits) = value, let weight = UInt32(digits) else {
+                throw failure(.invalid)
+            }
+            parsed[osd] = weight
+        }
+        // A pending weight takes precedence.
+        for (osd, weight) in parsed where pending.newWeight[osd] == nil {
+            pending.setWeight(of: osd, to: weight)
+        }
+        return .propose("")
+    }
+}

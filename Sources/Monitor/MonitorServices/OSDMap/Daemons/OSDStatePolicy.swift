@@ -1,0 +1,48 @@
+import CephEncoding
+import CephTypes
+
+#if canImport(Glibc)
+    import Glibc
+#endif
+
+/// The rules for marking OSDs down, up, out and in.
+package struct OSDStatePolicy: OSDMapComponent {
+    let service: OSDMapService
+
+    /// Whether a flag of the map, the OSD, its class or a bucket above it forbids a change
+    /// (`OSDMap::is_nodown` and the like).
+    /// - Parameter map: the committed map, passed in so that a loop over many OSDs reads it only once.
+    func isForbidden(_ osd: Int32, _ state: OSDState, _ flag: OSDMapFlags, in map: OSDMap) -> Bool {
+        if map.flags.contains(flag) || map.state(of: osd).contains(state) { return true }
+        if !map.crushNodeFlags.isEmpty {
+            if map.crushNodeFlags[osd]?.contains(state) ?? false { return true }
+            for bucket in service.facts.parents.ancestors(of: osd)
+            where map.crushNodeFlags[bucket.id]?.contains(state) ?? false { return true }
+        }
+        guard let number = map.crush.itemClasses[osd] else { return false }
+        return map.deviceClassFlags[number]?.contains(state) ?? false
+    }
+
+    package func mayMarkDown(_ osd: Int32) -> Bool {
+        guard !isForbidden(osd, .noDown, .noDown, in: map), service.facts.osds > 0 else { return false }
+        let up = service.facts.up - pending.incremental.netMarkedDown(in: map)
+        return Float(up) / Float(service.facts.osds) >= Float(settings.minUpRatio)
+    }
+
+    func mayMarkUp(_ osd: Int32) -> Bool { !isForbidden(osd, .noUp, .noUp, in: map) }
+
+    func mayMarkIn(_ osd: Int32) -> Bool { !isForbidden(osd, .noIn, .noIn, in: map) }
+
+    /// Whether enough OSDs are in for one more to be marked out (`can_mark_out`).
+    /// - Parameter outside: the net number of OSDs that the next epoch marks out.
+    func mayMarkOneOut(after outside: Int) -> Bool {
+        service.facts.osds > 0
+            && Float(service.facts.inside - outside) / Float(service.facts.osds) >= Float(settings.minInRatio)
+    }
+
+    /// Additional seconds of grace for an OSD that has been slow before. They shrink with time.
+    func laggyGrace(_ info: OSDXInfo, after seconds: Double) -> Double {
+        let decay = exp(seconds * log(0.5) / max(settings.laggyHalfLife, 1))
+        return decay * Double(info.laggyInterval) * Double(info.laggyProbability)
+    }
+}

@@ -1,0 +1,133 @@
+import CephEncoding
+import CephTypes
+
+/// Marks OSDs down when their beacons stop, and out when they have been down for too long.
+package final class OSDTimeouts: OSDMapComponent {
+    unowned let service: OSDMapService
+
+    /// The time of each OSD's last beacon, and its beacon interval in seconds.
+    private var lastBeacons: [Int32: (time: UTime, interval: Int32)] = [:]
+    /// When each OSD went down that is not marked out yet.
+    private var downSince: [Int32: UTime] = [:]
+
+    init(service: OSDMapService) { self.service = service }
+
+    /// Marks down the OSDs whose beacons have timed out (`handle_osd_timeouts`).
+    func markSilentOSDsDown() -> Bool {
+        let timeout = Double(settings.reportTimeout) + service.paxos.requestDelay.inSeconds
+        guard environment.now.since(context.leaderSince).inSeconds >= timeout else { return false }
+        var changed = false
+        let map = map
+        for osd in map.osdNumbers {
+            guard map.exists(osd) else {
+                lastBeacons[osd] = nil
+                continue
+            }
+            guard map.isUp(osd) else { continue }
+            guard let last = lastBeacons[osd] else {
+                lastBeacons[osd] = (environment.now, 0)
+                continue
+            }
+            guard service.policy.mayMarkDown(osd) else { continue }
+            let silence = environment.now.since(last.time).inSeconds
+            guard silence > max(timeout, 2 * Double(last.interval)) else { continue }
+            context.clusterLog(
+                .info,
+                "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
+            )
+            pending.toggle(osd, .up)
+            changed = true
+        }
+        return changed
+    }
+
+    package func markDownOSDsOut() -> Bool {
+        // Thousands of OSDs may be down. The map and the options are read once, not once for each of them.
+        let map = map
+        var outside = pending.incremental.netMarkedOut(in: map)
+        var mayMarkOut = !map.flags.contains(.noOut) && service.policy.mayMarkOneOut(after: outside)
+        guard mayMarkOut, !downSince.isEmpty else { return false }
+        let limit = settings.downOutSubtreeLimit
+        let limitType = limit.isEmpty ? nil : map.crush.type(named: limit)
+        let intervals = OutIntervals(settings)
+        var changed = false
+        var search = DownSubtrees(map, service.facts.parents)
+        for (osd, since) in downSince.sorted(by: { $0.key < $1.key }) {
+            guard map.isDown(osd), map.isIn(osd), mayMarkOut,
+                !service.policy.isForbidden(osd, .noOut, .noOut, in: map)
+            else {
+                downSince[osd] = nil
+                continue
+            }
+            if let limitType, limitType > 0, search.isAllDown(around: osd, upTo: limitType) {
+                // The entire subtree is down, and is more likely to come back than to be replaced.
+                downSince[osd] = environment.now
+                continue
+            }
+            let span = environment.now.since(since)
+            guard isOutDue(osd, downFor: span, intervals, in: map) else { continue }
+            // A pending command may already have marked the OSD out.
+            if pending.newWeight[osd] != OSDWeight.out { outside += 1 }
+            markOutAutomatically(osd)
+            context.clusterLog(
+                .info,
+                "Marking osd.\(osd) out (has been down for \(span.components.seconds) seconds)")
+            downSince[osd] = nil
+            changed = true
+            mayMarkOut = service.policy.mayMarkOneOut(after: outside)
+        }
+        return changed
+    }
+
+    /// The intervals in seconds after which down OSDs are marked out; 0 means never.
+    private struct OutIntervals {
+        let usual: Int64
+        let destroyed: Int64
+        let isAdjusted: Bool
+
+        init(_ settings: OSDMapSettings) {
+            usual = settings.downOutInterval
+            destroyed = settings.destroyedOutInterval
+            isAdjusted = settings.adjustsDownOutInterval
+        }
+    }
+
+    private func isOutDue(
+        _ osd: Int32, downFor span: Duration, _ intervals: OutIntervals, in map: OSDMap
+    ) -> Bool {
+        let interval = map.isDestroyed(osd) ? intervals.destroyed : intervals.usual
+        let seconds = span.components.seconds
+        guard interval > 0, seconds >= interval else { return false }
+        guard intervals.isAdjusted, !map.isDestroyed(osd) else { return true }
+        let grace = service.policy.laggyGrace(map.osdXInfos[Int(osd)], after: span.inSeconds)
+        return Double(seconds) >= Double(interval) + grace
+    }
+
+    private func markOutAutomatically(_ osd: Int32) {
+        pending.markOut(osd, in: map)
+        pending.toggle(osd, .autoOut)
+    }
+
+    func noteDownOSDs() {
+        // Copy the map once: reading it through the service would retain all its parts on each iteration.
+        let map = map
+        for osd in map.osdNumbers where !map.isOut(osd) {
+            if map.isDown(osd) {
+                if downSince[osd] == nil { downSince[osd] = environment.now }
+            } else {
+                downSince[osd] = nil
+            }
+        }
+    }
+
+    /// When an OSD went down; nil if it is up or already out.
+    func downTime(of osd: Int32) -> UTime? { downSince[osd] }
+
+    func noteBoot(of osd: Int32) { downSince[osd] = nil }
+
+    func noteBeacon(from osd: Int32, interval: Int32) { lastBeacons[osd] = (environment.now, interval) }
+
+    func forgetBeacon(of osd: Int32) { lastBeacons[osd] = nil }
+
+    func onRestart() { lastBeacons = [:] }
+}

@@ -1,0 +1,263 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Sends OSD maps to subscribers, and in reply to requests.
+final class OSDMapPublisher: OSDMapComponent {
+    unowned let service: OSDMapService
+
+    private var cache = OSDMapMessageCache()
+    private lazy var memory = MemoryBudget(context.options)
+    private lazy var incrementals = IncrementalCache(capacity: memory.incrementalCache)
+    /// The size of the newest incremental in bytes.
+    private var incrementalSize = 0
+    /// The last epoch that was sent to a random OSD.
+    private var sharedEpoch: UInt32 = 0
+    private var isCatchUpScheduled = false
+
+    init(service: OSDMapService) { self.service = service }
+
+    /// Sends `osdmap` and `osd_pg_creates` subscribers their missing updates.
+    func checkSubscriptions(of session: Session) {
+        guard map.epoch > 0 else { return }
+        reportingErrors {
+            try sendMaps(to: session)
+            service.pgCreation.sendCreates(to: session)
+        }
+    }
+
+    private func reportingErrors(_ body: () throws -> Void) {
+        do {
+            try body()
+        } catch {
+            environment.log(0, .mon, "osdmap: cannot send maps to subscribers: \(error)")
+        }
+    }
+
+    /// Sends each new epoch to one random OSD that is up, because OSDs share new maps with each other
+    /// (`share_map_with_random_osd`). The session's epoch is not updated, since the OSD may still request older maps.
+    func shareWithRandomOSD() {
+        guard map.epoch > sharedEpoch else { return }
+        sharedEpoch = map.epoch
+        let candidates = context.sessionsInOrder
+            .filter { $0.name.type == .osd && map.isUp(Int32(clamping: $0.name.number)) }
+        var random = EnvironmentRandom(environment)
+        guard let chosen = candidates.randomElement(using: &random) else { return }
+        reportingErrors {
+            let both = try buildMaps(from: map.epoch &- 1, to: map.epoch)
+            // A large previous epoch fills the message by itself.
+            let hasNewest = both.incrementalMaps.contains(map.epoch)
+            context.push(hasNewest ? both : try buildMaps(from: map.epoch, to: map.epoch), to: chosen)
+        }
+    }
+
+    /// The estimated cost of publishing a map. Every OSD that is up and every subscribed client must process it, and
+    /// sending the incremental takes about a nanosecond per byte at 10 Gbit/s.
+    var cost: Duration {
+        let osds = map.upOSDCount
+        let clients = context.sessions.values.count {
+            $0.name.type != .osd && $0.subscriptions["osdmap"] != nil
+        }
+        return (VersionPace.costPerSubscriber + .nanoseconds(incrementalSize)) * (osds + clients)
+    }
+
+    private func sendMaps(to session: Session) throws {
+        guard let subscription = session.subscriptions["osdmap"] else { return }
+        if subscription.next > 0 { service.storeGuard.noteContact(session, with: subscription.next - 1) }
+        guard subscription.next <= UInt64(map.epoch) else {
+            return service.storeGuard.notice(epoch: subscription.next - 1, of: session)
+        }
+        var next = UInt64(map.epoch) + 1
+        let first = UInt32(truncatingIfNeeded: subscription.next)
+        if first == 0 {
+            context.push(try buildLatestFullMap(), to: session)
+        } else if subscription.isOneTime {
+            // The subscriber asks again after each message, so further messages would arrive twice.
+            pushMaps(to: session, from: first)
+        } else if try !pushBatch(to: session, from: first) {
+            next = UInt64(session.osdEpoch) + 1
+            scheduleCatchUp()
+        }
+        session.subscriptions["osdmap"] =
+            subscription.isOneTime ? nil : Subscription(next: next, isOneTime: false)
+    }
+
+    /// Sends maps until `osd_map_message_max_bytes` are reached: the messenger closes a connection whose queue is too
+    /// long.
+    /// - Returns: whether the session was sent the newest epoch.
+    private func pushBatch(to session: Session, from first: UInt32) throws -> Bool {
+        var bytes = 0
+        while let message = try nextMaps(for: session, from: first) {
+            context.push(message, to: session)
+            guard session.osdEpoch < map.epoch else { break }
+            bytes += (message.maps.values + message.incrementalMaps.values).reduce(0) {
+                $0 + $1.readableBytes
+            }
+            if bytes >= settings.mapMessageMaxBytes { return false }
+        }
+        return true
+    }
+
+    /// Sends the next batch to all subscribers that still lack maps, after a pause in which they can read the last one.
+    private func scheduleCatchUp() {
+        guard !isCatchUpScheduled else { return }
+        isCatchUpScheduled = true
+        _ = context.schedule(after: .milliseconds(500)) { [self] in
+            isCatchUpScheduled = false
+            guard context.state != .shutdown else { return }
+            for session in context.sessionsInOrder { checkSubscriptions(of: session) }
+        }
+    }
+
+    /// A message with the incrementals of these epochs, and a full map where there is no incremental
+    /// (`build_incremental`). The message ends early, after the map that reaches `limit` or `osd_map_message_max_bytes`.
+    /// It is encoded again for peers that need older encodings.
+    /// - Throws: ``MonitorStartError`` if an epoch is missing that should be there.
+    private func buildMaps(from first: UInt32, to last: UInt32, limit: Int = .max) throws -> MOSDMap {
+        guard first == last, last == map.epoch else {
+            return try collectMaps(from: first, to: last, limit: limit)
+        }
+        return try cached(\.incremental) { try collectMaps(from: first, to: last, limit: limit) }
+    }
+
+    private func incremental(_ epoch: UInt32) throws -> ByteBuffer? {
+        if let known = incrementals[epoch] { return known }
+        guard let value = try service.value(UInt64(epoch)) else { return nil }
+        incrementals.insert(value, at: epoch)
+        return value
+    }
+
+    /// A socket holds its own copy of the message that it is sending, and thousands of OSDs may catch up at once. An OSD asks
+    /// for the rest of a short message, so it gets maps only as fast as it stores them.
+    private func messageLimit(for session: Session) -> Int {
+        guard session.name.type == .osd else { return .max }
+        return environment.unsentBytes > memory.mapBacklog ? 16 << 10 : 512 << 10
+    }
+
+    private func collectMaps(from first: UInt32, to last: UInt32, limit: Int) throws -> MOSDMap {
+        var message = emptyMapMessage()
+        guard first <= last else { return message }
+        var bytesLeft = min(settings.mapMessageMaxBytes, limit)
+        for epoch in max(first, 1)...max(last, 1) {
+            if let incremental = try incremental(epoch) {
+                message.incrementalMaps[epoch] = incremental
+                bytesLeft -= incremental.readableBytes
+            } else if let full = try service.history.fullMap(UInt64(epoch)) {
+                message.maps[epoch] = full
+                bytesLeft -= full.readableBytes
+            } else {
+                throw MonitorStartError("osdmap/\(epoch) is not in the store")
+            }
+            if bytesLeft <= 0 { break }
+        }
+        return message
+    }
+
+    /// A message with only the current full map (`build_latest_full`).
+    func buildLatestFullMap() throws -> MOSDMap {
+        try cached(\.full) {
+            guard let full = try service.history.fullMap(UInt64(map.epoch)) else {
+                throw MonitorStartError("osdmap/full_\(map.epoch) is not in the store")
+            }
+            var message = emptyMapMessage()
+            message.maps[map.epoch] = full
+            return message
+        }
+    }
+
+    private func emptyMapMessage() -> MOSDMap {
+        MOSDMap(
+            fsid: context.monmap.fsid, encodeFeatures: context.quorumConnectionFeatures,
+            oldestMap: UInt32(truncatingIfNeeded: service.firstCommitted), newestMap: map.epoch)
+    }
+
+    /// The next message for a session that lacks the maps from an epoch on, with at most `osd_map_message_max` epochs
+    /// (`send_incremental`). Returns nil if the session was sent all of them.
+    private func nextMaps(for session: Session, from epoch: UInt32) throws -> MOSDMap? {
+        guard session.osdEpoch < map.epoch, epoch <= map.epoch else { return nil }
+        let first = max(epoch, session.osdEpoch + 1)
+        guard UInt64(first) >= service.firstCommitted else {
+            guard let full = try service.history.fullMap(service.firstCommitted) else {
+                throw MonitorStartError("osdmap/full_\(service.firstCommitted) is not in the store")
+            }
+            session.osdEpoch = UInt32(truncatingIfNeeded: service.firstCommitted)
+            var message = emptyMapMessage()
+            message.maps[session.osdEpoch] = full
+            return message
+        }
+        let more = first == map.epoch ? 0 : min(map.epoch - first, max(1, settings.mapMessageMax) - 1)
+        let message = try buildMaps(from: first, to: first + more, limit: messageLimit(for: session))
+        session.osdEpoch = first + UInt32(message.incrementalMaps.count + message.maps.count - 1)
+        return message
+    }
+
+    /// Sends a session the first message of the maps from an epoch on. The receiver asks for the rest.
+    func pushMaps(to session: Session, from epoch: UInt32) {
+        reportingErrors {
+            if let message = try nextMaps(for: session, from: epoch) { context.push(message, to: session) }
+        }
+    }
+
+    /// Replies with the maps from an epoch on; 0 requests the current full map (`send_latest`).
+    func sendLatest(_ request: Request, from start: UInt32) throws {
+        if start == 0 {
+            return context.reply(to: request, try buildLatestFullMap())
+        }
+        if context.leaveMapsToPeon(for: request, from: start) { return }
+        guard let message = try nextMaps(for: request.session, from: start) else { return }
+        context.reply(to: request, message)
+    }
+
+    /// `MMonGetOSDMap`: sends ranges of epochs.
+    func replyToGetMap(_ message: MMonGetOSDMap, _ request: Request) throws {
+        guard !service.storeGuard.withholdsFullMaps(message, request) else { return }
+        var reply = emptyMapMessage()
+        var remaining = Int(settings.mapMessageMax)
+        var bytes = settings.mapMessageMaxBytes
+        func collect(
+            _ first: UInt32, _ last: UInt32, _ read: (UInt64) throws -> ByteBuffer?
+        ) rethrows -> CephMap<UInt32, ByteBuffer> {
+            var maps: CephMap<UInt32, ByteBuffer> = [:]
+            var epoch = max(UInt32(truncatingIfNeeded: service.firstCommitted), first)
+            while epoch <= min(map.epoch, last), remaining > 0, bytes > 0 {
+                if let encoded = try read(UInt64(epoch)) {
+                    maps[epoch] = encoded
+                    bytes -= encoded.readableBytes
+                }
+                remaining -= 1
+                epoch += 1
+            }
+            return maps
+        }
+        reply.maps = try collect(message.fullFirst, message.fullLast, service.history.fullMap)
+        reply.incrementalMaps = try collect(message.incrementalFirst, message.incrementalLast) {
+            try service.value($0)
+        }
+        // A request that had to wait has already been closed, so push the maps instead.
+        guard !request.hasReply else { return context.push(reply, to: request.session) }
+        context.reply(to: request, reply)
+    }
+
+    /// Returns the cached message for the newest epoch, and builds it on first use.
+    private func cached(
+        _ part: WritableKeyPath<OSDMapMessageCache, MOSDMap?>, _ build: () throws -> MOSDMap
+    ) throws -> MOSDMap {
+        let source = OSDMapMessageCache.Source(
+            fsid: context.monmap.fsid, firstEpoch: service.firstCommitted, epoch: map.epoch,
+            features: context.quorumConnectionFeatures)
+        if cache.source != source { cache.replace(with: source) }
+        if let message = cache[keyPath: part] { return message }
+        var message = try build()
+        message.forms = OSDMapForms()
+        cache[keyPath: part] = message
+        return message
+    }
+
+    func noteIncremental(ofSize bytes: Int) { incrementalSize = bytes }
+
+    func dropCachedMessages() {
+        cache.replace()
+        incrementals = IncrementalCache(capacity: memory.incrementalCache)
+    }
+}

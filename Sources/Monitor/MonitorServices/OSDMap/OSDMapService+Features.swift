@@ -1,0 +1,26 @@
+import CephEncoding
+import CephTypes
+
+extension OSDMapService {
+    /// Checks that the monitors, and all OSDs that are up or about to be, have these features
+    /// (`check_cluster_features`).
+    func checkClusterFeatures(_ features: CephFeatures) throws {
+        var lacking: [String] = []
+        if !context.quorumConnectionFeatures.contains(features) { lacking.append("the monitor cluster") }
+        let map = map
+        for osd in map.osdNumbers where map.isUp(osd) {
+            let own = CephFeatures(rawValue: map.osdXInfos[Int(osd)].features)
+            if !own.contains(features) { lacking.append("osd.\(osd)") }
+        }
+        guard lacking.isEmpty else {
+            throw CommandError(
+                .notSupported,
+                "features \(features.rawValue) unsupported by: \(lacking.joined(separator: ", "))")
+        }
+        let isMissing = pending.newXInfo.contains {
+            pending.newUpClient.contains($0.key)
+                && !CephFeatures(rawValue: $0.value.features).contains(features)
+        }
+        if isMissing { throw Retry.whenCommitted }
+    }
+}

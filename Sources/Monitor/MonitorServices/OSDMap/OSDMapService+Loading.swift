@@ -1,0 +1,110 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// Reads the map from the store after each commit.
+extension OSDMapService {
+    public func updateFromPaxos() throws {
+        try history.loadManifest()
+        guard lastCommitted != UInt64(map.epoch) else { return }
+        guard lastCommitted > UInt64(map.epoch) else {
+            throw MonitorStartError(
+                "osdmap/last_committed went back to \(lastCommitted) from \(map.epoch)")
+        }
+        try pgCreation.loadCreating()
+        if map.epoch == 0 { try storeGuard.loadUnseen() }
+        if map.epoch == 0 || firstCommitted > UInt64(map.epoch) + 1 { try loadNewestFullMap() }
+        while UInt64(map.epoch) < lastCommitted { try applyNext() }
+        try noteNewestFullMap()
+        noteRequirements()
+        timeouts.noteDownOSDs()
+        stretch.noteStretchRecovery()
+        failures.settleFailures()
+    }
+
+    /// Loads the full map that `full_latest` names or, after a sync, the last full map in the store. If there is
+    /// none, the first incremental holds a full map.
+    private func loadNewestFullMap() throws {
+        metadataStore.forgetState()
+        let named = try number("full_latest")
+        if named >= firstCommitted, named > 0, named <= lastCommitted {
+            guard let value = try history.fullMap(named) else {
+                throw MonitorStartError("osdmap/\(fullKey(named)), the latest full map, is not in the store")
+            }
+            map = try decodeFull(value, named)
+            return
+        }
+        guard firstCommitted > 1 else { return }
+        for version in stride(from: lastCommitted, through: firstCommitted, by: -1) {
+            guard let value = try value(fullKey(version)) else { continue }
+            map = try decodeFull(value, version)
+            return
+        }
+        throw MonitorStartError("no full OSD map is in the store (osdmap/full_\(lastCommitted) or earlier)")
+    }
+
+    /// Updates `full_latest`. A ceph-mon leader commits the full map, but leaves that key to each monitor.
+    private func noteNewestFullMap() throws {
+        let newest = UInt64(map.epoch)
+        guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
+        var transaction = StoreTransaction()
+        putLatestFull(newest, into: &transaction)
+        environment.submit(transaction, sync: false) { [context] error in
+            if let error { context.fail("the store cannot be written: \(error)") }
+        }
+    }
+
+    private func decodeFull(_ value: ByteBuffer, _ epoch: UInt64) throws -> OSDMap {
+        try CephDecoder.decode(OSDMap.self, from: value, named: "osdmap/\(fullKey(epoch))")
+    }
+
+    /// Applies the next incremental. If the result differs from the leader's map, the leader's wins.
+    private func applyNext() throws {
+        let epoch = map.epoch &+ 1
+        guard let value = try value(UInt64(epoch)) else {
+            throw MonitorStartError("osdmap/\(epoch), an incremental map, is not in the store")
+        }
+        let incremental = try CephDecoder.decode(
+            OSDMap.Incremental.self, from: value, named: "osdmap/\(epoch)")
+        guard incremental.verifiedCRC != false else {
+            throw MonitorStartError("osdmap/\(epoch) has a wrong checksum")
+        }
+        if let proposed = encoder.takeProposedMap(for: incremental) {
+            map = proposed
+        } else {
+            try apply(incremental)
+        }
+        publisher.noteIncremental(ofSize: value.readableBytes)
+        metadataStore.noteCommitted(incremental)
+        forget(after: incremental)
+    }
+
+    private func apply(_ incremental: OSDMap.Incremental) throws {
+        do {
+            try map.apply(incremental)
+        } catch {
+            throw MonitorStartError(
+                "osdmap/\(incremental.epoch) does not apply to the map before it: \(error)")
+        }
+        guard let wanted = incremental.fullCRC, wanted != 0 else { return }
+        let features =
+            incremental.encodeFeatures.isEmpty
+            ? context.quorumConnectionFeatures : incremental.encodeFeatures
+        guard encoder.crc(of: map, features: features) != wanted else { return }
+        let epoch = UInt64(incremental.epoch)
+        guard let full = try value(fullKey(epoch)) else { return }
+        environment.log(0, .mon, "osdmap: full map CRC mismatch at \(map.epoch), resetting to canonical")
+        map = try decodeFull(full, epoch)
+    }
+
+    /// Forgets data about OSDs that an incremental makes obsolete.
+    private func forget(after incremental: OSDMap.Incremental) {
+        for (osd, bits) in incremental.newState where bits.contains(.up) || bits.isEmpty {
+            timeouts.forgetBeacon(of: osd)
+            history.forgetOSD(osd)
+            failures.forgetReports(about: osd)
+        }
+        for number in incremental.oldPools { history.forgetPool(number) }
+    }
+}

@@ -1,0 +1,250 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// The OSD map: OSDs, pools, placement (src/mon/OSDMonitor.h).
+///
+/// `osdmap` holds an incremental and a full map for each epoch, both written by the leader, so that all monitors have
+/// the same bytes. Other prefixes hold OSD metadata (`osd_metadata`), PGs to create (`osd_pg_creating`), and purged
+/// snapshots (`osd_snap`).
+///
+/// The service holds the committed and the pending map. Its components (``OSDMapComponent``) keep their
+/// own state, and the hooks delegate to them.
+public final class OSDMapService: ServiceState, PaxosService {
+    /// The committed map.
+    public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
+    /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
+    var pending = PendingOSDMap(epoch: 0, fsid: .zero)
+    private var knownFacts: MapFacts?
+    private var pendingClaims = PendingClaims()
+    private var budget = EpochBudget()
+
+    /// The features that each peer type needs in order to use the map.
+    private(set) var requirements: [EntityType: CephFeatures] = [:] {
+        didSet { if requirements != oldValue { onRequirementsChanged?(requirements) } }
+    }
+    public var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
+
+    // MARK: Components
+
+    private(set) lazy var erasureCodes = ErasureCodes(service: self)
+    private lazy var priorityUpgrade = RecoveryPriorityUpgrade(service: self)
+    package private(set) lazy var failures = FailureDetector(service: self)
+    package private(set) lazy var timeouts = OSDTimeouts(service: self)
+    lazy var storeGuard = StaleStoreGuard(service: self)
+    private(set) lazy var metadataStore = OSDMetadataStore(service: self)
+    private(set) lazy var history = StoredOSDMaps(service: self)
+    private(set) lazy var publisher = OSDMapPublisher(service: self)
+    private(set) lazy var encoder = OSDMapEncoder(service: self)
+    private(set) lazy var overrides = OverrideCleaner(service: self)
+    private(set) lazy var pgCreation = PGCreation(service: self)
+    private(set) lazy var snapshots = RemovedSnapshots(service: self)
+    private(set) lazy var stretch = StretchMode(service: self)
+
+    var poolCreation: PoolCreation { PoolCreation(service: self) }
+    var poolRules: PoolRules { PoolRules(service: self) }
+    var crushValidator: CrushValidator { CrushValidator(service: self) }
+    package var policy: OSDStatePolicy { OSDStatePolicy(service: self) }
+    var secretStore: OSDSecretStore { OSDSecretStore(service: self) }
+
+    public static var commands: [Command] {
+        [
+            OSDMapReadCommands.commands, PGMappingCommands.commands, OSDMetadataCommands.commands,
+            OSDStateCommands.commands, OSDLifecycleCommands.commands, OSDFlagCommands.commands,
+            PlacementCommands.commands, UpmapPrimaryCommands.commands, BlocklistCommands.commands,
+            ErasureProfileCommands.commands, PoolReadCommands.commands, PoolCommands.commands,
+            PoolSetCommand.commands, PoolStretchCommands.commands, SnapshotCommands.commands,
+            PoolApplicationCommands.commands, TierCommands.commands, OSDMapSettingCommands.commands,
+            CrushTreeCommands.commands, CrushReadCommands.commands, CrushRuleCommands.commands,
+            CrushMapCommands.commands, CrushBucketCommands.commands, CrushDeviceCommands.commands,
+            CrushClassCommands.commands, CrushTunableCommands.commands, CrushWeightSetCommands.commands,
+        ].flatMap(\.self)
+    }
+
+    // MARK: Committed state
+
+    package var settings: OSDMapSettings { OSDMapSettings(options: context.options) }
+
+    var facts: MapFacts {
+        let facts = knownFacts ?? MapFacts(map)
+        knownFacts = facts
+        return facts
+    }
+
+    public var isLarge: Bool { map.maxOSD >= 200 }
+
+    func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
+
+    public func forgetState() {
+        map = OSDMap()
+        history.forgetState()
+        pgCreation.forgetState()
+        snapshots.forgetState()
+        metadataStore.forgetState()
+        failures.forgetState()
+        encoder.forgetState()
+        overrides.onRestart()
+        publisher.dropCachedMessages()
+    }
+
+    /// Makes the messenger refuse new peers that could not read the map (`update_msgr_features`).
+    func noteRequirements() {
+        let ofClients = map.requiredFeatures(of: .client).features
+        requirements = [
+            .osd: map.requiredFeatures(of: .osd).features, .client: ofClients, .mds: ofClients,
+            .mon: ofClients,
+        ]
+    }
+
+    var healthOptions: OSDMap.HealthOptions {
+        var options = settings.health
+        if context.has(.siteWeightTolerance) {
+            options.maxSiteWeightDelta = context.options.float(.mon_stretch_max_bucket_weight_delta)
+        }
+        return options
+    }
+
+    /// The health checks for the OSD map.
+    public func healthChecks() -> HealthCheckMap {
+        var options = healthOptions
+        options.fileStoreOSDs = metadataStore.reportedFileStoreOSDs()
+        return map.healthChecks(options)
+    }
+
+    // MARK: Pending state
+
+    public func createPending() throws {
+        pending = PendingOSDMap(epoch: map.epoch &+ 1, fsid: context.monmap.fsid)
+        pendingClaims = PendingClaims()
+        metadataStore.createPending()
+        snapshots.createPending()
+        pgCreation.createPending()
+        // Maps of old clusters may lack these ratios.
+        if map.backfillFullRatio <= 0 { pending.setRatio(.backfillFull, to: settings.backfillFullRatio) }
+        if map.fullRatio <= 0 { pending.setRatio(.full, to: settings.fullRatio) }
+        if map.nearFullRatio <= 0 { pending.setRatio(.nearFull, to: settings.nearFullRatio) }
+    }
+
+    public func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
+
+    /// The map with the pending changes applied.
+    public func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
+
+    /// Whether the next epoch changes the CRUSH map.
+    var hasPendingCrush: Bool { pending.crush.readableBytes > 0 }
+
+    /// The CRUSH map with the pending changes applied.
+    public func pendingCrush() throws -> CrushMap {
+        guard pending.crush.readableBytes > 0 else { return map.crush }
+        return try CephDecoder.decode(CrushMap.self, from: pending.crush, named: "pending crush map")
+    }
+
+    /// Makes `crush` the CRUSH map of the next epoch.
+    public func setPendingCrush(_ crush: CrushMap) {
+        pending.setCrush(context.encoded(crush, features: context.quorumConnectionFeatures))
+    }
+
+    /// Changes a pool on top of the pending changes.
+    public func withPendingPool(_ number: Int64, _ body: (inout PGPool) -> Void) {
+        pending.withPool(number, of: map, body)
+    }
+
+    // MARK: Admitting requests
+
+    public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
+        storeGuard.outcome(of: request, thatHasSeen: version)
+    }
+
+    public func mayChange(_ request: Request) throws -> Bool {
+        guard try storeGuard.admits(request) else { return false }
+        if let claim = RoundClaim(request) { try admit(claim) }
+        return true
+    }
+
+    /// Defers a request to the next round if its claim conflicts with a pending change.
+    private func admit(_ claim: RoundClaim) throws(Retry) {
+        pendingClaims.update(with: changers)
+        guard pendingClaims.conflicts(with: claim) else { return }
+        // Ceph would put both requests into one epoch, so the second must not wait for two intervals.
+        propose(after: gatheringDelay)
+        // These waiters are woken in order and before later arrivals, so none of them starves.
+        throw .whenReadable(self, lastCommitted + 1)
+    }
+
+    /// For commands of other services that validate against the committed pools, and then change them.
+    func mustHaveSettledPools() throws(Retry) {
+        try mustBeWriteable()
+        try admit(.parts([]))
+    }
+
+    // MARK: Proposals
+
+    /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
+    public func proposalDelay() -> Duration? {
+        guard pending.fullMap.readableBytes == 0 else { return .zero }
+        guard let request = context.handledRequest else { return gatheringDelay }
+        return max(
+            gatheringDelay, budget.delay(for: .init(request), at: environment.monotonicTime, budgetTerms))
+    }
+
+    private var budgetTerms: EpochBudget.Terms {
+        .init(interval: context.tunables.proposeInterval, upOSDs: facts.up)
+    }
+
+    public var gathersChanges: Bool { !overrides.isSearching }
+
+    public func prepareToEncode() -> Bool { overrides.prepare() }
+
+    /// Full maps are written with every epoch.
+    public func shouldStashFull() -> Bool { false }
+
+    public func encodePending(into transaction: inout StoreTransaction) throws {
+        budget.spend(
+            on: Set(changers.map(EpochBudget.Cause.init)), at: environment.monotonicTime, budgetTerms)
+        try encoder.encodePending(into: &transaction)
+    }
+
+    public func read(_ proposal: StoreTransaction) throws { try encoder.verify(proposal) }
+
+    public func trimTarget() throws -> UInt64 { try history.trimTarget() }
+
+    public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
+        try history.encodeTrimExtra(into: &transaction, first: first)
+    }
+
+    // MARK: Subscriptions
+
+    public func checkSubscriptions(of session: Session) { publisher.checkSubscriptions(of: session) }
+
+    public func didPublish() { publisher.shareWithRandomOSD() }
+
+    public var publishingCost: Duration { publisher.cost }
+
+    /// Sends a session the first message of the maps from an epoch on.
+    package func pushMaps(to session: Session, from epoch: UInt32) {
+        publisher.pushMaps(to: session, from: epoch)
+    }
+
+    // MARK: Lifecycle
+
+    public func onActive() {
+        if context.isLeader { context.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
+        context.endSessionsFromOtherSites()
+        priorityUpgrade.convertRecoveryPriorities()
+        stretch.reconcileSites()
+    }
+
+    public func tickAsMember() { failures.resubmitReports() }
+
+    public func onRestart() {
+        encoder.onRestart()
+        overrides.onRestart()
+        history.onRestart()
+        timeouts.onRestart()
+        stretch.onRestart()
+        storeGuard.forgetNewerOSDs()
+        publisher.dropCachedMessages()
+    }
+}

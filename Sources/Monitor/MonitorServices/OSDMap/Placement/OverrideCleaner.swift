@@ -1,0 +1,89 @@
+import CephEncoding
+import CephTypes
+
+/// Removes the pg_temp entries and upmaps that are invalid or useless in the next map. If thousands need a check, another
+/// thread finds the few that fail it, while the monitor renews leases and serves reads.
+final class OverrideCleaner: OSDMapComponent {
+    /// The PGs that fail the check after an incremental.
+    struct Search: Sendable {
+        fileprivate let incremental: OSDMap.Incremental
+        fileprivate let failing: Set<PGID>
+    }
+
+    /// The most PGs that are worth checking on the monitor's thread.
+    static let inlineLimit = 1024
+
+    unowned let service: OSDMapService
+    /// The last epoch whose pg_temp entries and upmaps this leader has checked.
+    private var checkedEpoch: UInt32?
+    private var search: Search?
+    private var isRunning = false
+    /// Counts elections, to recognize the result of an earlier term.
+    private var term = 0
+    /// The number of entries that the monitor's thread has checked.
+    private(set) var inlineChecks = 0
+
+    init(service: OSDMapService) { self.service = service }
+
+    /// Whether the pending map must not change, because a search depends on it.
+    var isSearching: Bool { isRunning || search != nil }
+
+    private var scope: OverrideScope? {
+        checkedEpoch == map.epoch ? OverrideScope(of: pending.incremental, on: map) : nil
+    }
+
+    /// Starts a search if one is needed. Returns whether the pending map can be encoded now.
+    func prepare() -> Bool {
+        guard !isSearching else { return !isRunning }
+        let (incremental, scope) = (pending.incremental, scope)
+        let count =
+            scope?.estimatedChecks(on: map) ?? map.pgTemp.count + map.upmapCount + pending.newPGTemp.count
+        guard count > Self.inlineLimit else { return true }
+        isRunning = true
+        environment.compute { [map, withPrimaries = context.has(.primaryUpmapCleanup)] in
+            Self.failingPGs(after: incremental, on: map, scope, withPrimaries: withPrimaries)
+        } completion: { [self, context, began = term] failing in
+            guard context.state != .shutdown, term == began else { return }
+            (isRunning, search) = (false, Search(incremental: incremental, failing: failing))
+            context.proposeDueServices()
+        }
+        return !isRunning
+    }
+
+    private static func failingPGs(
+        after incremental: OSDMap.Incremental, on map: OSDMap, _ scope: OverrideScope?, withPrimaries: Bool
+    ) -> Set<PGID> {
+        var incremental = incremental
+        incremental.newState.removeAll { $0.value.isEmpty }
+        // The encoder reports an incremental that does not apply.
+        guard let next = try? map.applying(incremental) else { return [] }
+        var corrections = OSDMap.Incremental()
+        corrections.cleanTemporaries(old: next, next: scope?.temporaries(of: next) ?? next)
+        corrections.cleanUpmaps(next: scope?.upmaps(of: next) ?? next, withPrimaries: withPrimaries)
+        return corrections.overriddenPGs
+    }
+
+    /// Returns the finished search, unless the pending map has changed since it began.
+    func takeSearch() -> Search? {
+        search.take().flatMap { $0.incremental == pending.incremental ? $0 : nil }
+    }
+
+    func clean(in next: OSDMap, searched search: Search?) {
+        let scope =
+            search.map { search in
+                let primed = pending.newPGTemp.keys.filter { !search.incremental.newPGTemp.contains($0) }
+                return OverrideScope(only: search.failing.union(primed))
+            } ?? scope
+        let (temporaries, upmaps) = (scope?.temporaries(of: next) ?? next, scope?.upmaps(of: next) ?? next)
+        inlineChecks += temporaries.pgTemp.count + upmaps.upmapCount
+        pending.cleanTemporaries(old: map, next: temporaries)
+        let before = pending.incremental
+        if upmaps.upmapCount > 0 {
+            pending.cleanUpmaps(next: upmaps, withPrimaries: context.has(.primaryUpmapCleanup))
+        }
+        // A corrected upmap can make a pg_temp useless, which the next epoch must find.
+        checkedEpoch = pending.incremental == before ? pending.epoch : nil
+    }
+
+    func onRestart() { (checkedEpoch, search, isRunning, term) = (nil, nil, false, term + 1) }
+}

@@ -1,0 +1,256 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorStore
+
+/// Tracks the PGs that OSDs have yet to create, under `osd_pg_creating`.
+///
+/// The PGs of new pools are queued, then assigned to OSDs in batches until the OSDs report them created.
+final class PGCreation: OSDMapComponent {
+    unowned let service: OSDMapService
+
+    /// The committed list of PGs to create.
+    private(set) var creating = CreatingPGs()
+    /// PGs that OSDs have created since the last commit.
+    private var pendingCreatedPGs: [PGID] = []
+    /// PGs that `osd force-create-pg` adds with the next epoch.
+    private var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
+    /// PGs to create, by OSD and by the epoch in which they were assigned.
+    private var creates: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
+    /// The map epoch and the scan epoch for which `creates` was computed.
+    private var createsEpoch: UInt32 = 0
+    private var createsScan: UInt32 = 0
+
+    init(service: OSDMapService) { self.service = service }
+
+    static let creatingPrefix = "osd_pg_creating"
+
+    func loadCreating() throws {
+        guard let value = try store.value(of: StoreKey(Self.creatingPrefix, "creating")) else { return }
+        creating = try CephDecoder.decode(
+            CreatingPGs.self, from: value, named: "\(Self.creatingPrefix)/creating")
+    }
+
+    /// The PGs to create once `next` is the map (`update_pending_pgs`).
+    func creatingPGs(in next: OSDMap) -> CreatingPGs {
+        var result = creating
+        if result.lastScanEpoch < pending.epoch {
+            queueNewPools(map.pools, &result)
+            queueNewPools(pending.newPools, &result)
+            for number in pending.oldPools {
+                result.remove(number)
+                service.history.forgetPool(number)
+            }
+            for pg in pendingCreatedPGs {
+                result.createdPools.insert(pg.pool)
+                result.pgs[pg] = nil
+            }
+            pendingCreatedPGs = []
+            result.lastScanEpoch = map.epoch
+        }
+        for (pg, info) in pendingForcedPGs { result.pgs[pg] = info }
+        result.pgs.removeAll { !next.pgExists($0.key) }
+        takeFromQueue(&result)
+        trackIntervals(&result, next)
+        return result
+    }
+
+    private func queueNewPools(_ pools: CephMap<Int64, PGPool>, _ result: inout CreatingPGs) {
+        for (number, pool) in pools {
+            let rule = map.ruleNumber(of: pool)
+            guard !result.createdPools.contains(number), rule != nil, !pending.oldPools.contains(number),
+                result.lastScanEpoch == 0 || pool.lastChange > result.lastScanEpoch
+            else { continue }
+            var entry = result.queue[number] ?? CreatingPGs.Pool()
+            entry.created = pool.lastChange
+            entry.modified = pending.modified
+            entry.end = UInt64(pool.pgNum)
+            result.queue[number] = entry
+            result.createdPools.insert(number)
+        }
+    }
+
+    /// Up to 19.2, `mon_osd_max_creating_pgs` limits the PGs in creation. The limit applies to each pool, so that a
+    /// pool without OSDs cannot block the others.
+    private func takeFromQueue(_ result: inout CreatingPGs) {
+        let most = context.release >= .tentacle ? Int.max : max(1, settings.maxCreatingPGs)
+        for (number, var entry) in result.queue {
+            let remaining = UInt64(max(0, most - result.pgs.count { $0.key.pool == number }))
+            let end = min(entry.end, entry.start.addingReportingOverflow(remaining).partialValue)
+            for seed in entry.start..<max(entry.start, end) {
+                let pg = PGID(pool: number, seed: UInt32(truncatingIfNeeded: seed))
+                guard !result.pgs.contains(pg) else { continue }
+                var info = CreatingPGs.PG()
+                // The present epoch, so that OSDs need not look at many old maps.
+                info.createEpoch = pending.epoch
+                info.createStamp = entry.modified
+                result.pgs[pg] = info
+            }
+            entry.start = end
+            result.queue[number] = entry.isDone ? nil : entry
+        }
+    }
+
+    /// Records which OSDs would have served a PG before it was created.
+    private func trackIntervals(_ result: inout CreatingPGs, _ next: OSDMap) {
+        guard !result.pgs.isEmpty, context.monmap.minMonRelease >= .octopus else { return }
+        let mapper = PGMapper(next)
+        result.pgs = CephMap(
+            inAnyOrder: result.pgs.map { pg, info in
+                mapper.locate(pg)
+                var info = info
+                info.update(mapper.placement, of: pg, old: map, next: next, epoch: pending.epoch)
+                return (key: pg, value: info)
+            })
+    }
+
+    /// Finds the PGs to create, by OSD and by the epoch in which they were assigned (`update_creating_pgs`).
+    private func updateCreates() {
+        guard createsEpoch != map.epoch || createsScan != creating.lastScanEpoch else { return }
+        createsEpoch = map.epoch
+        createsScan = creating.lastScanEpoch
+        guard !creating.pgs.isEmpty else {
+            creates = [:]
+            return
+        }
+        var before: [ShardedPGID: (osd: Int32, epoch: UInt32)] = [:]
+        for (osd, byEpoch) in creates {
+            for (epoch, pgs) in byEpoch { for pg in pgs { before[pg] = (osd, epoch) } }
+        }
+        var next: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
+        let mapper = PGMapper(map)
+        for (pg, info) in creating.pgs where map.pgExists(pg) {
+            mapper.locate(pg)
+            let primary = mapper.placement.actingPrimary
+            var target = ShardedPGID(pg)
+            if map.pools[pg.pool]?.isErasure ?? false,
+                let position = mapper.placement.acting.firstIndex(of: primary)
+            {
+                target.shard = Int8(clamping: position)
+            }
+            var epoch = before.isEmpty ? info.createEpoch : map.epoch
+            if let known = before[target], known.osd == primary { epoch = known.epoch }
+            next[primary, default: [:]][epoch, default: []].append(target)
+        }
+        creates = next
+    }
+
+    func sendCreates(to session: Session) {
+        guard var subscription = session.subscriptions["osd_pg_creates"], session.name.type == .osd else {
+            return
+        }
+        updateCreates()
+        guard let osd = Int32(exactly: session.name.number), map.isUp(osd), let tasks = creates[osd]
+        else { return }
+        var message = MOSDPGCreate2(epoch: map.epoch)
+        var last: UInt32?
+        for (epoch, pgs) in tasks where UInt64(epoch) >= subscription.next {
+            last = epoch
+            for pg in pgs {
+                guard let info = creating.pgs[pg.pgid] else { continue }
+                message.pgs[pg] = Pair(info.createEpoch, info.createStamp)
+                if info.history.epochCreated != 0 {
+                    message.pgExtra[pg] = Pair(info.history, info.pastIntervals)
+                }
+            }
+        }
+        guard let last else { return }
+        context.push(message, to: session)
+        subscription.next = UInt64(last) + 1
+        session.subscriptions["osd_pg_creates"] = subscription
+    }
+
+    func noteCreated(_ pg: PGID) { pendingCreatedPGs.append(pg) }
+
+    /// Adds a lost PG to the list with the next epoch.
+    func force(_ pg: PGID) {
+        var info = CreatingPGs.PG()
+        info.createEpoch = map.epoch
+        info.createStamp = environment.now
+        pendingForcedPGs[pg] = info
+    }
+
+    func createPending() { pendingForcedPGs = [:] }
+
+    /// Keeps `creates`, so that a PG whose primary is unchanged is not sent to that OSD again.
+    func forgetState() { (creating, createsEpoch, createsScan) = (CreatingPGs(), 0, 0) }
+}
+
+extension CreatingPGs {
+    /// Whether a pool still has PGs to create.
+    public func isCreating(_ pool: Int64) -> Bool {
+        queue.contains(pool) || pgs.contains { $0.key.pool == pool }
+    }
+
+    mutating func remove(_ pool: Int64) {
+        pgs.removeAll { $0.key.pool == pool }
+        createdPools.remove(pool)
+        queue[pool] = nil
+    }
+}
+
+extension CreatingPGs.PG {
+    fileprivate mutating func update(
+        _ placement: PGPlacement, of pg: PGID, old: OSDMap, next: OSDMap, epoch: UInt32
+    ) {
+        if history.epochCreated == 0 {
+            history.epochCreated = createEpoch
+            history.epochPoolCreated = createEpoch
+            history.sameIntervalSince = createEpoch
+            history.sameUpSince = createEpoch
+            history.samePrimarySince = createEpoch
+            history.lastScrubStamp = createStamp
+            history.lastDeepScrubStamp = createStamp
+            history.lastCleanScrubStamp = createStamp
+        } else {
+            guard let before = old.pools[pg.pool], let after = next.pools[pg.pool],
+                isNewInterval(placement, before, after)
+            else { return }
+            addInterval(before, old, until: epoch &- 1)
+            history.sameIntervalSince = epoch
+            if up != placement.up { history.sameUpSince = epoch }
+            if actingPrimary != placement.actingPrimary { history.samePrimarySince = epoch }
+        }
+        up = placement.up
+        upPrimary = placement.upPrimary
+        acting = placement.acting
+        actingPrimary = placement.actingPrimary
+    }
+
+    /// Whether a change makes OSDs peer again (`PastIntervals::is_new_interval`). The number of PGs does not change
+    /// while some are being created.
+    private func isNewInterval(_ placement: PGPlacement, _ before: PGPool, _ after: PGPool) -> Bool {
+        up != placement.up || upPrimary != placement.upPrimary || acting != placement.acting
+            || actingPrimary != placement.actingPrimary || before.size != after.size
+            || before.minSize != after.minSize
+            || before.peeringCrushBucketCount != after.peeringCrushBucketCount
+            || before.peeringCrushBucketTarget != after.peeringCrushBucketTarget
+            || before.peeringCrushBucketBarrier != after.peeringCrushBucketBarrier
+            || before.peeringCrushMandatoryMember != after.peeringCrushMandatoryMember
+            || before.allowsECOptimizations != after.allowsECOptimizations
+    }
+
+    /// Records the interval that ends (`PastIntervals::check_new_interval`).
+    private mutating func addInterval(_ pool: PGPool, _ old: OSDMap, until last: UInt32) {
+        var content = pastIntervals.content ?? PastIntervals.Compact()
+        let first = history.sameIntervalSince
+        if content.first == 0 { content.first = first }
+        content.last = last
+        var shards: CephSet<PGShard> = []
+        for (position, osd) in acting.enumerated() where osd != CrushMapper.none {
+            shards.insert(
+                PGShard(osd: osd, shard: pool.isErasure ? Int8(clamping: position) : PGShard.noShard))
+        }
+        for shard in shards { content.allParticipants.insert(shard) }
+        let count = acting.count { $0 != CrushMapper.none }
+        let info = old.osdInfos.indices.contains(Int(actingPrimary)) ? old.osdInfos[Int(actingPrimary)] : nil
+        let couldServe = count > 0 && count >= Int(pool.minSize) && actingPrimary != -1
+        let wasAlive = info.map { $0.upThru >= first && $0.upFrom <= first } ?? false
+        let wasClean = history.lastEpochClean >= first && history.lastEpochClean <= last
+        if couldServe, wasAlive || wasClean {
+            content.intervals.removeAll { shards.allSatisfy($0.acting.contains) }
+            content.intervals.append(PastIntervals.Interval(first: first, last: last, acting: shards))
+        }
+        pastIntervals.content = content
+    }
+}

@@ -1,0 +1,71 @@
+import CephEncoding
+import CephTypes
+
+/// `allow_ec_optimizations`: the erasure coding layout that is new in 20.2. Only the first shard and the parity shards
+/// then have an object's complete metadata and can be primary.
+struct ECOptimizations: OSDMapComponent {
+    let service: OSDMapService
+
+    func setOptimizations(_ change: PoolChange, of pool: inout PGPool, _ number: Int64) throws {
+        let isWanted = try change.bool()
+        try checkOptimizations(of: pool)
+        guard isWanted else {
+            guard !pool.allowsECOptimizations else {
+                throw CommandError(.invalid, "allow_ec_optimizations cannot be disabled once enabled")
+            }
+            return
+        }
+        let hadThem = pool.allowsECOptimizations
+        try optimize(&pool, try service.erasureCodes.erasureCode(pool.erasureCodeProfile))
+        if !hadThem { reorderTemporaries(of: pool, number) }
+    }
+
+    /// Gives a new pool the optimizations if options ask for them and it can have them.
+    func optimizeByDefault(_ pool: inout PGPool, _ code: ErasureCode?) {
+        guard context.release >= .tentacle, context.options.bool(.osd_pool_default_flag_ec_optimizations),
+            let code, (try? checkOptimizations(of: pool)) != nil
+        else { return }
+        try? optimize(&pool, code)
+    }
+
+    private func checkOptimizations(of pool: PGPool) throws {
+        guard pool.isErasure else {
+            throw CommandError(
+                .invalid, "allow_ec_optimizations can only be enabled for an erasure coded pool")
+        }
+        guard map.requireOSDRelease >= .tentacle else {
+            throw CommandError(
+                .invalid,
+                "All OSDs must be upgraded to tentacle or later before setting allow_ec_optimizations")
+        }
+    }
+
+    private func optimize(_ pool: inout PGPool, _ code: ErasureCode) throws {
+        guard code.allowsOptimizations else {
+            throw CommandError(.invalid, "ec optimizations not currently supported for pool profile.")
+        }
+        guard code.dataChunks > 0, code.chunkSize(stripeWidth: Int(pool.stripeWidth)) % 4096 == 0 else {
+            throw CommandError(
+                .invalid, "stripe_unit must be divisible by 4096 to enable ec optimizations")
+        }
+        pool.flags.insert(.ecOptimizations)
+        pool.nonprimaryShards = ShardSet(1..<code.dataChunks)
+    }
+
+    /// pg_temp entries from before the change are in the order of the shards.
+    private func reorderTemporaries(of pool: PGPool, _ number: Int64) {
+        for (pg, osds) in map.pgTemp where pg.pool == number && !pending.newPGTemp.contains(pg) {
+            pending.setPGTemp(of: pg, to: osds)
+        }
+        for (pg, osds) in pending.newPGTemp where pg.pool == number {
+            pending.setPGTemp(of: pg, to: osds.isEmpty ? [] : pool.leadersFirst(pool.resized(osds)))
+        }
+    }
+}
+
+extension PGPool {
+    /// A pg_temp with exactly one entry for each shard or replica.
+    func resized(_ osds: [Int32]) -> [Int32] {
+        (0..<Int(size)).map { $0 < osds.count ? osds[$0] : CrushMapper.none }
+    }
+}

@@ -1,0 +1,166 @@
+import CephEncoding
+import CephTypes
+
+/// Commands for erasure code profiles.
+struct ErasureProfileCommands: OSDMapCommands {
+    let service: OSDMapService
+
+    static let commands: [Command] = [
+        write("osd erasure-code-profile set") { try $0.setProfile($1) },
+        read("osd erasure-code-profile get") { try $0.getProfile($1) },
+        write("osd erasure-code-profile rm") { try $0.removeProfile($1) },
+        read("osd erasure-code-profile ls") { handler, call in
+            let names = handler.map.erasureCodeProfiles.keys
+            return call.withNewline(
+                call.reply(plain: names.map { $0 + "\n" }.joined()) {
+                    $0.strings("erasure-code-profiles", each: "profile", names)
+                })
+        },
+    ]
+
+    private func getProfile(_ call: CommandCall) throws -> CommandReply {
+        let name = try call.arguments.required("name")
+        guard let profile = map.erasureCodeProfiles[name] else {
+            throw CommandError(.noEntry, "unknown erasure code profile '\(name)'")
+        }
+        return call.withNewline(
+            call.reply(plain: profile.map { "\($0.key)=\($0.value)\n" }.joined()) { formatter in
+                formatter.object("profile") { for (key, value) in profile { $0.string(key, value) } }
+            })
+    }
+
+    private func setProfile(_ call: CommandCall) throws -> RequestOutcome {
+        let name = try call.arguments.required("name")
+        let isForced = try call.arguments.bool("force")
+        let wanted = try parseProfile(try call.arguments.strings("profile"))
+        if let domain = wanted["crush-failure-domain"], map.crush.type(named: domain) == nil {
+            throw CommandError(
+                .invalid,
+                "erasure-code-profile \(wanted.inBraces) contains an invalid failure-domain \"\(domain)\"")
+        }
+        guard let plugin = wanted["plugin"] else {
+            throw CommandError(
+                .invalid, "erasure-code-profile \(wanted.inBraces) must contain a plugin entry")
+        }
+        if pending.incremental.addsProfile(name) { throw Retry.whenCommitted }
+        let profile = try normalized(wanted, isForced: isForced)
+        // Ceph mentions that it loads a plug-in, once for each.
+        let status = service.erasureCodes.noteUse(ofPlugin: plugin) ? "load: \(plugin) " : ""
+        if let existing = map.erasureCodeProfiles[name] {
+            let existing = try normalized(existing, isForced: isForced)
+            if existing == profile { return .reply(status) }
+            guard isForced else {
+                throw CommandError(
+                    .operationNotPermitted,
+                    "\(status)will not override erasure code profile \(name) because the existing profile"
+                        + " \(existing.inBraces) is different from the proposed profile \(profile.inBraces)")
+            }
+            try checkOverriding(name, existing, by: profile, call)
+        }
+        service.erasureCodes.addProfile(name, profile)
+        return .propose(status)
+    }
+
+    /// Checks that a profile may be overridden. Pools refer to a profile by name, so different chunk counts would make
+    /// their data unreadable. Since 18 this needs confirmation; 16.2 has no such flag, so changes that would harm a
+    /// pool are refused.
+    private func checkOverriding(
+        _ name: String, _ existing: CephMap<String, String>, by profile: CephMap<String, String>,
+        _ call: CommandCall
+    ) throws {
+        guard call.release < .reef else {
+            guard try call.isSure() else {
+                throw CommandError(
+                    .operationNotPermitted,
+                    "overriding erasure code profile can be DANGEROUS; add --yes-i-really-mean-it to do it anyway"
+                )
+            }
+            return
+        }
+        func coding(_ profile: CephMap<String, String>) -> CephMap<String, String> {
+            profile.filter { !$0.key.hasPrefix("crush-") }
+        }
+        guard coding(existing) != coding(profile) else { return }
+        let pools = usersOfProfile(name, in: map.pools)
+        guard pools.isEmpty else {
+            throw CommandError(
+                .busy,
+                "\(pools.map(service.poolName).joined(separator: ", ")) would become unreadable with a different erasure code;"
+                    + " create a new profile for new pools")
+        }
+    }
+
+    private func usersOfProfile(_ name: String, in pools: CephMap<Int64, PGPool>) -> [Int64] {
+        pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
+    }
+
+    /// Parses words such as `k=2 m=1`, on top of the default profile unless another plug-in is named.
+    private func parseProfile(_ words: [String]) throws -> CephMap<String, String> {
+        var profile = try service.erasureCodes.defaultProfile
+        let plugin = profile["plugin"]
+        var given: CephMap<String, String> = [:]
+        for word in words {
+            let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+            let key = String(parts[0])
+            if parts.count > 1, key.hasPrefix("ruleset-") {
+                throw CommandError(
+                    .invalid,
+                    "property '\(key)' is no longer supported; try 'crush-\(key.dropFirst(8))' instead")
+            }
+            given[key] = parts.count > 1 ? String(parts[1]) : ""
+            profile[key] = given[key]
+        }
+        if let wanted = given["plugin"], wanted != plugin { return given }
+        return profile
+    }
+
+    /// The profile with the defaults of its plug-in (`normalize_profile`).
+    private func normalized(
+        _ profile: CephMap<String, String>, isForced: Bool
+    ) throws -> CephMap<String, String> {
+        let code = try service.erasureCodes.code(of: profile)
+        guard let unit = try service.erasureCodes.stripeUnit(in: profile) else { return code.profile }
+        // ceph-mon computes the stripe in 32 bits, and refuses one that does not fit.
+        if unit > 0 { _ = try service.erasureCodes.stripeWidth(of: code) }
+        let stripe = Int(clamping: unit).multipliedReportingOverflow(by: code.dataChunks).partialValue
+        let chunk = code.chunkSize(stripeWidth: stripe)
+        guard Int64(chunk) == unit else {
+            throw CommandError(
+                .invalid,
+                "stripe_unit \(unit) does not match ec profile alignment. Would be padded to \(chunk)")
+        }
+        guard unit % 4096 == 0 || isForced else {
+            throw CommandError(
+                .invalid,
+                "stripe_unit should be a multiple of 4096 bytes for best performance."
+                    + "use --force to override this check")
+        }
+        return code.profile
+    }
+
+    private func removeProfile(_ call: CommandCall) throws -> RequestOutcome {
+        let name = try call.arguments.required("name")
+        guard usersOfProfile(name, in: pending.newPools).isEmpty else { throw Retry.whenCommitted }
+        let present = usersOfProfile(name, in: map.pools)
+        guard present.isEmpty else {
+            throw CommandError(
+                .busy,
+                present.map { service.poolName($0) + " " }.joined()
+                    + "pool(s) are using the erasure code profile '\(name)'")
+        }
+        guard pending.removeProfile(name, from: map) else {
+            return .reply("erasure-code-profile \(name) does not exist")
+        }
+        return .propose("")
+    }
+}
+
+extension CommandCall {
+    /// Some replies end their JSON with a line break.
+    func withNewline(_ reply: CommandReply) -> CommandReply {
+        guard style != nil else { return reply }
+        var reply = reply
+        reply.output.writeString("\n")
+        return reply
+    }
+}

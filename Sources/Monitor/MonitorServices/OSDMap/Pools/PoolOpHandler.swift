@@ -1,0 +1,237 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// Handles the pool and snapshot requests of librados clients and MDS daemons.
+struct PoolOpHandler: OSDMapComponent {
+    let service: OSDMapService
+
+    private func reply(
+        _ message: MPoolOp, _ request: Request, _ error: ErrorNumber? = nil, epoch: UInt32? = nil,
+        _ response: ByteBuffer? = nil
+    ) {
+        var result = MPoolOpReply(
+            fsid: message.fsid, replyCode: UInt32(bitPattern: -(error?.rawValue ?? 0)),
+            epoch: epoch ?? map.epoch, response: response)
+        result.paxos.version = service.lastCommitted
+        context.reply(to: request, result)
+    }
+
+    private func mayRun(_ operation: MPoolOp.Op, _ message: MPoolOp, _ session: Session) -> Bool {
+        switch operation {
+        case .createUnmanagedSnap, .deleteUnmanagedSnap:
+            maySnapshot(map.poolNames[Int64(message.pool)], session)
+        default: session.isCapable("osd", .write)
+        }
+    }
+
+    /// Whether a session may manage unmanaged snapshots. Write access to the pool is enough, because RBD clients have
+    /// no other capability for it (`is_unmanaged_snap_op_permitted`).
+    private func maySnapshot(_ pool: String?, _ session: Session) -> Bool {
+        let mayRunCommand = session.caps.isCapable(
+            session.authName, service: "osd", command: "osd pool op unmanaged-snap",
+            arguments: pool.map { ["poolname": $0] } ?? [:], needs: .write, peer: session.socketAddress)
+        if mayRunCommand { return true }
+        guard let auth = context.service(AuthService.self).state.keys.secrets[session.authName],
+            let text = auth.capTexts.first(where: { $0.0 == EntityType.osd.name })?.1,
+            let cap = try? OSDCap(text)
+        else { return false }
+        return cap.allowsWriting(toPool: pool)
+    }
+
+    func preprocess(_ message: MPoolOp, _ request: Request) throws -> Bool {
+        guard let operation = MPoolOp.Op(rawValue: message.op) else {
+            reply(message, request, .invalid)
+            return true
+        }
+        guard mayRun(operation, message, request.session) else {
+            reply(message, request, .operationNotPermitted)
+            return true
+        }
+        guard message.fsid == context.monmap.fsid else {
+            reply(message, request, .invalid)
+            return true
+        }
+        if operation == .create {
+            guard map.pool(named: message.name) != nil else { return false }
+            reply(message, request)
+            return true
+        }
+        let number = Int64(message.pool)
+        guard let pool = map.pools[number] else {
+            reply(message, request, operation == .delete ? nil : .noEntry)
+            return true
+        }
+        if let result = try settled(operation, message, number, pool) {
+            reply(message, request, result.error)
+            return true
+        }
+        return false
+    }
+
+    private struct Settled { var error: ErrorNumber? }
+
+    /// The reply to a request that is fulfilled already, or impossible.
+    private func settled(
+        _ operation: MPoolOp.Op, _ message: MPoolOp, _ number: Int64, _ pool: PGPool
+    ) throws -> Settled? {
+        let exists = pool.snapshot(named: message.name) != nil
+        switch operation {
+        case .createSnap:
+            if pool.isUnmanagedSnapsMode || pool.isTier { return Settled(error: .invalid) }
+            return exists ? Settled(error: nil) : nil
+        case .deleteSnap:
+            if pool.isUnmanagedSnapsMode { return Settled(error: .invalid) }
+            return exists ? nil : Settled(error: nil)
+        case .createUnmanagedSnap: return pool.isPoolSnapsMode ? Settled(error: .invalid) : nil
+        case .deleteUnmanagedSnap:
+            if pool.isPoolSnapsMode { return Settled(error: .invalid) }
+            if !pool.isUnmanagedSnapsMode { return Settled(error: .notSupported) }
+            return try service.snapshots.isRemovedSnapshot(number, message.snapID) ? Settled(error: nil) : nil
+        case .authUIDChange: return Settled(error: .notSupported)
+        case .create, .delete: return nil
+        }
+    }
+
+    func prepare(_ message: MPoolOp, _ request: Request) throws -> RequestOutcome {
+        guard let operation = MPoolOp.Op(rawValue: message.op) else { return .replied }
+        let number = Int64(message.pool)
+        var error: ErrorNumber?
+        var response: ByteBuffer?
+        do {
+            switch operation {
+            case .create:
+                var wanted = NewPool(name: message.name)
+                wanted.rule = UInt8(exactly: message.crushRule)
+                try service.poolCreation.addPool(wanted)
+            case .delete: try PoolRemoval(service: service).removePool(number, withoutFaking: false)
+            case .createSnap: error = try makeSnapshot(message.name, number)
+            case .deleteSnap: error = try removeSnapshot(message.name, number)
+            case .createUnmanagedSnap: (error, response) = makeUnmanagedSnapshot(number)
+            case .deleteUnmanagedSnap:
+                error = try removeUnmanagedSnapshot(message.snapID, number)
+            case .authUIDChange: error = .notSupported
+            }
+        } catch let failure as CommandError {
+            error = ErrorNumber(rawValue: -failure.code) ?? .invalid
+        }
+        let epoch = pending.epoch
+        return .changed { [self] in reply(message, request, error, epoch: epoch, response) }
+    }
+
+    private func makeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
+            return .invalid
+        }
+        if service.isUsedByFileSystem(number) { return .notSupported }
+        guard pool.snapshot(named: name) == nil else { return nil }
+        let (stamp, epoch) = (environment.now, pending.epoch)
+        service.withPendingPool(number) {
+            $0.addSnapshot(name, stamp: stamp)
+            $0.snapEpoch = epoch
+        }
+        return nil
+    }
+
+    private func removeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
+            return .invalid
+        }
+        guard let snap = pool.snapshot(named: name) else { return nil }
+        let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
+        service.withPendingPool(number) {
+            $0.removeSnapshot(snap, takesNumber: consumesID)
+            $0.snapEpoch = epoch
+        }
+        pending.removeSnapshot(snap, of: number)
+        return nil
+    }
+
+    private var hasLegacySnaps: Bool { map.requireOSDRelease < .octopus }
+
+    private func makeUnmanagedSnapshot(_ number: Int64) -> (ErrorNumber?, ByteBuffer?) {
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
+            return (.invalid, nil)
+        }
+        if service.isUsedByFileSystem(number) { return (.notSupported, nil) }
+        var snap: UInt64 = 0
+        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
+        service.withPendingPool(number) {
+            snap = $0.addUnmanagedSnapshot(isLegacy: isLegacy)
+            $0.snapEpoch = epoch
+        }
+        return (nil, CephEncoder.encode(snap))
+    }
+
+    private func removeUnmanagedSnapshot(_ snap: UInt64, _ number: Int64) throws -> ErrorNumber? {
+        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
+            return .invalid
+        }
+        if try service.snapshots.isRemovedSnapshot(number, snap)
+            || service.snapshots.isPendingRemovedSnapshot(number, snap)
+        {
+            return nil
+        }
+        guard snap <= pool.snapSeq else { return .noEntry }
+        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
+        let consumesID = service.snapshots.removalConsumesID
+        service.withPendingPool(number) {
+            $0.removeUnmanagedSnapshot(snap, isLegacy: isLegacy, takesNumber: consumesID)
+            $0.snapEpoch = epoch
+        }
+        pending.removeSnapshot(snap, of: number)
+        // The id that this operation consumed is not a snapshot. Recording it as purged leaves no gap.
+        if consumesID, let sequence = pending.newPools[number]?.snapSeq {
+            service.snapshots.noteUnused(sequence, in: number)
+        }
+        return nil
+    }
+
+    // MARK: Self-managed snapshots
+
+    func preprocess(_ message: MRemoveSnaps, _ request: Request) throws -> Bool {
+        let session = request.session
+        let isAllowed = session.caps.isCapable(
+            session.authName, service: "osd", command: "osd pool rmsnap", arguments: [:],
+            needs: [.read, .write], peer: session.socketAddress)
+        guard isAllowed else { return true }
+        for (number, snaps) in message.snaps {
+            guard let pool = map.pools[Int64(number)] else { continue }
+            for snap in snaps
+            where try snap > pool.snapSeq || !service.snapshots.isRemovedSnapshot(Int64(number), snap) {
+                return false
+            }
+        }
+        acknowledge(message, request)
+        return true
+    }
+
+    private func acknowledge(_ message: MRemoveSnaps, _ request: Request) {
+        guard request.session.features.contains(.serverOctopus) else { return }
+        context.reply(to: request, MRemoveSnaps(snaps: message.snaps))
+    }
+
+    func prepare(_ message: MRemoveSnaps, _ request: Request) throws -> RequestOutcome {
+        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
+        for (pool, snaps) in message.snaps {
+            let number = Int64(pool)
+            guard map.pools.contains(number) else { continue }
+            for snap in snaps {
+                let isKnown =
+                    try service.snapshots.isRemovedSnapshot(number, snap)
+                    || service.snapshots.isPendingRemovedSnapshot(number, snap)
+                    || pending.newPools[number]?.removedSnaps.contains(snap) ?? false
+                if isKnown { continue }
+                service.withPendingPool(number) {
+                    if isLegacy { $0.removedSnaps.insert(snap) }
+                    $0.flags.insert(.selfManagedSnaps)
+                    $0.snapSeq = max($0.snapSeq, snap)
+                    $0.snapEpoch = epoch
+                }
+                pending.removeSnapshot(snap, of: number)
+            }
+        }
+        return .changed { [self] in acknowledge(message, request) }
+    }
+}

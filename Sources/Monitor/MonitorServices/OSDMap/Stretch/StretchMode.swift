@@ -1,0 +1,277 @@
+import CephEncoding
+import CephTypes
+
+/// Stretch mode: enables and disables it, and handles the loss and recovery of a site
+/// (`try_enable_stretch_mode` and following in src/mon/OSDMonitor.cc).
+///
+/// Ceph reacts to single events: an election, or an OSD going down or up. Here the leader reconciles the
+/// actual state with the desired state after elections, after each map change and periodically, so the order
+/// in which monitors and OSDs fail or return does not matter.
+final class StretchMode: OSDMapComponent {
+    unowned let service: OSDMapService
+
+    /// When this monitor first saw the stretch cluster in recovery.
+    private var recoveringSince: Duration?
+    /// The version of the manager's report at the leader's last check of that recovery.
+    private var seenDigest: UInt64?
+
+    init(service: OSDMapService) { self.service = service }
+
+    /// Enters degraded stretch mode while one site is down, and leaves it once both sites have all data.
+    func reconcileSites() {
+        guard context.isLeader, service.isWriteable, !pending.changeStretchMode,
+            let sites = context.stretchSites
+        else { return }
+        let hasNewReport = hasNewDigest()
+        if let (lost, remaining) = lostSite(sites) {
+            degradeStretchMode(lost: lost, remaining: remaining)
+        } else if sites.silent.isEmpty {
+            if canRecover {
+                environment.log(0, .mon, "both sites are up again; entering recovery stretch mode")
+                beginStretchRecovery()
+            } else if hasNewReport, isStretchRecoveryDone {
+                environment.log(0, .mon, "both sites have recovered; entering healthy stretch mode")
+                endStretchRecovery()
+            }
+        }
+    }
+
+    /// The site that has lost its monitors and all its OSDs, and the other one; nil if no action is needed.
+    private func lostSite(_ sites: StretchSites) -> (
+        lost: (bucket: Int32, monitors: [String]), remaining: Int32
+    )? {
+        guard map.degradedStretchMode == 0 || map.recoveringStretchMode != 0 else { return nil }
+        guard sites.silent.count == 1, sites.present.count == 1,
+            let (name, monitors) = sites.silent.elements.first,
+            let other = sites.present.first, let lost = map.crush.item(named: name),
+            let remaining = map.crush.item(named: other), map.isSubtreeDown(lost)
+        else { return nil }
+        // During a recovery, the lost site may hold the only copy of data written while the other site was down.
+        guard !map.pools.contains(where: { $0.value.peeringCrushMandatoryMember == lost }) else { return nil }
+        return ((lost, monitors), remaining)
+    }
+
+    /// Whether enough OSDs are up to start recovering to both sites.
+    private var canRecover: Bool {
+        guard map.degradedStretchMode != 0, map.recoveringStretchMode == 0, map.osdCount > 0 else {
+            return false
+        }
+        return Double(map.upOSDCount) / Double(map.osdCount) > settings.stretchRecoveryRatio
+    }
+
+    // MARK: Ending a recovery
+
+    /// Records when this monitor first saw the current recovery.
+    func noteStretchRecovery() {
+        let isRecovering = map.stretchModeEnabled && map.recoveringStretchMode != 0
+        recoveringSince = isRecovering ? recoveringSince ?? environment.monotonicTime : nil
+    }
+
+    /// Whether the manager has reported since the last check. An earlier report may predate the recovery.
+    private func hasNewDigest() -> Bool {
+        let version = context.service(MgrStatService.self).lastCommitted
+        defer { seenDigest = version }
+        return seenDigest.map { version > $0 } ?? false
+    }
+
+    /// Whether the manager reports all PGs active and no degraded objects, after the minimum wait.
+    private var isStretchRecoveryDone: Bool {
+        guard let recoveringSince,
+            environment.monotonicTime - recoveringSince > settings.stretchRecoveryWait
+        else { return false }
+        let digest = context.service(MgrStatService.self).digest
+        return digest.pgSum.stats.sum.numObjectsDegraded == 0 && digest.numPGActive == digest.numPG
+            && digest.numPGUnknown == 0
+    }
+
+    /// Makes all pools span two buckets of a type, with the next epoch.
+    /// - Throws: ``CommandError`` if the map does not allow it; then nothing is pending.
+    func enableStretchMode(dividingBucket: String, ruleName: String) throws {
+        let crush = try service.pendingCrush()
+        guard let type = crush.type(named: dividingBucket) else {
+            throw CommandError(.noEntry, "\(dividingBucket) is not a valid crush bucket type")
+        }
+        let sites = crush.nonShadowRoots.flatMap { crush.descendants(of: $0, type: type) }
+        guard sites.count == 2 else {
+            throw CommandError(
+                .invalid,
+                "there are \(sites.count)\(dividingBucket)'s in the cluster but stretch mode currently only"
+                    + " works with 2!")
+        }
+        guard let rule = crush.rule(named: ruleName) else {
+            throw CommandError(.noEntry, "unrecognized crush rule \(ruleName)")
+        }
+        let weights = sites.map { crush.weight(of: $0) ?? 0 }
+        try checkWeights(weights[0], weights[1], of: dividingBucket)
+        try checkPoolsCanStretch(rule: rule)
+        let (size, minSize) = (settings.stretchPoolSize, settings.stretchPoolMinSize)
+        try service.crushValidator.smokeTest(rule: rule, size: Int(UInt8(clamping: size)))
+        for number in map.pools.keys {
+            service.withPendingPool(number) {
+                $0.crushRule = UInt8(truncatingIfNeeded: rule)
+                $0.peeringCrushBucketCount = 2
+                $0.peeringCrushBucketTarget = 2
+                $0.peeringCrushBucketBarrier = UInt32(bitPattern: type)
+                $0.peeringCrushMandatoryMember = PGPool.noItem
+                $0.size = UInt8(clamping: size)
+                $0.minSize = UInt8(clamping: minSize)
+            }
+        }
+        pending.setStretchMode(true, buckets: 2, type: type)
+    }
+
+    /// Two sites have to hold the same data. Newer releases allow a small difference.
+    private func checkWeights(_ one: UInt32, _ other: UInt32, of bucket: String) throws {
+        let most =
+            context.has(.siteWeightTolerance)
+            ? context.options.float(.mon_stretch_max_bucket_weight_delta) : 0
+        guard Double(max(one, other) - min(one, other)) > most * Double(min(one, other)) else { return }
+        let rule =
+            context.has(.siteWeightTolerance)
+            ? "the difference to be no greater than \(CephNumber.general(most * 100))%" : "they be the same!"
+        throw CommandError(
+            .invalid,
+            "the 2 \(bucket)instances in the cluster have differing weights \(one) and \(other) but stretch mode"
+                + " currently requires \(rule)")
+    }
+
+    /// Checks that all pools can enter stretch mode with the named rule.
+    func checkPoolsCanStretch(ruleName: String) throws {
+        guard let rule = try service.pendingCrush().rule(named: ruleName) else {
+            // Ceph prints the error's number in place of the name.
+            throw CommandError(.noEntry, "unrecognized crush rule \(-ErrorNumber.noEntry.rawValue)")
+        }
+        try checkPoolsCanStretch(rule: rule)
+    }
+
+    private func checkPoolsCanStretch(rule: Int) throws {
+        let size = UInt8(clamping: settings.poolDefaultSize)
+        for (number, pool) in map.pools {
+            guard pool.isReplicated else {
+                throw CommandError(
+                    .invalid,
+                    "stretched pools must be replicated; '\(service.poolName(number))' is erasure-coded")
+            }
+            let isDefault = pool.size == size && pool.minSize == settings.poolDefaultMinSize(ofSize: size)
+            guard isDefault || Int(pool.crushRule) == rule else {
+                throw CommandError(
+                    .invalid,
+                    "we currently require stretch mode pools start out with the default size/min_size,"
+                        + " which '\(service.poolName(number))' does not")
+            }
+        }
+    }
+
+    /// Gives all pools the default sizes and a rule for one site again, with the next epoch.
+    /// - Parameter ruleName: empty for the default rule.
+    /// - Throws: ``CommandError`` if the map does not allow it; then nothing is pending.
+    func disableStretchMode(ruleName: String) throws {
+        guard map.stretchModeEnabled else {
+            throw CommandError(.invalid, "stretch mode is already disabled")
+        }
+        guard map.recoveringStretchMode == 0 else {
+            throw CommandError(.busy, "stretch mode is currently recovering and cannot be disabled")
+        }
+        let rule =
+            ruleName.isEmpty
+            ? try service.poolRules.defaultReplicatedRule() : try ruleWithoutStretch(named: ruleName)
+        let size = UInt8(clamping: settings.poolDefaultSize)
+        let minSize = settings.poolDefaultMinSize(ofSize: size)
+        try service.crushValidator.smokeTest(rule: Int(rule), size: Int(size))
+        for number in map.pools.keys {
+            service.withPendingPool(number) {
+                $0.peeringCrushBucketCount = 0
+                $0.peeringCrushBucketTarget = 0
+                $0.peeringCrushBucketBarrier = 0
+                $0.peeringCrushMandatoryMember = PGPool.noItem
+                ($0.crushRule, $0.size, $0.minSize) = (rule, size, minSize)
+            }
+        }
+        pending.setStretchMode(false, buckets: 0, type: 0)
+    }
+
+    private func ruleWithoutStretch(named name: String) throws -> UInt8 {
+        guard let number = map.crush.rule(named: name), let rule = map.crush.rule(number) else {
+            throw CommandError(.invalid, "unrecognized crush rule \(name)")
+        }
+        for pool in map.pools.values {
+            guard rule.type == pool.type else {
+                throw CommandError(.invalid, "crush rule \(name) type does not match pool type")
+            }
+            guard number != pool.crushRule else {
+                throw CommandError(
+                    .invalid, "You can't disable stretch mode with the same crush rule you are using")
+            }
+        }
+        return UInt8(truncatingIfNeeded: number)
+    }
+
+    /// Keeps the parameters of the mode, and changes only how far it is degraded.
+    private func changeStretch(degraded: UInt32, recovering: UInt32, _ body: (inout PGPool) -> Void) {
+        pending.setStretchMode(
+            map.stretchModeEnabled, buckets: map.stretchBucketCount, type: map.stretchModeBucket,
+            degraded: degraded, recovering: recovering)
+        for (number, pool) in map.pools where pool.isStretchPool {
+            let epoch = pending.epoch
+            service.withPendingPool(number) {
+                body(&$0)
+                $0.forceResend(epoch)
+            }
+        }
+        service.proposeNow()
+    }
+
+    /// Enters degraded stretch mode: the surviving site serves alone, with half the replicas. New writes exist only
+    /// there, so no PG may go active without that site until recovery is complete.
+    private func degradeStretchMode(lost: (bucket: Int32, monitors: [String]), remaining: Int32) {
+        let monMaps = context.service(MonMapService.self)
+        // The next check retries.
+        guard monMaps.isWriteable else { return }
+        let names = [lost.bucket, remaining].map { map.crush.itemNames[$0] ?? "\($0)" }
+        environment.log(
+            0, .mon, "site \(names[0]) is down; entering degraded stretch mode with site \(names[1])")
+        changeStretch(degraded: 1, recovering: 0) {
+            // A pool that was made for a single site, or is still degraded, is left unchanged.
+            guard $0.peeringCrushBucketCount > 1 else { return }
+            $0.peeringCrushBucketCount = 1
+            $0.peeringCrushMandatoryMember = remaining
+            $0.minSize /= 2
+        }
+        for name in lost.monitors { monMaps.pending.stretchMarkedDownMonitors.insert(name) }
+        monMaps.proposeNow()
+    }
+
+    /// Starts the recovery: both sites are up again, but some data exists on only one of them.
+    private func beginStretchRecovery() {
+        guard context.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode == 0 else { return }
+        changeStretch(degraded: map.degradedStretchMode, recovering: 1) { _ in }
+    }
+
+    /// Starts the recovery at an operator's command.
+    func forceStretchRecovery() throws {
+        if map.degradedStretchMode != 0, let silent = context.stretchSites?.silent, !silent.isEmpty {
+            throw CommandError(
+                .busy,
+                "no monitor of \(silent.keys.joined(separator: ", ")) is in the quorum; start those first:"
+                    + " \(silent.values.joined().map { "mon." + $0 }.joined(separator: ", "))")
+        }
+        beginStretchRecovery()
+    }
+
+    /// Ends the recovery: both sites have all data, and their monitors may lead again.
+    func endStretchRecovery() {
+        guard context.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode != 0 else { return }
+        let monMaps = context.service(MonMapService.self)
+        guard monMaps.isWriteable else { return }
+        let (count, minSize) = (map.stretchBucketCount, settings.stretchPoolMinSize)
+        changeStretch(degraded: 0, recovering: 0) {
+            $0.peeringCrushBucketCount = count
+            $0.peeringCrushMandatoryMember = PGPool.noItem
+            $0.minSize = UInt8(clamping: minSize)
+        }
+        monMaps.pending.stretchMarkedDownMonitors.removeAll()
+        monMaps.proposeNow()
+    }
+
+    func onRestart() { seenDigest = nil }
+}

@@ -1,0 +1,95 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import NIOCore
+
+/// One invocation of a command: its arguments, its sender, and the means to reply.
+public struct CommandCall {
+    package unowned let context: any ServiceContext
+    public let arguments: CommandArguments
+    /// The request that carried the command, or that was created for a caller in this process.
+    public let request: Request
+
+    package init(context: any ServiceContext, arguments: CommandArguments, request: Request) {
+        self.context = context
+        self.arguments = arguments
+        self.request = request
+    }
+
+    public var prefix: String { arguments.prefix }
+    public var session: Session { request.session }
+    /// The release whose output format the reply uses.
+    public var release: CephRelease { context.release }
+    /// The input data sent with the command (`-i FILE`).
+    public var input: ByteBuffer { request.message.body.data }
+
+    /// The requested output format; nil for plain text.
+    public var style: CephFormatter.Style? {
+        guard case .string(let name)? = arguments["format"] else { return nil }
+        return CephFormatter.Style(rawValue: name)
+    }
+
+    var form: ReplyFormat { ReplyFormat(style: style, level: release) }
+
+    /// Output in the requested format, or in `fallback` where that is plain text.
+    public func formatted(
+        _ fallback: CephFormatter.Style, _ body: (inout CephFormatter) throws -> Void
+    ) rethrows -> CommandReply {
+        try form.formatted(fallback, body)
+    }
+
+    /// Output in the requested format, or the plain text.
+    public func reply(
+        plain: @autoclosure () throws -> String, _ body: (inout CephFormatter) throws -> Void
+    ) rethrows -> CommandReply {
+        try form.reply(plain: try plain(), body)
+    }
+
+    /// Replies to a command whose handler returned `.later`. Only the first call has an effect.
+    public func reply(_ reply: CommandReply) { context.reply(to: request, reply) }
+
+    /// Makes the command wait until this monitor is in a quorum.
+    package func requireQuorum() throws(Retry) { if !context.isInQuorum { throw .whenInQuorum } }
+
+    /// Whether the session's caps allow this command.
+    package func isAllowed(module: String, needs: CapPermissions) -> Bool {
+        if session.caps.isUnlimited { return true }
+        return session.caps.isCapable(
+            session.authName, service: module, command: prefix, arguments: capabilityArguments, needs: needs,
+            peer: session.socketAddress)
+    }
+
+    /// The arguments as capabilities compare them (`_generate_command_map`).
+    private var capabilityArguments: [String: String] {
+        var texts: [String: String] = [:]
+        for (name, value) in arguments.values {
+            if name == "caps", case .strings(let caps) = value, caps.count % 2 == 0 {
+                for pair in stride(from: 0, to: caps.count, by: 2) {
+                    texts["caps_\(caps[pair])"] = caps[pair + 1]
+                }
+            } else {
+                texts[name] = value.text
+            }
+        }
+        return texts
+    }
+}
+
+extension ByteBuffer {
+    /// Reply data with the line ending that Ceph gives output collected in a stream
+    /// (``CephFormatter/streamed(_:)``).
+    package static func streamed(_ text: String) -> ByteBuffer {
+        ByteBuffer(bytes: CephFormatter.streamed(text.cephBytes))
+    }
+}
+
+extension CommandCall {
+    /// Output in the requested format, or in JSON where that is plain text.
+    package func text(_ fallback: CephFormatter.Style = .jsonPretty, _ body: (inout CephFormatter) -> Void)
+        -> String
+    {
+        var formatter = CephFormatter(style ?? fallback, level: release)
+        body(&formatter)
+        return formatter.text
+    }
+}

@@ -1,0 +1,90 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import NIOCore
+
+/// A record in a Paxos value that the value executes a request: which monitor received it, and the reply.
+///
+/// A mark is a pair of operations that cancel out: a put of the reply at `mon_forward/NAME.TID`, and an erase
+/// of the same key. ceph-mon applies both, which leaves its store unchanged; swift-ceph-mon applies neither.
+/// A mark without a reply has only the erase.
+///
+/// A peon that finds a reply in a committed value sends it to its client. The leader then need not send the
+/// reply as well, provided that the request's number says that the peon does this (``readByPeonBit``).
+package struct RequestMark {
+    /// The name of the monitor that the client talks to.
+    let monitor: String
+    /// The number that this monitor gave the request.
+    package let number: UInt64
+    package var reply: CommandReply?
+    /// The request itself; set only on the leader, until the value is encoded.
+    var request: Request?
+
+    package init(monitor: String, number: UInt64, reply: CommandReply? = nil, request: Request? = nil) {
+        (self.monitor, self.number, self.reply, self.request) = (monitor, number, reply, request)
+    }
+
+    /// Set in the request numbers of a monitor that replies from marks. The numbers of ceph-mon and of
+    /// earlier versions of swift-ceph-mon never grow large enough to have this bit.
+    package static let readByPeonBit: UInt64 = 1 << 62
+    private static let prefix = "mon_forward"
+    /// The size limit for a reply in a mark. A longer reply is not worth replicating for the rare case that
+    /// the leader dies.
+    private static let longestReply = 65536
+
+    func append(to transaction: inout StoreTransaction) {
+        let key = "\(monitor).\(number)"
+        if let reply, reply.code == 0, !reply.status.isEmpty || reply.output.readableBytes > 0,
+            reply.status.utf8.count + reply.output.readableBytes <= Self.longestReply
+        {
+            var encoder = CephEncoder(capacity: 8 + reply.status.utf8.count + reply.output.readableBytes)
+            encoder.encode(reply.status)
+            encoder.encode(reply.output)
+            transaction.put(Self.prefix, key, encoder.buffer)
+            if number & Self.readByPeonBit != 0 { request?.hasReplyInValue = true }
+        }
+        transaction.erase(Self.prefix, key)
+    }
+
+    /// The marks of one monitor's requests in a value.
+    package static func all(of monitor: String, in transaction: StoreTransaction) -> [RequestMark] {
+        var marks: [RequestMark] = []
+        var encodedReply: ByteBuffer?
+        for operation in transaction.operations {
+            switch operation {
+            case .put(let key, let value) where key.prefix == prefix:
+                encodedReply = value
+            case .erase(let key) where key.prefix == prefix:
+                defer { encodedReply = nil }
+                guard let number = number(in: key.key, of: monitor) else { continue }
+                // The request was executed even if its reply cannot be decoded.
+                let reply = encodedReply.flatMap { try? self.reply(in: $0) }
+                marks.append(RequestMark(monitor: monitor, number: number, reply: reply))
+            default: break
+            }
+        }
+        return marks
+    }
+
+    /// A value without its marks. Marks would be most of its keys, and each would cost the store as much as a
+    /// real write.
+    package static func removing(from transaction: consuming StoreTransaction) -> StoreTransaction {
+        var rest = transaction
+        rest.leaveOut(prefix: prefix)
+        return rest
+    }
+
+    /// The number in a key `NAME.TID`; nil if NAME is another monitor.
+    private static func number(in key: String, of monitor: String) -> UInt64? {
+        let bytes = key.utf8
+        guard let dot = bytes.lastIndex(of: UInt8(ascii: ".")), bytes[..<dot].elementsEqual(monitor.utf8)
+        else { return nil }
+        return UInt64(key[bytes.index(after: dot)...])
+    }
+
+    /// Decodes the reply in a mark. It has no result code, because only successful requests change anything.
+    private static func reply(in value: ByteBuffer) throws -> CommandReply {
+        var decoder = CephDecoder(value)
+        return CommandReply(status: try decoder.decode("status"), output: try decoder.decode("output"))
+    }
+}
