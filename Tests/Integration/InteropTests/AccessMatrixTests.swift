@@ -11,11 +11,8 @@ import Testing
 
 /// Sends every message type from every kind of sender, over both protocols, to swift-ceph-mon and ceph-mon.
 /// No sender may be allowed more by swift-ceph-mon.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct AccessMatrixTests {
-    /// `all` runs every case, which takes minutes; the default is one case in eight. `print` also lists the
-    /// cases in which ceph-mon allows more.
-    private static let extent = ProcessInfo.processInfo.environment["ACCESS_MATRIX"]
 
     private static let profiles: [(entity: AuthEntityName, caps: String)] = [
         (AuthEntityName(.client, "crash"), "allow profile crash"),
@@ -72,7 +69,7 @@ struct AccessMatrixTests {
             var (changed, changedAtCeph): ([String: String], Set<String>) = ([:], [])
             for isV1 in [false, true] where isV1 || sender.identity.keyring != nil {
                 for (index, message) in Self.messages.enumerated() {
-                    guard Self.extent != nil || (index + number) % 8 == 0 else { continue }
+                    guard Tier.current == .all || (index + number) % 8 == 0 else { continue }
                     let (ours, theirs) = try await matrix.compare(message, sender.identity, isV1: isV1)
                     let what = "\(message) of \(sender.description) over msgr v\(isV1 ? 1 : 2)"
                     let more = ours.subtracting(theirs)
@@ -82,7 +79,7 @@ struct AccessMatrixTests {
                     count += 1
                     guard !theirs.subtracting(ours).isEmpty else { continue }
                     less += 1
-                    if Self.extent == "print" {
+                    if Tier.current == .all {
                         print("less from ours: \(what): ours \(ours), Ceph's \(theirs)")
                     }
                 }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The commands and options that scripts use: `Fixtures/compatibility/arguments.txt`.
-@Suite struct ArgumentsTests {
+@Suite(.tier(.ceph)) struct ArgumentsTests {
     private struct Help: Decodable {
         let command: Command
     }

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Malformed, idle and greedy peers of a running monitor. `ceph -s` must keep working during each test.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct BadPeersTests {
     /// The maximum growth in memory use of a monitor under attack.
     private static let memoryBound = 200 << 20
@@ -92,7 +92,8 @@ struct BadPeersTests {
             limit = before
             setrlimit(__rlimit_resource_t(RLIMIT_NOFILE.rawValue), &limit)
         }
-        let wanted = limit.rlim_cur >= 12_000 ? 5000 : 400
+        let wanted = 5000
+        try #require(limit.rlim_cur >= 12_000, "raise the hard limit on open files to 12,000")
         let cluster = try OwnCluster(options: OwnCluster.manyThreads)
         let counters = try AdminClient.object("perf dump", at: cluster.socket())
         #expect(counters["AsyncMessenger::Worker-2"] != nil)
@@ -100,7 +101,7 @@ struct BadPeersTests {
         let peers = try (0..<wanted).map { try RawPeer(port: $0 % 2 == 0 ? v2 : v1, waits: false) }
         for _ in 0..<3 { try expectHealthy(cluster, "\(wanted) connections") }
         #expect(try cluster.ceph("config-key", "set", "beside", "them").status == 0)
-        #expect(peers.count == wanted)
+        withExtendedLifetime(peers) {}
     }
 
     @Test func `a client that stops reading is throttled, and gets all replies when it resumes`()
@@ -132,9 +133,7 @@ struct BadPeersTests {
         loop.execute { loop.execute { loop.execute { gate.withLock {} } } }
         for _ in 0..<3 { try expectHealthy(cluster, "a slow client") }
         gate.unlock()
-        let deadline = Date().addingTimeInterval(60)
-        while answered.withLockedValue({ $0 }) < 2000, Date() < deadline { usleep(100_000) }
-        #expect(answered.withLockedValue { $0 } == 2000)
+        try waitUntil("all replies have arrived") { answered.withLockedValue { $0 } == 2000 }
         #expect(!cluster.log().contains("the peer is not reading"))
         await deaf.shutdown()
         try await slow.shutdownGracefully()

@@ -5,7 +5,7 @@ import Testing
 /// Runs `rbd` and `rados` of each available release, with the capabilities that OpenStack and Kubernetes give
 /// their clients.
 @Suite(
-    .enabled(if: OwnCluster.wantsDaemons, "CEPH_DAEMONS is not set, or Ceph's daemons are not installed"),
+    .tier(.all), .enabled(if: OwnCluster.hasDaemons, "Ceph's daemons are not installed"),
     .serialized)
 struct BlockDeviceTests {
     private static var roots: [CephRoot?] { [nil] + CephRoot.all.map(Optional.some) }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Options of ceph-mon whose effect other programs can observe, and `--check`.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct CephOptionsTests {
     private func check(_ cluster: OwnCluster, _ words: String...) throws -> ProgramResult {
         try Program.run(

@@ -72,8 +72,7 @@ final class ClusterWriters: Sendable {
     func waitForKeys(_ more: Int) async throws {
         func count() -> Int { state.withLockedValue { $0.result.keys.count } }
         let wanted = count() + more
-        for _ in 0..<6000 where count() < wanted { try await Task.sleep(for: .milliseconds(10)) }
-        try #require(count() >= wanted, "too few keys were set in a minute")
+        try await eventually("\(more) more keys are set") { count() >= wanted }
     }
 
     private var isStopped: Bool { state.withLockedValue { $0.isStopped } }

@@ -4,7 +4,7 @@ import Testing
 
 /// Runs the container image's entry point and health check outside a container, with the client that the
 /// image includes.
-@Suite struct ContainerTests {
+@Suite(.tier(.ceph)) struct ContainerTests {
     private final class Container {
         let folder: TemporaryDirectory
         /// A loopback address on which the monitor can use the default ports.
@@ -50,9 +50,7 @@ import Testing
         /// Starts the monitor for the first time, and waits until its health check passes.
         func startAndWait() throws {
             try start()
-            let deadline = Date().addingTimeInterval(60)
-            while try !isHealthy(), Date() < deadline { usleep(100_000) }
-            #expect(try isHealthy())
+            try waitUntil("the health check passes") { try isHealthy() }
         }
 
         func isHealthy() throws -> Bool {

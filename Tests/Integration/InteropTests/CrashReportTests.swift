@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// The report that `ceph-crash` finds after a monitor dies from a signal.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct CrashReportTests {
     @Test(arguments: [SIGSEGV, SIGABRT])
     func `a monitor that crashes leaves a report, and starts again`(signal: Int32) throws {

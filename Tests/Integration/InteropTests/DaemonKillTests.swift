@@ -4,8 +4,9 @@ import MonitorStore
 import TestSupport
 import Testing
 
-/// Kills the daemon repeatedly while clients write. `KILLS` sets the number of kills; the default is small.
+/// Kills the daemon repeatedly while clients write.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"), .serialized)
@@ -56,15 +57,14 @@ struct DaemonKillTests {
     func `every acknowledged write survives repeated SIGKILL under load`(engine: String) throws {
         let cluster = try OwnCluster(
             originalRoot: engine == "rocksdb" ? CephRoot.reef : nil, engine: engine)
-        let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 4
+        let rounds = Tier.count(4, long: 200)
         let writers = try (1...4).map { try Writer($0, cluster) }
         var total = 0
         for round in 1...rounds {
             // Every writer must make progress in each round, or the round would check nothing.
             let before = writers.map(\.lastAcknowledged)
-            let deadline = Date().addingTimeInterval(30)
-            while zip(writers, before).contains(where: { $0.lastAcknowledged <= $1 }), Date() < deadline {
-                usleep(5000)
+            try waitUntil("every writer makes progress", every: 0.005) {
+                zip(writers, before).allSatisfy { $0.lastAcknowledged > $1 }
             }
             usleep(UInt32.random(in: 0..<200_000))
             cluster.kill()

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests the daemon with Ceph's own programs.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct DaemonTests {
     private func tool(_ arguments: [String]) throws -> ProgramResult {
         try Program.run(Program.built("monstore-tool"), arguments)

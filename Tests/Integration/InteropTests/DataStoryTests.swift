@@ -5,6 +5,7 @@ import Testing
 /// Verifies user data after failures, with real OSDs and a manager under swift-ceph-mon, and clients that
 /// track acknowledged writes. Also runs with 18.2 if `CEPH_REEF_ROOT` is set (`tools/dev/ceph-root reef`).
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: !CephRoot.all.isEmpty,
         "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Compares the disaster recovery commands with Ceph's tools, and starts ceph-mon on their results.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct DisasterTests {
     private let folder: TemporaryDirectory
     private let store: String

@@ -6,13 +6,13 @@ import NIOCore
 import TestSupport
 import Testing
 
-/// Kills some of three monitor processes while clients write. `KILLS=100` makes the run long.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+/// Kills some of three monitor processes while clients write.
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FailoverTests {
     private static let names = ["a", "b", "c"]
 
     @Test func `no acknowledged write is lost or repeated, whichever monitor is killed`() async throws {
-        let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 6
+        let rounds = Tier.count(6, long: 200)
         let cluster = try OwnCluster(
             Self.names, options: "paxos_propose_interval = 0.05\n\(OwnCluster.manyThreads)")
         try cluster.waitForQuorum()
@@ -80,7 +80,7 @@ struct FailoverTests {
 
     /// A paused leader's connections stay open, so only timeouts detect the failure.
     @Test func `a paused leader is replaced within seconds`() async throws {
-        let rounds = ProcessInfo.processInfo.environment["KILLS"].flatMap { Int($0) } ?? 5
+        let rounds = Tier.count(5, long: 200)
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))
         let cluster = try OwnCluster(
             Self.names, options: "paxos_propose_interval = 0.02", fsid: "\(fsid)")

@@ -11,18 +11,12 @@ import TestSupport
 import Testing
 
 /// `monctl follow` with Ceph's monitors.
-///
-/// `FOLLOW_SECONDS=3600` injects faults for that long, and `FOLLOW_QUESTIONS=10000` makes that many queries. These
-/// long runs use the releases of `CEPH_REEF_ROOT` and `CEPH_TENTACLE_ROOT`, if set.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FollowTests {
-    private static func number(_ name: String, _ standard: Int) -> Int {
-        ProcessInfo.processInfo.environment["FOLLOW_\(name)"].flatMap { Int($0) } ?? standard
-    }
 
     /// This host's Ceph, or in long runs the newer ones that are named.
     private static var roots: [CephRoot?] {
-        number("SECONDS", 0) + number("QUESTIONS", 0) > 0 && !CephRoot.all.isEmpty ? CephRoot.all : [nil]
+        Tier.current == .all && !CephRoot.all.isEmpty ? CephRoot.all : [nil]
     }
 
     private func cluster(_ names: [String], of root: CephRoot?) throws -> OwnCluster {
@@ -33,11 +27,8 @@ struct FollowTests {
 
     /// Waits until an archive has what the cluster has committed so far.
     private func wait(for follower: FollowingProcess, toReach version: UInt64) throws {
-        var timeout = Timeout(60)
-        while (try? Archive(path: follower.archive).lastCommit?.version) ?? 0 < version {
-            let isOver = timeout.isOver()
-            try #require(!isOver, "\(follower.messages)")
-            usleep(100_000)
+        try waitUntil("the archive has version \(version): \(follower.messages)") {
+            (try? Archive(path: follower.archive).lastCommit?.version) ?? 0 >= version
         }
     }
 
@@ -54,7 +45,7 @@ struct FollowTests {
         try cluster.waitForQuorum()
         let follower = try FollowingProcess(cluster)
         var random = SeededRandom(seed: 1)
-        let seconds = Self.number("SECONDS", 8)
+        let seconds = Tier.count(8, long: 600)
         let end = Date().addingTimeInterval(Double(seconds))
         func pass(upTo most: Int) async throws {
             try await Task.sleep(for: .milliseconds(Int.random(in: 0...most, using: &random)))
@@ -135,7 +126,7 @@ struct FollowTests {
         try await client.connect()
         var random = SeededRandom(seed: 2)
         var asked: [(time: Date, question: String, answer: String)] = []
-        let count = Self.number("QUESTIONS", 60)
+        let count = Tier.count(60, long: 1000)
         var changes = 0
         while asked.count < count {
             for _ in 0..<Int.random(in: 1...3, using: &random) {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Followers, backups and `undelete` with Ceph's monitor, when they are interrupted or cannot write.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FollowerHarmTests {
     private let provider: SyncProvider
     private var cluster: OwnCluster { provider.cluster }

@@ -5,15 +5,12 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// Followers and backups must leave Ceph's monitor as they found it.
-///
-/// `FOLLOW_CONNECTS=500` runs that many rounds, and also with the releases of `CEPH_REEF_ROOT` and `CEPH_TENTACLE_ROOT`.
-/// Another follower or backup on this host changes the nonces that these use, and so the number of sessions.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+/// Followers and backups must leave Ceph's monitor as they found it. Another follower or backup on this host changes
+/// the nonces that these use, and so the number of sessions.
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FollowerLeakTests {
-    private static let longRounds = ProcessInfo.processInfo.environment["FOLLOW_CONNECTS"].flatMap { Int($0) }
-    private static let rounds = longRounds ?? 3
-    private static let roots: [CephRoot?] = [nil] + (longRounds == nil ? [] : CephRoot.all)
+    private static let rounds = Tier.count(3, long: 500)
+    private static let roots: [CephRoot?] = [nil] + (Tier.current < .all ? [] : CephRoot.all)
 
     private struct Resources {
         let sessions: Int
@@ -22,7 +19,7 @@ struct FollowerLeakTests {
         let storeSize: Int
 
         init(of provider: SyncProvider) throws {
-            try waitUntil("the monitor has released all copies", pollMicroseconds: 1_000_000) {
+            try waitUntil("the monitor has released all copies", every: 1.0) {
                 try !provider.hasOpenCopy()
             }
             try provider.compact()
@@ -42,7 +39,7 @@ struct FollowerLeakTests {
         let last = try provider.receivedMessages() + Int.random(in: 1...(isFull ? 10 : 4), using: &random)
         let follower = try provider.start("follow", writing: archive)
         defer { if follower.isRunning { follower.crash() } }
-        try waitUntil("the follower has connected", pollMicroseconds: 50_000) {
+        try waitUntil("the follower has connected", every: 0.05) {
             try provider.receivedMessages() >= last
         }
         let signal = Bool.random(using: &random) ? SIGKILL : SIGTERM
@@ -65,7 +62,7 @@ struct FollowerLeakTests {
         throws
     {
         // The monitor releases the copy of a killed follower after twice mon_sync_timeout.
-        let timeout = Self.longRounds == nil ? 2 : 10
+        let timeout = Tier.current < .all ? 2 : 10
         let provider = try SyncProvider(
             root: root,
             options: """
@@ -115,7 +112,7 @@ struct FollowerLeakTests {
             follower.kill()
             let last = try provider.receivedMessages() + Int.random(in: 1...6, using: &random)
             try follower.start()
-            try waitUntil("the follower has connected", pollMicroseconds: 10_000) {
+            try waitUntil("the follower has connected", every: 0.01) {
                 try provider.receivedMessages() >= last
             }
             #expect(try provider.stop() == 0, "round \(round): \(provider.cluster.log().suffix(2000))")
@@ -123,7 +120,7 @@ struct FollowerLeakTests {
     }
 
     /// Ceph 16.2 and 18.2 close their store before the iterator of an open copy, and crash. No client can prevent this.
-    @Test(.enabled(if: longRounds != nil, "FOLLOW_CONNECTS is not set"), arguments: roots)
+    @Test(.tier(.all), arguments: roots)
     func `A monitor that is stopped during a full copy starts again with its data`(root: CephRoot?) throws {
         let provider = try SyncProvider(root: root)
         try provider.monctl("config-key", "set", "kept", "x")

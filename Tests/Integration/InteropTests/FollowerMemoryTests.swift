@@ -7,12 +7,12 @@ import NIOCore
 import TestSupport
 import Testing
 
-private let storeMegabytes = ProcessInfo.processInfo.environment["FOLLOW_STORE_MB"].flatMap { Int($0) }
+private let storeMegabytes = Tier.count(100, long: 935)
 
-/// The memory use of the follower and of queries with a large store. `FOLLOW_STORE_MB=935` sets its size, up to 1,400.
+/// The memory use of the follower and of queries with a large store.
 @Suite(
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
-    .enabled(if: storeMegabytes != nil, "FOLLOW_STORE_MB is not set"))
+    .tier(.all))
 struct FollowerMemoryTests {
     private static let limit = 300_000_000
     private static let valueSize = 1_000_000
@@ -43,7 +43,7 @@ struct FollowerMemoryTests {
     /// The store has each value three times: in its key, in a version of the service, and in the Paxos log.
     private func fillStore() throws {
         let random = try #require(FileHandle(forReadingAtPath: "/dev/urandom"))
-        for number in 0..<(try #require(storeMegabytes) + 2) / 3 {
+        for number in 0..<(storeMegabytes + 2) / 3 {
             try random.readData(ofLength: Self.valueSize).write(to: URL(filePath: "\(directory)/value"))
             try provider.monctl("config-key", "set", "large\(number)", "-i", "\(directory)/value")
         }
@@ -70,7 +70,7 @@ struct FollowerMemoryTests {
         process.standardOutput = FileHandle.nullDevice
         try process.start()
         var peak: Int?
-        try waitUntil("\(program) has exited", seconds: 600, pollMicroseconds: 2000) {
+        try waitUntil("\(program) has exited", seconds: 600, every: 0.002) {
             peak = peakMemory(of: process) ?? peak
             return process.waitForEnd(seconds: 0) != nil
         }

@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @Suite(
+    .tier(.ceph),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: LoopDisk.isPossible, "loop devices need root"))
 struct FrozenDiskTests {

@@ -3,17 +3,13 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs monitors in separate network namespaces, with clients at each monitor and random faults. The clients'
-/// history must be linearizable, and no acknowledged write may be lost.
-///
-/// `HISTORY_SECONDS=3600 HISTORY_MONITORS=5 HISTORY_SEED=7` selects a longer run with another seed.
+/// Runs monitors in separate network namespaces, with clients at each monitor and random faults. The clients' history
+/// must be linearizable, and no acknowledged write may be lost.
 @Suite(
+    .tier(.ceph),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: NetworkLab.isPossible, "network namespaces need root"), .serialized)
 struct HistoryTests {
-    private static func number(_ name: String, _ standard: Int) -> Int {
-        ProcessInfo.processInfo.environment["HISTORY_\(name)"].flatMap { Int($0) } ?? standard
-    }
 
     private static let options = """
         mon_lease = 1
@@ -24,14 +20,14 @@ struct HistoryTests {
         """
 
     @Test func `client histories are linearizable under random faults`() async throws {
-        let names = ["a", "b", "c", "d", "e"].prefix(Self.number("MONITORS", 3)).map(\.self)
+        let names = ["a", "b", "c", "d", "e"].prefix(Tier.seed % 2 == 1 ? 3 : 5).map(\.self)
         let network = try NetworkLab(names)
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))
         let cluster = try OwnCluster(names, options: Self.options, network: network, fsid: "\(fsid)")
         try cluster.waitForQuorum()
-        let seed = UInt64(Self.number("SEED", 1))
+        let seed = Tier.seed
         var faults = ClusterFaults(cluster, network, seed: seed)
-        let end = Date().addingTimeInterval(Double(Self.number("SECONDS", 15)))
+        let end = Date().addingTimeInterval(Double(Tier.count(15, long: 600)))
         let history = try await RegisterClients(cluster, fsid: fsid).history(clients: 6, seed: seed) {
             while Date() < end { try faults.next() }
             try cluster.waitForQuorum()

@@ -1,7 +1,7 @@
 import TestSupport
 import Testing
 
-@Suite struct InputFileTests {
+@Suite(.tier(.ceph)) struct InputFileTests {
     @Test func `monctl reads a command's input from a pipe`() throws {
         let cluster = try OwnCluster()
         defer { cluster.stop() }

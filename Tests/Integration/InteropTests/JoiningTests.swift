@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Adds and removes monitors while the cluster runs.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct JoiningTests {
     /// One case includes a ceph-mon, which identifies peers by the rank that they had when they connected.
     @Test(arguments: [[], ["b"]])

@@ -103,11 +103,8 @@ final class KeyLedger: Sendable {
 
     /// Reads everything through one monitor, and starts over while it is not in a quorum.
     func verify(via name: String, of cluster: OwnCluster, _ context: String) async throws {
-        var timeout = Timeout(60)
-        while !(await read(via: name, within: .seconds(10), context)) {
-            try #require(
-                timeout.isOver() == false, "\(context): mon.\(name) does not serve reads \(cluster.exits)")
-            try await Task.sleep(for: .milliseconds(20))
+        try await eventually("\(context): mon.\(name) serves reads \(cluster.exits)", every: 0.02) {
+            await read(via: name, within: .seconds(10), context)
         }
     }
 }

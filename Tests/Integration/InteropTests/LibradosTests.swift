@@ -4,6 +4,7 @@ import Testing
 
 /// Sends the same librados requests to swift-ceph-mon and ceph-mon, and compares the replies.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"), .serialized)

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Checks that the daemon's log has the lines that an operator needs, at the default log levels.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct LogTests {
     /// Waits for up to a minute until a monitor's log has a matching line.
     private func wait(for pattern: String, in name: String, of cluster: OwnCluster) throws {

@@ -2,12 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Verifies user data after failures in clusters with more features. Each test takes a minute or two;
-/// `DATA_STORIES=all` enables them.
+/// Verifies user data after failures in clusters with more features.
 @Suite(
-    .enabled(
-        if: ProcessInfo.processInfo.environment["DATA_STORIES"] != nil && !CephRoot.all.isEmpty,
-        "DATA_STORIES is not set, or there is no root with Ceph 18.2 or 20.2"),
+    .tier(.all), .enabled(if: !CephRoot.all.isEmpty, "there is no root with Ceph 18.2 or 20.2"),
     .serialized)
 struct LongDataStoryTests {
     @Test(arguments: CephRoot.all)

@@ -2,11 +2,12 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Tests the sessions between swift-ceph-mon and Ceph's manager. Runs only if `CEPH_DAEMONS` is set.
+/// Tests the sessions between swift-ceph-mon and Ceph's manager.
 @Suite(
+    .tier(.all),
     .enabled(
-        if: OwnCluster.wantsDaemons && LibradosClient.isInstalled,
-        "CEPH_DAEMONS is not set, or Ceph's daemons are not installed"),
+        if: OwnCluster.hasDaemons && LibradosClient.isInstalled,
+        "Ceph's daemons are not installed"),
     .serialized)
 struct ManagerSessionTests {
     private func cluster(_ names: [String], originals: Set<String> = []) throws -> OwnCluster {
@@ -94,9 +95,9 @@ struct ManagerSessionTests {
         }
         #expect(wanted.count > 10)
         var seen = ""
-        for _ in 0..<120 where !wanted.allSatisfy(seen.contains) {
-            usleep(500_000)
+        try waitUntil("the manager exports all counters: \(seen)", seconds: 120, every: 0.5) {
             seen = try metrics(port: port)
+            return wanted.allSatisfy(seen.contains)
         }
         #expect(wanted.filter { !seen.contains($0) }.isEmpty)
         let commits = try #require(seen.firstMatch(of: /ceph_paxos_commit\{ceph_daemon="mon.a"\} ([0-9]+)/))

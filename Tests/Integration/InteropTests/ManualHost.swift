@@ -63,9 +63,9 @@ final class ManualHost {
     }
 
     /// Repeats a script until it succeeds.
-    func wait(for script: String, sourceLocation: SourceLocation = #_sourceLocation) throws {
+    func wait(for script: String) throws {
         var output = ""
-        try waitUntil("this succeeds: \(script)\n\(output)", sourceLocation: sourceLocation) {
+        try waitUntil("this succeeds: \(script)\n\(output)") {
             let result = try attempt(script)
             output = result.text + result.errorText
             return result.status == 0

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Common usage mistakes. Each error message must name the problem and the fix.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MistakeTests {
     private struct Mistake {
         let program: String

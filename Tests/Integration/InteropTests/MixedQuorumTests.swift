@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests quorums that mix swift-ceph-mon and ceph-mon.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MixedQuorumTests {
     /// Short timeouts let ceph-mon detect a dead peer within a test. A short Paxos log forces a full sync for
     /// a monitor that falls behind.
@@ -15,10 +15,9 @@ struct MixedQuorumTests {
         paxos_max_join_drift = 5
         """
 
-    /// `MIXED_QUORUMS=1` adds the combinations with two ceph-mon daemons, which are slow to detect a dead
-    /// leader.
+    /// The tier `all` adds the combinations with two ceph-mon daemons, which are slow to detect a dead leader.
     private static var mixtures: [[String]] {
-        let isLong = ProcessInfo.processInfo.environment["MIXED_QUORUMS"] != nil
+        let isLong = Tier.current == .all
         return [["c"], ["a"]] + (isLong ? [["b", "c"], ["a", "b"]] : [])
     }
 

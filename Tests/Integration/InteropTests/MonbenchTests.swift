@@ -7,7 +7,7 @@ import Testing
 @testable import monbench
 
 /// Runs `monbench` against swift-ceph-mon.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct MonbenchTests {
     private func runs(_ arguments: [String]) throws -> [[String: Any]] {
         let measured = try Program.run(Program.built("monbench"), arguments + ["-f", "json"], limit: 180)

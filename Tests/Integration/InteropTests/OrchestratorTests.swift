@@ -11,6 +11,7 @@ private let canMount: Bool = {
 
 /// Runs the daemon with the command lines and paths that Rook and cephadm use for `ceph-mon`.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: CephMonitor.isInstalled && canMount, "Ceph's programs are not installed, or mounts need root"),
     .serialized)

@@ -4,6 +4,7 @@ import Testing
 
 /// Tests three monitors in separate network namespaces, with packets dropped between them.
 @Suite(
+    .tier(.ceph),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: NetworkLab.isPossible, "network namespaces need root"), .serialized)
 struct PartitionTests {

@@ -2,15 +2,14 @@ import Foundation
 import TestSupport
 import Testing
 
-/// `monctl plan` against Ceph's own monitor, manager and OSDs. `PLANS=150` adds that many random plans per release.
+/// `monctl plan` against Ceph's own monitor, manager and OSDs.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: !CephRoot.all.isEmpty,
         "no Debian root with Ceph 20.2 in CEPH_TENTACLE_ROOT (see tools/dev/ceph-root)"),
     .serialized)
 struct PlanTests {
-    private static let environment = ProcessInfo.processInfo.environment
-    private static let randomPlans = environment["PLANS"].flatMap { Int($0) }
 
     @Test(arguments: CephRoot.all)
     func `a key that only reads gets the verdict, up sets and bytes of the real execution`(root: CephRoot)
@@ -39,13 +38,13 @@ struct PlanTests {
         try expectOnlyReads(lab)
     }
 
-    @Test(.enabled(if: randomPlans != nil, "PLANS is not set"), arguments: CephRoot.all)
+    @Test(.tier(.all), arguments: CephRoot.all)
     func `random plans end as predicted`(root: CephRoot) throws {
-        let seed = Self.environment["PLAN_SEED"].flatMap { UInt64($0) } ?? UInt64.random(in: 0..<1 << 32)
-        print("plan: PLAN_SEED=\(seed) on \(root.release)")
+        let seed = Tier.seed
+        print("plan: TEST_SEED=\(seed) on \(root.release)")
         let lab = try PlanCluster(root)
         var (trial, plans) = (try PlanTrial(lab), RandomPlans(seed: seed))
-        for _ in 0..<(Self.randomPlans ?? 0) {
+        for _ in 0..<Tier.count(1, long: 150) {
             if !trial.isClean {
                 try trial.check(RandomPlans.repair)
             } else if plans.chance(4) {

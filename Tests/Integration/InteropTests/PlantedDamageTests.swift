@@ -7,7 +7,7 @@ import Testing
 
 /// Injects each kind of corruption that the store check finds, repairs it, and starts that release's
 /// `ceph-mon` on the result.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct PlantedDamageTests {
     private struct Release {
         let small: SmallStore
@@ -21,12 +21,9 @@ struct PlantedDamageTests {
             root.map { Release(small: small, engine: .rocksdb, root: $0) }
         }
 
-    /// A sample of the cases, or all cases for the releases that `PLANTED_DAMAGES` lists, such as
-    /// `reef,tentacle`.
     private static func damages(of small: SmallStore) -> [PlantedDamage] {
         let mended = PlantedDamage.all(in: small).filter { $0.outcome == .mended }
-        let named = ProcessInfo.processInfo.environment["PLANTED_DAMAGES"]?.split(separator: ",") ?? []
-        guard !named.contains("\(small)") else { return mended }
+        guard Tier.current < .all else { return mended }
         return mended.enumerated().filter { $0.offset % 16 == 0 }.map(\.element)
     }
 

@@ -4,13 +4,14 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// One, two or all three monitors lose power while clients write. `POWER_LOSSES` sets the number for each engine.
+/// One, two or all three monitors lose power while clients write.
 @Suite(
+    .tier(.ceph),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: LoopDisk.isPossible, "loop devices need root"), .serialized)
 struct PowerLossTests {
     private static let names = ["a", "b", "c"]
-    private static let rounds = ProcessInfo.processInfo.environment["POWER_LOSSES"].flatMap { Int($0) } ?? 4
+    private static let rounds = Tier.count(4, long: 500)
 
     @Test(arguments: ["leveldb", "rocksdb"])
     func `a power loss costs no acknowledged write, and no global id is issued twice`(engine: String)
@@ -62,10 +63,8 @@ struct PowerLossTests {
     ) async throws -> Int {
         // A write that was not acknowledged must be settled before its key is used again.
         let prefix = "power/\(round % 3)"
-        var timeout = Timeout(60)
-        while await ledger.write(["\(prefix)/first"], via: "a") == 0 {
-            try #require(timeout.isOver() == false, "round \(round): the quorum accepts no write")
-            try await Task.sleep(for: .milliseconds(50))
+        try await eventually("round \(round): the quorum accepts a write", every: 0.05) {
+            await ledger.write(["\(prefix)/first"], via: "a") > 0
         }
         let writers = Self.names.map { name in
             Task { await ledger.write((0..<5000).map { "\(prefix)/\(name)\($0 % 8)" }, via: name) }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Runs the README's tour on a monitor that `tools/try` has started, and the manual's steps for such a monitor.
-@Suite struct ReadmeTests {
+@Suite(.tier(.ceph)) struct ReadmeTests {
     private let programs = URL(fileURLWithPath: Program.built("swift-ceph-mon")).deletingLastPathComponent()
         .path
 

@@ -2,10 +2,9 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs swift-ceph-mon with Ceph's managers, OSDs and MDS daemons. This takes minutes, so it runs only if
-/// `CEPH_DAEMONS` is set.
+/// Runs swift-ceph-mon with Ceph's managers, OSDs and MDS daemons.
 @Suite(
-    .enabled(if: OwnCluster.wantsDaemons, "CEPH_DAEMONS is not set, or Ceph's daemons are not installed"),
+    .tier(.all), .enabled(if: OwnCluster.hasDaemons, "Ceph's daemons are not installed"),
     .serialized)
 struct RealDaemonsTests {
     private func cluster() throws -> OwnCluster {

@@ -5,6 +5,7 @@ import Testing
 /// Runs swift-ceph-mon on the store of a real cluster, and compares its replies with the recorded ones. The
 /// daemon must listen at the original address, because many replies contain it.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled,
         "Ceph's programs and its library for Python are not installed"),
@@ -56,24 +57,17 @@ struct RecordedDaemonTests {
 
     private func start(_ recorded: RecordedCluster, in folder: TemporaryDirectory) throws -> OwnMonitor {
         let store = try folder.copy(of: recorded.store, as: "mon.a")
-        let configuration = "\(folder.path)/ceph.conf"
         // Disable the timers that would change the recorded map, for example by marking the silent OSDs down.
-        try """
-        [global]
-        fsid = 648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9
-        mon_host = [v2:127.0.0.1:6700,v1:127.0.0.1:6701]
-        mon_keyvaluedb = leveldb
-        mon_data = \(store)
-        keyring = \(store)/keyring
-        log_file = \(folder.path)/log
-        admin_socket = \(folder.path)/asok
-        mon_max_pg_per_osd = 1000
-        mon_data_avail_warn = 1
-        mon_data_avail_crit = 1
-        mon_tick_interval = 3600
-
-        """.write(toFile: configuration, atomically: true, encoding: .utf8)
-        return try OwnMonitor(configuration, folder)
+        let options = """
+            mon_max_pg_per_osd = 1000
+            mon_data_avail_warn = 1
+            mon_data_avail_crit = 1
+            mon_tick_interval = 3600
+            """
+        return try OwnMonitor(
+            ClusterHarness(
+                in: folder, fsid: "648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9",
+                addresses: ["[v2:127.0.0.1:6700,v1:127.0.0.1:6701]"], store: store, options: options))
     }
 
     @Test func `every reply matches the recorded one, in plain text and JSON`() throws {

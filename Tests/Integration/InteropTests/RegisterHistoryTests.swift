@@ -1,8 +1,9 @@
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Compares the fast linearizability check with an exhaustive search of all orders.
-struct RegisterHistoryTests {
+@Suite(.tier(.ceph)) struct RegisterHistoryTests {
     @Test(arguments: [false, true])
     func `the check agrees with a search through all orders`(isReplaced: Bool) {
         var random = SeededRandom(seed: isReplaced ? 1 : 2)

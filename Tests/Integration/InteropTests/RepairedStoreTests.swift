@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Starts a real `ceph-mon` on stores that were corrupted and repaired.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RepairedStoreTests {
     private let folder: TemporaryDirectory
     private let store: String

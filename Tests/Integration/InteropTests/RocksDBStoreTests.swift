@@ -4,7 +4,7 @@ import Testing
 
 /// Runs Ceph's programs on RocksDB stores that this project wrote. Uses the installed release, and any later
 /// releases whose roots the environment names.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RocksDBStoreTests {
     private let folder: TemporaryDirectory
 

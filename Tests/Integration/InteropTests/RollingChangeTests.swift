@@ -4,7 +4,7 @@ import Testing
 
 /// Replaces a cluster's ceph-mon daemons with swift-ceph-mon one at a time, and back again, while clients
 /// write.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RollingChangeTests {
     /// Short timeouts, so that ceph-mon detects a missing peer within a test.
     private static let options = """

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests the store tools with a real `ceph-mon`.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RunningMonitorTests {
     private let folder: TemporaryDirectory
     private let store: String

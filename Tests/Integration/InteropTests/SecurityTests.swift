@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Configures and tests the security settings with the `ceph` command.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct SecurityTests {
     @Test func `a removed key is rejected even if it was in the mkfs keyring`() throws {
         let cluster = try OwnCluster()

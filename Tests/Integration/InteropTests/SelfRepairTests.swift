@@ -3,11 +3,11 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// Real monitors on corrupt stores. `CORRUPTIONS` sets the number of random corruptions for each engine.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+/// Real monitors on corrupt stores.
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct SelfRepairTests {
     private static let names = ["a", "b", "c"]
-    private static let rounds = ProcessInfo.processInfo.environment["CORRUPTIONS"].flatMap { Int($0) } ?? 4
+    private static let rounds = Tier.count(4, long: 500)
 
     /// A cluster whose stores have tables and a write-ahead log.
     private func makeCluster(
@@ -183,8 +183,7 @@ struct SelfRepairTests {
         #expect(try cluster.errorOutput("c").contains("mon_self_repair is off"))
 
         try cluster.start("c", "--force-sync", "--yes-i-really-mean-it")
-        var timeout = Timeout(60)
-        while cluster.status("c") == nil, !timeout.isOver() { usleep(50_000) }
+        try waitUntil("mon.c replies") { cluster.status("c") != nil }
         sleep(1)
         #expect(cluster.status("c")?["state"] as? String == "probing")
         #expect(cluster.log("c").contains("monstore-tool \(cluster.dataDirectory("c")) repair"))

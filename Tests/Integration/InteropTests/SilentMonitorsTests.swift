@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// After a timeout, `monctl` explains the state of each monitor. An operator must not wait for them one by one.
-@Suite struct SilentMonitorsTests {
+@Suite(.tier(.ceph)) struct SilentMonitorsTests {
     /// Runs `monctl status` with a new key until it times out.
     private func status(monitors: [String]) throws -> ProgramResult {
         let folder = try TemporaryDirectory()

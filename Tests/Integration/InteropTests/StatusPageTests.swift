@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests the status page, which monitors serve even without a manager or a quorum.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct StatusPageTests {
     /// Sends an HTTP GET request, and returns the response.
     private func get(_ path: String, _ port: UInt16, host: String = "localhost") throws -> String {
@@ -50,19 +50,15 @@ struct StatusPageTests {
 
         cluster.kill("a")
         try cluster.waitForQuorum(of: ["b", "c"])
-        let deadline = Date().addingTimeInterval(60)
-        var seen = try monitors(port)
-        while seen.first?["absence"] == nil, Date() < deadline {
-            usleep(300_000)
-            seen = try monitors(port)
-        }
+        try waitUntil("the page shows the absence") { try monitors(port).first?["absence"] != nil }
+        let seen = try monitors(port)
         #expect((seen.first?["absence"] as? String)?.hasPrefix("not running") == true, "\(seen)")
         #expect(seen.map { $0["leader"] as? Bool } == [false, true, false])
         try afterKill("2 of 3 monitors in quorum, leader mon.b", port)
 
         cluster.kill("b")
-        while try monitors(port).filter({ $0["silent"] as? Bool == true }).count < 2, Date() < deadline {
-            usleep(300_000)
+        try waitUntil("two monitors are silent") {
+            try monitors(port).count { $0["silent"] as? Bool == true } >= 2
         }
         #expect(try monitors(port).map { $0["silent"] as? Bool == true } == [true, true, false])
         try afterKill("2 of 3 monitors are needed, and mon.a and mon.b are not responding", port)

@@ -4,6 +4,7 @@ import Testing
 
 /// Runs swift-ceph-mon and ceph-mon in turn on one store.
 @Suite(
+    .tier(.ceph),
     .enabled(
         if: CephMonitor.isInstalled && LibradosClient.isInstalled && Program.installed("osdmaptool") != nil,
         "Ceph's programs and its library for Python are not installed"), .serialized)

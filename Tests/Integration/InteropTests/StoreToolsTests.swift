@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Compares `monstore-tool` with Ceph's store tools on the same stores.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct StoreToolsTests {
     private let folder: TemporaryDirectory
     /// A separate copy for Ceph's tools, which write to any store that they open.

@@ -120,16 +120,3 @@ struct SyncProvider {
             .reduce(0, +)
     }
 }
-
-/// Polls until a condition holds, and fails the test after a timeout.
-func waitUntil(
-    _ condition: @autoclosure () -> String, seconds: Double = 60, pollMicroseconds: UInt32 = 100_000,
-    sourceLocation: SourceLocation = #_sourceLocation, _ holds: () throws -> Bool
-) throws {
-    var timeout = Timeout(seconds)
-    while try !holds() {
-        let hasExpired = timeout.isOver()
-        try #require(!hasExpired, "timed out waiting until \(condition())", sourceLocation: sourceLocation)
-        usleep(pollMicroseconds)
-    }
-}

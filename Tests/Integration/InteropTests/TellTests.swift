@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Compares `monctl tell` and `monctl daemon` with the same commands of `ceph`.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct TellTests {
     @Test func `a monitor gives monctl the same replies as ceph`() throws {
         let cluster = try OwnCluster(["a", "b"])

@@ -4,6 +4,7 @@ import Testing
 
 /// Removes objects from a real monitor, and restores them with exactly the commands that `undelete` prints.
 @Suite(
+    .tier(.ceph),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(if: LibradosClient.isInstalled, "Ceph's Python library is not installed"))
 struct UndeleteTests {

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests `ceph -w`, its variants and `monctl`'s equivalent, which follow the cluster log.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct WatchTests {
     private static let variants = [["-w"], ["-W", "audit"], ["-W", "*"]]
 
@@ -72,10 +72,6 @@ struct WatchTests {
     }
 
     private func wait(until isDone: () throws -> Bool) throws {
-        let deadline = Date().addingTimeInterval(60)
-        while try !isDone() {
-            try #require(Date() < deadline, "not within a minute")
-            usleep(300_000)
-        }
+        try waitUntil("the watcher has the output", every: 0.3) { try isDone() }
     }
 }

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests `recover` with data on other hosts, and with Kubernetes.
-@Suite struct OtherHostsTests {
+@Suite(.tier(.ceph)) struct OtherHostsTests {
     private let staged: StagedOSDs
     private var folder: String { staged.folder.path }
 

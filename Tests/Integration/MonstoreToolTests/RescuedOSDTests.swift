@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// `rescue` and `recover` with OSDs that have seen different maps.
-@Suite struct RescuedOSDTests {
+@Suite(.tier(.ceph)) struct RescuedOSDTests {
     private let staged: StagedOSDs
     private var folder: TemporaryDirectory { staged.folder }
     private var old: String { staged.old }

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Tests how `check` reports the files and releases that decide whether ceph-mon starts.
-@Suite struct StartupCheckTests {
+@Suite(.tier(.ceph)) struct StartupCheckTests {
     private let folder: TemporaryDirectory
     private let store: String
 

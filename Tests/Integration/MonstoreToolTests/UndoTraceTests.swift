@@ -91,8 +91,10 @@ import Testing
         process.arguments = [store, "replay-trace", "\(store)/undo-1.trace", "--num-replays", "1000000"]
         process.standardError = FileHandle.nullDevice
         try process.start()
-        let (wanted, deadline) = (3 * (try contents(of: "undo-1.trace").count), Date() + 60)
-        while (try? contents(of: "undo-2.trace.part").count) ?? 0 < wanted, Date() < deadline { usleep(2000) }
+        let wanted = 3 * (try contents(of: "undo-1.trace").count)
+        try waitUntil("the undo trace has grown", every: 0.002) {
+            (try? contents(of: "undo-2.trace.part").count) ?? 0 >= wanted
+        }
         process.crash()
         try #require(try Tool.run(store, "list-crc").text != before)
 

@@ -32,7 +32,8 @@ enum ReplacementTable {
     ]
 
     /// `all`, `ci`, or comma-separated parts of row names, such as `reef,pacific-stretch`.
-    static let selection = ProcessInfo.processInfo.environment["REPLACEMENTS"] ?? ""
+    static let selection =
+        ProcessInfo.processInfo.environment["REPLACEMENTS"] ?? (Tier.current == .all ? "all" : "ci")
 
     static var selectedRows: [ClusterSetup] {
         switch selection {

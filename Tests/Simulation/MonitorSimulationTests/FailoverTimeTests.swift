@@ -1,7 +1,8 @@
 import MonitorSimulation
+import TestSupport
 import Testing
 
-@Suite struct FailoverTimeTests {
+@Suite(.tier(.ceph)) struct FailoverTimeTests {
     @Test func `a lost leader is replaced within one and a half seconds`() throws {
         let gaps = try (UInt64(1)...20).map {
             try Simulation.failover(seed: $0, monitors: 3, by: .death)

@@ -1,11 +1,12 @@
 import Monitor
+import TestSupport
 import Testing
 
 @testable import MonitorSimulation
 
 /// Verifies that the invariant checker finds every injectable bug, and that a monitor's own invariant checks stop the
 /// bugs that they cover before any data is harmed.
-@Suite struct InjectedFaultTests {
+@Suite(.tier(.ceph)) struct InjectedFaultTests {
     /// The faults that expose a bug quickly, and the invariants that it may violate first. The second set is empty for
     /// bugs that only the monitor's own checks catch, because their damage takes many runs to appear.
     private static func plan(for bug: InjectedFault) -> (

@@ -1,18 +1,13 @@
 import Foundation
 import Monitor
 import MonitorSimulation
+import TestSupport
 import Testing
 
 @Suite struct SimulationTests {
     private static let allKinds = Set(PlannedFault.Kind.allCases)
 
-    /// SIMULATION_SEEDS=A..B chooses other seeds.
-    private static let seeds: ClosedRange<UInt64> = {
-        let environment = ProcessInfo.processInfo.environment
-        let numbers = (environment["SIMULATION_SEEDS"] ?? "").split(separator: ".").compactMap { UInt64($0) }
-        if let first = numbers.first, let last = numbers.last, first <= last { return first...last }
-        return 1...24
-    }()
+    private static let seeds: ClosedRange<UInt64> = Tier.seed...Tier.seed + Tier.count(23, long: 999)
 
     /// The seeds run in small groups, so that other tests can run in between.
     private static let groups = stride(from: seeds.lowerBound, through: seeds.upperBound, by: 8).map {

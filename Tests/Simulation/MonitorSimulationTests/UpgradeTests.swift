@@ -1,8 +1,9 @@
 import Monitor
 import MonitorSimulation
+import TestSupport
 import Testing
 
-@Suite struct UpgradeTests {
+@Suite(.tier(.ceph)) struct UpgradeTests {
     @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
         var levels: Set<String> = []
         for seed: UInt64 in 1...12 {

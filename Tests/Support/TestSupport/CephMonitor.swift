@@ -3,9 +3,7 @@ import Foundation
 /// A real `ceph-mon` on a data directory, listening on free loopback ports. The process is stopped when this
 /// object is released.
 public final class CephMonitor {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
-    }
+    public typealias Failure = ClusterHarness.Failure
 
     public static var isInstalled: Bool {
         ["ceph-mon", "ceph", "monmaptool", "ceph-monstore-tool", "ceph-kvstore-tool"].allSatisfy {
@@ -14,8 +12,11 @@ public final class CephMonitor {
     }
 
     public let configuration: String
+    let fsid: String
+    let address: String
     private let folder: TemporaryDirectory
-    private let process = Process()
+    private let process: Process
+    private let name: String
     private let root: CephRoot?
 
     /// Starts the monitor `name` on a store, after changing its monmap to free ports.
@@ -27,42 +28,21 @@ public final class CephMonitor {
         name: String = "a", dataDirectory: String, known: (fsid: String, address: String)? = nil,
         root: CephRoot? = nil
     ) throws {
-        self.root = root
+        (self.root, self.name) = (root, name)
         folder = try TemporaryDirectory()
         configuration = "\(folder.path)/ceph.conf"
-        let address =
-            try known?.address ?? "[v2:127.0.0.1:\(Self.freePort()),v1:127.0.0.1:\(Self.freePort())]"
-        let fsid = try known?.fsid ?? Self.fsid(of: dataDirectory, in: folder)
-        try """
-        [global]
-        fsid = \(fsid)
-        mon_host = \(address)
-        auth_cluster_required = cephx
-        auth_service_required = cephx
-        auth_client_required = cephx
-        keyring = \(dataDirectory)/keyring
-        mon_keyvaluedb = leveldb
-        mon_allow_pool_delete = true
-        paxos_propose_interval = 0.05
-        paxos_min_wait = 0.02
-        mon_data = \(dataDirectory)
-        run_dir = \(folder.path)
-        log_file = \(folder.path)/mon.log
-        mon_cluster_log_file = \(folder.path)/cluster.log
-        admin_socket = \(folder.path)/mon.asok
-        pid_file = \(folder.path)/mon.pid
-
-        """.write(toFile: configuration, atomically: true, encoding: .utf8)
-        if known == nil { try Self.inject(address, fsid, name, configuration, in: folder) }
-        var words = ["ceph-mon", "-c", configuration, "-i", name, "-f"]
-        if let root { words = root.command(words) }
-        let program = words[0].contains("/") ? words[0] : Program.installed(words[0])
-        process.executableURL = URL(fileURLWithPath: program ?? "/usr/bin/\(words[0])")
-        process.arguments = Array(words.dropFirst())
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = try folder.file("out")
-        process.standardError = try folder.file("err")
-        try process.start()
+        address = try known?.address ?? "[v2:127.0.0.1:\(Self.freePort()),v1:127.0.0.1:\(Self.freePort())]"
+        fsid = try known?.fsid ?? Self.fsid(of: dataDirectory, in: folder)
+        let harness = try ClusterHarness(
+            in: folder, fsid: fsid, addresses: [address], store: dataDirectory,
+            options: "paxos_propose_interval = 0.05\npaxos_min_wait = 0.02")
+        if known == nil {
+            try harness.makeMonMap([(name, address)])
+            try ClusterHarness.run([
+                "ceph-mon", "-c", configuration, "-i", name, "--inject-monmap", harness.monMap,
+            ])
+        }
+        process = try harness.start(root?.command(["ceph-mon"]) ?? ["ceph-mon"], id: name)
         // The monitor replies once it has formed its quorum of one.
         let answer = try ceph("-s", limit: 60)
         guard answer.status == 0 else { throw Failure(description: "ceph -s: \(answer.errorText)\n\(log)") }
@@ -71,7 +51,9 @@ public final class CephMonitor {
     deinit { stop() }
 
     public var processID: Int32 { process.processIdentifier }
-    public var log: String { (try? String(contentsOfFile: "\(folder.path)/mon.log", encoding: .utf8)) ?? "" }
+    public var log: String {
+        (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
+    }
 
     /// Runs the `ceph` command against this monitor, with the monitors' own key.
     public func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {
@@ -100,25 +82,11 @@ public final class CephMonitor {
         process.end()
     }
 
-    private static func inject(
-        _ address: String, _ fsid: String, _ name: String, _ configuration: String,
-        in folder: TemporaryDirectory
-    ) throws {
-        let monmap = "\(folder.path)/monmap"
-        let make = ["--create", "--clobber", "--addv", name, address, "--fsid", fsid]
-        let features = ["--set-min-mon-release", "16", "--enable-all-features", monmap]
-        try expect(Program.run("monmaptool", make + features))
-        try expect(Program.run("ceph-mon", ["-c", configuration, "-i", name, "--inject-monmap", monmap]))
-    }
-
-    private static func expect(_ result: ProgramResult) throws {
-        guard result.status == 0 else { throw Failure(description: result.errorText) }
-    }
-
     private static func fsid(of dataDirectory: String, in folder: TemporaryDirectory) throws -> String {
         let monmap = "\(folder.path)/old-monmap"
-        try expect(
-            Program.run(Program.built("monstore-tool"), [dataDirectory, "get", "monmap", "--out", monmap]))
+        try ClusterHarness.run([
+            Program.built("monstore-tool"), dataDirectory, "get", "monmap", "--out", monmap,
+        ])
         let text = try Program.run("monmaptool", ["--print", monmap]).text
         guard let line = text.split(separator: "\n").first(where: { $0.hasPrefix("fsid ") }) else {
             throw Failure(description: "no fsid in: \(text)")

@@ -43,15 +43,7 @@ extension DataCluster {
 
     /// Polls until a condition holds. Fails at once if a daemon exits, and needs no quorum to report a failure.
     public func waitUntil(_ expectation: String, limit: Double = 90, _ holds: () throws -> Bool) throws {
-        var timeout = Timeout(limit)
-        while true {
-            guard exits.isEmpty else { throw Failure(description: "a daemon exited before \(expectation)") }
-            if try holds() { return }
-            guard !timeout.isOver() else {
-                throw Failure(description: "not true after \(limit) s: \(expectation)")
-            }
-            usleep(200_000)
-        }
+        try TestSupport.waitUntil(expectation, seconds: limit, every: 0.2, holds)
     }
 
     /// Waits until all running monitors form a quorum whose leader is one of `candidates`, if given.

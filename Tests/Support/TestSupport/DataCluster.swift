@@ -110,16 +110,8 @@ public final class DataCluster {
 
     private func command(_ name: String, _ more: String...) throws -> Process {
         let parts = name.split(separator: ".").map(String.init)
-        let words = ["/usr/bin/ceph-\(parts[0])", "-c", monitors.configuration, "-i", parts[1]] + more
-        let command = programs?.command(words) ?? words
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: command[0])
-        process.arguments = Array(command.dropFirst())
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = FileHandle.nullDevice
-        process.standardError = try folder.file("\(name).err")
-        try process.start()
-        return process
+        let words = ["/usr/bin/ceph-\(parts[0])"]
+        return try monitors.harness.start(programs?.command(words) ?? words, id: parts[1], label: name, more)
     }
 
     private func makeOSDs() throws {

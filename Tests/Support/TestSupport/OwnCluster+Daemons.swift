@@ -2,9 +2,9 @@ import Foundation
 
 /// Runs Ceph's managers, OSDs and MDS daemons on this host.
 extension OwnCluster {
-    /// Whether `CEPH_DAEMONS` is set and Ceph's daemons are installed.
-    public static var wantsDaemons: Bool {
-        ProcessInfo.processInfo.environment["CEPH_DAEMONS"] != nil && CephMonitor.isInstalled
+    /// Whether Ceph's daemons are installed.
+    public static var hasDaemons: Bool {
+        CephMonitor.isInstalled
             && ["ceph-mgr", "ceph-osd", "ceph-mds", "rados"].allSatisfy { Program.installed($0) != nil }
     }
 
@@ -37,21 +37,12 @@ extension OwnCluster {
         guard parts.count == 2 else { throw Failure(description: "\(name) is no daemon's name") }
         let data = "\(folder.path)/\(name)"
         if !FileManager.default.fileExists(atPath: data) { try makeDaemon(parts[0], parts[1], in: data) }
-        let process = Process()
-        process.executableURL = URL(
-            fileURLWithPath: Program.installed("ceph-\(parts[0])") ?? "/usr/bin/ceph-\(parts[0])")
-        process.arguments = ["-c", configuration, "-i", parts[1], "-f"]
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = try folder.file("\(name).out")
-        process.standardError = try folder.file("\(name).err")
-        try process.start()
-        daemons[name] = process
+        daemons[name] = try harness.start(["ceph-\(parts[0])"], id: parts[1], label: name)
     }
 
     private func makeDaemon(_ kind: String, _ id: String, in data: String) throws {
         func run(_ program: String, _ arguments: [String]) throws {
-            let result = try Program.run(program, ["-c", configuration] + arguments)
-            guard result.status == 0 else { throw Failure(description: "\(program): \(result.errorText)") }
+            try ClusterHarness.run([program, "-c", configuration] + arguments)
         }
         let caps: [String: [String]] = [
             "mgr": ["mon", "allow profile mgr", "osd", "allow *", "mds", "allow *"],

@@ -3,10 +3,9 @@ import Foundation
 /// A cluster of swift-ceph-mon processes, optionally mixed with ceph-mon, on free loopback ports. The
 /// processes are stopped when this object is released.
 public final class OwnCluster {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
-        public init(description: String) { self.description = description }
-    }
+    public typealias Failure = ClusterHarness.Failure
+
+    let harness: ClusterHarness
 
     /// The path of swift-ceph-mon: `MONITOR_PROGRAM`, or else the program of this build.
     public static let executable =
@@ -58,29 +57,11 @@ public final class OwnCluster {
             return setup?.addresses(v2: v2, v1: v1) ?? "[v2:\(host):\(v2),v1:\(host):\(v1)]"
         }
         let authentication = setup?.authentication == .noAuth ? "none" : "cephx"
-        try """
-        [global]
-        fsid = \(fsid)
-        mon_host = \(addresses.joined(separator: ","))
-        mon_initial_members = \(names.joined(separator: ","))
-        auth_cluster_required = \(authentication)
-        auth_service_required = \(authentication)
-        auth_client_required = \(authentication)
-        mon_keyvaluedb = \(engine)
-        mon_allow_pool_delete = true
-        keyring = \(folder.path)/keyring
-        run_dir = \(folder.path)
-        log_file = \(folder.path)/$name.log
-        mon_cluster_log_file = \(folder.path)/$name.cluster.log
-        \(options)
-        [mon]
-        mon_data = \(folder.path)/$name
-        admin_socket = \(folder.path)/$name.asok
-        pid_file = \(folder.path)/$name.pid
-
-        """.write(toFile: configuration, atomically: true, encoding: .utf8)
-        try makeKeyring()
-        try makeMonMap()
+        harness = try ClusterHarness(
+            in: folder, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
+            options: "mon_initial_members = \(names.joined(separator: ","))\n\(options)", root: root)
+        try harness.makeKeyring(setup?.authtoolArguments ?? [])
+        try harness.makeMonMap(zip(names, addresses).map { ($0, $1) }, setup?.monmaptoolArguments ?? [])
         for name in names { try makeStore(name) }
         for name in names { try start(name) }
         let answer = try ceph("-s", limit: 300)
@@ -97,12 +78,6 @@ public final class OwnCluster {
     private let originalRoot: CephRoot?
     private let root: CephRoot?
     private let setup: ClusterSetup?
-    private var monMap: String { "\(folder.path)/monmap" }
-
-    /// Runs one of Ceph's programs.
-    private func run(_ words: [String]) throws -> ProgramResult {
-        try root?.run(words) ?? Program.run(words[0], Array(words.dropFirst()))
-    }
 
     /// The command that runs a monitor's program.
     private func program(_ name: String) -> [String] {
@@ -110,47 +85,19 @@ public final class OwnCluster {
         return originalRoot?.command(["ceph-mon"]) ?? [Program.installed("ceph-mon") ?? "ceph-mon"]
     }
 
-    private func makeMonMap() throws {
-        let fsid =
-            try String(contentsOfFile: configuration, encoding: .utf8)
-            .split(separator: "\n").first { $0.hasPrefix("fsid") }?.split(separator: " ").last ?? ""
-        let members = zip(names, addresses).flatMap { ["--addv", $0, $1] }
-        let ciphers = setup?.monmaptoolArguments ?? []
-        let made = try run(
-            ["monmaptool", "--create", "--clobber"] + members + ciphers + ["--fsid", String(fsid), monMap])
-        guard made.status == 0 else { throw Failure(description: made.errorText) }
-    }
-
     /// Runs `--mkfs` with the program that the monitor uses.
     public func makeStore(_ name: String) throws {
         // A new cluster starts at the release of the Ceph programs that will join it. With a setup, a monitor that
         // joins later gets the same arguments as ceph-mon.
         let needsRelease = !originals.contains(name) && (setup == nil || processes.isEmpty)
-        let words =
-            program(name) + ["-c", configuration, "-i", name, "--mkfs", "--monmap", monMap]
-            + ["--keyring", "\(folder.path)/keyring"]
-            + (needsRelease ? ["--release", root?.release ?? "pacific"] : [])
-        let made = try Program.run(words[0], Array(words.dropFirst()))
-        guard made.status == 0 else { throw Failure(description: made.errorText) }
+        try harness.makeStore(
+            name, with: program(name), needsRelease ? ["--release", root?.release ?? "pacific"] : [])
     }
 
     /// Replaces a stopped monitor's store with an empty one.
     public func wipe(_ name: String) throws {
         try FileManager.default.removeItem(atPath: dataDirectory(name))
         try makeStore(name)
-    }
-
-    private func makeKeyring() throws {
-        let path = "\(folder.path)/keyring"
-        let all = ["--cap", "mon", "allow *"]
-        for arguments in [
-            ["--create-keyring", path, "--gen-key", "-n", "mon."] + all,
-            [path, "--gen-key", "-n", "client.admin"] + all
-                + ["--cap", "osd", "allow *", "--cap", "mds", "allow *", "--cap", "mgr", "allow *"],
-        ] {
-            let made = try run(["ceph-authtool"] + arguments + (setup?.authtoolArguments ?? []))
-            guard made.status == 0 else { throw Failure(description: made.errorText) }
-        }
     }
 
     public func dataDirectory(_ name: String = "a") -> String { "\(folder.path)/mon.\(name)" }
@@ -167,7 +114,7 @@ public final class OwnCluster {
     /// Starts a new monitor, which joins the cluster at the last rank.
     /// - Parameter location: the CRUSH location, which a stretch cluster requires.
     public func join(_ name: String, location: String? = nil) throws {
-        let map = try ceph("mon", "getmap", "-o", monMap, limit: 120)
+        let map = try ceph("mon", "getmap", "-o", harness.monMap, limit: 120)
         guard map.status == 0 else { throw Failure(description: map.errorText) }
         try makeStore(name)
         let last = addresses.compactMap { $0.split(whereSeparator: { ":,]".contains($0) }).last }.compactMap {
@@ -205,19 +152,9 @@ public final class OwnCluster {
     public func start(_ name: String = "a", _ more: String...) throws { try start(name, arguments: more) }
 
     private func start(_ name: String, arguments more: [String]) throws {
-        let process = Process()
-        var words = program(name) + ["-c", configuration, "-i", name, "-f"] + more
-        if let network, let ip = Program.installed("ip") {
-            words = [ip, "netns", "exec", network.namespace(name)] + words
-        }
-        process.executableURL = URL(fileURLWithPath: words[0])
-        process.arguments = Array(words.dropFirst())
-        process.environment = ProcessInfo.processInfo.environment.merging(environment) { $1 }
-        process.standardInput = FileHandle.nullDevice
-        process.standardOutput = try folder.file("\(name).out")
-        process.standardError = try folder.file("\(name).err")
-        try process.start()
-        processes[name] = process
+        let namespace = network.map { ["ip", "netns", "exec", $0.namespace(name)] } ?? []
+        processes[name] = try harness.start(
+            namespace + program(name), id: name, ["-f"] + more, environment: environment)
     }
 
     public func processID(_ name: String = "a") -> Int32? { processes[name]?.processIdentifier }
@@ -338,19 +275,16 @@ public final class OwnCluster {
     public func wait(
         _ arguments: [String], limit: Double = 60, until isWanted: (String) -> Bool
     ) throws -> String {
-        let deadline = Date().addingTimeInterval(limit)
-        var answer = try ceph(arguments, limit: 20)
-        while !isWanted(answer.text) {
-            guard Date() < deadline else {
-                throw Failure(
-                    description:
-                        "ceph \(arguments.joined(separator: " ")) is not as wanted after \(limit) s: "
-                        + answer.text + answer.errorText)
-            }
-            usleep(300_000)
-            answer = try ceph(arguments, limit: 20)
+        var (text, errors) = ("", "")
+        try waitUntil(
+            "ceph \(arguments.joined(separator: " ")) is as wanted: \(text)\(errors)", seconds: limit,
+            every: 0.3
+        ) {
+            let reply = try ceph(arguments, limit: 20)
+            (text, errors) = (reply.text, reply.errorText)
+            return isWanted(text)
         }
-        return answer.text
+        return text
     }
 
     public func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {

@@ -30,3 +30,32 @@ public struct Timeout {
         return (total.flatMap { Double($0.dropFirst(6)) } ?? 0) / 1e6
     }
 }
+
+/// Polls until a condition holds.
+/// - Throws: an error that names the expectation, after a ``Timeout``.
+public func waitUntil(
+    _ expectation: @autoclosure () throws -> String, seconds: Double = 60, every pause: Double = 0.1,
+    _ holds: () throws -> Bool
+) throws {
+    var timeout = Timeout(seconds)
+    while try !holds() {
+        if timeout.isOver() {
+            throw ClusterHarness.Failure(description: "not true after \(seconds) s: \(try expectation())")
+        }
+        Thread.sleep(forTimeInterval: pause)
+    }
+}
+
+/// Like ``waitUntil(_:seconds:every:_:)``, without blocking a thread.
+public func eventually(
+    _ expectation: @autoclosure () -> String, seconds: Double = 60, every pause: Double = 0.005,
+    isolation: isolated (any Actor)? = #isolation, _ holds: () async throws -> Bool
+) async throws {
+    var timeout = Timeout(seconds)
+    while try await !holds() {
+        if timeout.isOver() {
+            throw ClusterHarness.Failure(description: "not true after \(seconds) s: \(expectation())")
+        }
+        try await Task.sleep(for: .seconds(pause))
+    }
+}

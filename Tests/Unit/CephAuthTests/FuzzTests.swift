@@ -3,10 +3,11 @@ import CephEncoding
 import CephTypes
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Feeds 100,000 corrupt inputs to both sides. Each must end in a reply or an ``AuthError``.
-struct FuzzTests {
+@Suite(.tier(.ceph)) struct FuzzTests {
     private static let ciphers: [CryptoKey.Kind] = [.aes, .aes256k]
 
     /// Corrupt plaintext, correctly sealed with the peer's key.

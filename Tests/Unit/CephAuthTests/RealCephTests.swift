@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Tests msgr2 authentication against ceph-mon and Ceph's clients.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RealCephTests {
     private let cluster: RealCluster
     private let admin = AuthEntityName(.client, "admin")

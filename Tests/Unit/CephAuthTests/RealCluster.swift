@@ -36,30 +36,10 @@ final class RealCluster {
     /// Creates a monitor's store.
     /// - Parameter others: the monitors in the monmap other than `a`, with their ports.
     func makeStore(others: [(String, UInt16)] = []) throws {
-        let configuration = "\(folder.path)/mkfs.conf"
-        try """
-        [global]
-        fsid = \(fsid)
-        auth_cluster_required = cephx
-        auth_service_required = cephx
-        auth_client_required = cephx
-        mon_keyvaluedb = leveldb
-        mon_data = \(store)
-        run_dir = \(folder.path)
-        log_file = \(folder.path)/mkfs.log
-
-        """.write(toFile: configuration, atomically: true, encoding: .utf8)
-        let monmap = "\(folder.path)/monmap"
-        var make = ["--create", "--fsid", fsid, "--set-min-mon-release", "16", "--enable-all-features"]
-        for (name, port) in [("a", port)] + others { make += ["--addv", name, "[v2:127.0.0.1:\(port)]"] }
-        let mkfs = [
-            "-c", configuration, "--mkfs", "-i", "a", "--monmap", monmap, "--keyring",
-            "\(folder.path)/keyring",
-        ]
-        for (program, arguments) in [("monmaptool", make + [monmap]), ("ceph-mon", mkfs)] {
-            let result = try Program.run(program, arguments)
-            #expect(result.status == 0, "\(program): \(result.errorText)")
-        }
+        let members = ([("a", port)] + others).map { (name: $0.0, address: "[v2:127.0.0.1:\($0.1)]") }
+        let harness = try ClusterHarness(in: folder, fsid: fsid, addresses: members.map(\.address))
+        try harness.makeMonMap(members)
+        try harness.makeStore("a")
     }
 
     func startMonitor() throws -> CephMonitor {

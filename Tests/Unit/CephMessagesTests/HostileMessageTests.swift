@@ -2,10 +2,11 @@ import CephEncoding
 import CephMessages
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Corrupt messages give an error or a message, and never a trap.
-@Suite struct HostileMessageTests {
+@Suite(.tier(.ceph)) struct HostileMessageTests {
     /// Runs every operation that a monitor applies to a received message.
     private func use(_ message: any CephMessage) {
         _ = message.encodedPayload()

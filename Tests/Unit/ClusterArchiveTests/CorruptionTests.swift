@@ -4,14 +4,15 @@ import Foundation
 import MonitorStore
 import SeededRandom
 import StoreAnalysis
+import TestSupport
 import Testing
 
 @testable import ClusterArchive
 
-/// Archives and backups after disk faults. `ARCHIVE_CORRUPTIONS=2000` sets the number of random faults.
+/// Archives and backups after disk faults.
 @Suite struct CorruptionTests {
     private static let rounds =
-        ProcessInfo.processInfo.environment["ARCHIVE_CORRUPTIONS"].flatMap { Int($0) } ?? 30
+        Tier.count(30, long: 2000)
     private let scratch = Scratch()
 
     /// Segments that each have a full copy, compressed commits and a tail.

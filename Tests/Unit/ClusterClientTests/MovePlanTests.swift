@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct MovePlanTests {
     /// Monitors a, b and c at 10.0.0.1 to 10.0.0.3, all in quorum, with a as the leader.
-    private var state: QuorumState
+    private var state: ObservedQuorum
 
     init() throws {
         var map = MonMap()
@@ -15,7 +15,7 @@ import Testing
                 MonInfo(name: name, publicAddresses: try Self.addresses("10.0.0.\(index + 1)")))
             try #require(isAdded)
         }
-        state = QuorumState(map: map, members: ["a", "b", "c"], leader: "a", cephMonitors: [])
+        state = ObservedQuorum(map: map, members: ["a", "b", "c"], leader: "a", cephMonitors: [])
     }
 
     private static func addresses(_ host: String) throws -> EntityAddressVector {

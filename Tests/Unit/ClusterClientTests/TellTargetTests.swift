@@ -1,6 +1,6 @@
+import CephCommands
 import CephTypes
 import ClusterClient
-import Monitor
 import Testing
 
 @Suite struct TellTargetTests {

@@ -5,13 +5,14 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 import StoreAnalysis
+import TestSupport
 import Testing
 
 @testable import ClusterPlan
 
 /// Runs random write commands, and follows each change through `diff`, `history`, `blame` and `undelete`.
-struct ChangeTrailTests {
-    @Test(arguments: 3...3 as ClosedRange<UInt64>)
+@Suite(.tier(.ceph)) struct ChangeTrailTests {
+    @Test(arguments: Tier.seed..<Tier.seed + Tier.count(1, long: 20))
     func `every accepted change is shown, and is restored or reported as not restorable`(seed: UInt64) throws
     {
         var cluster = try ModelCluster(release: .tentacle)
@@ -48,7 +49,7 @@ struct ChangeTrailTests {
         #expect(
             diff.isEmpty == sentences.isEmpty && !sentences.contains { $0.contains("???") },
             "\(line): \(diff), \(events)")
-        let lost = try LostThings(before: store, now: sandbox.store)
+        let lost = try RestorableItems(before: store, now: sandbox.store)
         #expect(lost.problems == [])
         for command in lost.all.flatMap(\.script.commands) {
             #expect(throws: Never.self, "\(line)") {
@@ -98,7 +99,7 @@ struct ChangeTrailTests {
         let store = try cluster.source().store
         let sandbox = try MonitorSandbox(on: store)
         try sandbox.require(["osd", "purge-actual", "1", "--yes-i-really-mean-it"])
-        for command in try LostThings(before: store, now: sandbox.store).named(["osd", "1"]).flatMap(
+        for command in try RestorableItems(before: store, now: sandbox.store).named(["osd", "1"]).flatMap(
             \.script.commands)
         {
             try sandbox.require(command.words, input: command.input)

@@ -124,4 +124,19 @@ final class VerdictTests {
         cluster.map.osdStates[1].remove(.up)
         #expect(try cluster.plan("osd unset noout").movement?.pgs ?? 0 > 1)
     }
+
+    @Test func `a change of PGs is an outage while a stretch site has OSDs but no monitor`() throws {
+        var cluster = try ModelCluster()
+        (cluster.monMap.stretchModeEnabled, cluster.monMap.tiebreakerMonitor) = (true, "c")
+        (cluster.map.stretchModeEnabled, cluster.map.stretchModeBucket) = (true, 11)
+        var local = MonInfo(
+            name: "d", publicAddresses: try #require(EntityAddressVector("[v2:10.0.0.4:3300/0]")))
+        local.crushLocation = ["root": "default"]
+        _ = cluster.monMap.add(local)
+        cluster.quorum = ["b", "c", "d"]
+        #expect(try !cluster.plan("osd pool set copies pg_num 32").codes.contains("SITE_WITHOUT_MONITOR"))
+        cluster.quorum = ["a", "b", "c"]
+        #expect(try cluster.plan("osd pool set copies pg_num 32").codes.contains("SITE_WITHOUT_MONITOR"))
+        #expect(try cluster.plan("mon set-weight b 5").codes == [])
+    }
 }

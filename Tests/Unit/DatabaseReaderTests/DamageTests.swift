@@ -1,4 +1,5 @@
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import DatabaseReader
@@ -151,7 +152,7 @@ struct DamageTests {
         #expect(try failure(folder).reason.contains("next file number is missing"))
     }
 
-    @Test("Any corruption ends in an error or a clean scan", arguments: [true, false])
+    @Test("Any corruption ends in an error or a clean scan", .tier(.ceph), arguments: [true, false])
     func randomDamage(verifyChecksums: Bool) throws {
         let folder = try Self.makeStore()
         let names = folder.names().filter { !["LOCK", "LOG", "LOG.old"].contains($0) }

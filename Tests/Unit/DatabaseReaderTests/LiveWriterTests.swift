@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import TestSupport
 import Testing
 
 @testable import DatabaseReader
@@ -50,7 +51,8 @@ struct LiveWriterTests {
     }
 
     @Test(
-        "Every snapshot equals the result of some prefix of the batches", .timeLimit(.minutes(5)),
+        "Every snapshot equals the result of some prefix of the batches", .tier(.ceph),
+        .timeLimit(.minutes(5)),
         arguments: Writer.allCases)
     func consistentPrefixes(kind: Writer) throws {
         let folder = TemporaryDirectory()

@@ -1,15 +1,16 @@
 import Foundation
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import DatabaseReader
 
-/// The number of random stores: `RANDOM_STORES=1000 tools/dev/test-module DatabaseReader` takes longer and finds more.
-let randomStores = ProcessInfo.processInfo.environment["RANDOM_STORES"].flatMap(Int.init) ?? 20
+/// The number of random stores.
+let randomStores = Tier.count(20, long: 1000)
 
 @Suite("Reading RocksDB stores in every format")
 struct RandomRocksDBTests {
-    @Test("Random stores are read as RocksDB reads them", arguments: 0..<randomStores)
+    @Test("Random stores are read as RocksDB reads them", .tier(.ceph), arguments: 0..<randomStores)
     func randomStore(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed))
         let form = RocksDBForm(using: &random)

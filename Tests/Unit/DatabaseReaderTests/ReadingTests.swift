@@ -1,5 +1,6 @@
 import CLevelDB
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import DatabaseReader
@@ -36,7 +37,7 @@ struct ReadingTests {
         #expect(snapshot.lastSequence == 7)
     }
 
-    @Test("Cursor, look-ups and sizes agree with LevelDB", arguments: [true, false])
+    @Test("Cursor, look-ups and sizes agree with LevelDB", .tier(.ceph), arguments: [true, false])
     func manyLevels(snappy: Bool) throws {
         let folder = TemporaryDirectory()
         let database = try TestDatabase(folder.path, snappy: snappy, writeBuffer: 64 << 10)

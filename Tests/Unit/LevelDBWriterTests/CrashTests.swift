@@ -7,7 +7,7 @@ import Testing
 @testable import LevelDBWriter
 
 /// Interrupts a rewrite at each of its file operations.
-@Suite struct CrashTests {
+@Suite(.tier(.ceph)) struct CrashTests {
     private let folder: TemporaryDirectory
     private let original: String
     private let model: Model

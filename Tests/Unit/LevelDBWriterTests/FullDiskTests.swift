@@ -37,7 +37,7 @@ final class SmallDisk: Sendable {
 }
 
 /// Tests the tool when writes fail.
-@Suite struct FullDiskTests {
+@Suite(.tier(.ceph)) struct FullDiskTests {
     private let folder: TemporaryDirectory
 
     init() throws { folder = try TemporaryDirectory() }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Kills the tool's process at arbitrary moments.
-@Suite struct KillTests {
+@Suite(.tier(.ceph)) struct KillTests {
     private let folder: TemporaryDirectory
     private let original: String
     private let expected: Data

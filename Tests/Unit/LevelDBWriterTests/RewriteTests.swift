@@ -7,7 +7,7 @@ import Testing
 @testable import DatabaseReader
 
 /// Tests rewrites of stores that LevelDB created.
-@Suite struct RewriteTests {
+@Suite(.tier(.ceph)) struct RewriteTests {
     private let folder: TemporaryDirectory
     private let path: String
 

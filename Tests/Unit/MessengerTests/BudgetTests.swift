@@ -4,6 +4,7 @@ import CephMessages
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import Messenger
@@ -22,8 +23,7 @@ import Testing
     }
 
     private func ended(_ connection: Connection) async throws {
-        for _ in 0..<2000 where !connection.isClosed { try await Task.sleep(nanoseconds: 5_000_000) }
-        #expect(connection.isClosed)
+        try await eventually("the connection is closed") { connection.isClosed }
     }
 
     @Test func `an unauthenticated peer is limited in message size, bytes and time`() async throws {
@@ -145,18 +145,13 @@ import Testing
             let channel = try #require(greedy.state.withLockedValue { $0.transport }?.channel)
             try await channel.writeAndFlush(beginning(ofMessageOf: 50 << 20, with: 150_000))
         }
-        for _ in 0..<2000 where monitor.arrivals.heldBytes < 300_000 {
-            try await Task.sleep(nanoseconds: 5_000_000)
-        }
+        try await eventually("the bytes have arrived") { monitor.arrivals.heldBytes >= 300_000 }
         #expect(throttle.current.bytes == 0)
         let honest = client.connect(to: legacy, type: .mon)
         for tid in 1...50 { honest.send(ping(UInt64(tid), size: 50_000)) }
         try await served.wait { $0.tids.count == 50 }
         await client.shutdown()
-        for _ in 0..<2000 where monitor.arrivals.heldBytes > 0 {
-            try await Task.sleep(nanoseconds: 5_000_000)
-        }
-        #expect(monitor.arrivals.heldBytes == 0)
+        try await eventually("no bytes are held") { monitor.arrivals.heldBytes == 0 }
         await monitor.shutdown()
     }
 

@@ -2,16 +2,15 @@ import CephAuth
 import CephEncoding
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import Messenger
 
-/// Feeds corrupt, truncated, duplicated and foreign bytes into each step of both protocols' handshakes, on
-/// both sides. They must never cause a trap or high memory use.
-///
-/// `MESSENGER_FUZZ` is the number of inputs per protocol and side. A total of 100,000 takes a few minutes.
-struct HandshakeFuzzTests {
-    static let count = Environment.number("MESSENGER_FUZZ") ?? 500
+/// Feeds corrupt, truncated, duplicated and foreign bytes into each step of both protocols' handshakes, on both sides.
+/// They must never cause a trap or high memory use.
+@Suite(.tier(.ceph)) struct HandshakeFuzzTests {
+    static let count = Tier.count(500, long: 25_000)
 
     enum Target: CaseIterable, Sendable {
         case serverV1

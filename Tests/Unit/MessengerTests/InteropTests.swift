@@ -17,31 +17,16 @@ final class CephMonitorInteropTests {
         CephMonitor, folder: TemporaryDirectory, keyring: KeyRing, address: String
     ) {
         let folder = try TemporaryDirectory()
-        let data = "\(folder.path)/mon"
-        let keyring = "\(folder.path)/keyring"
+        let data = "\(folder.path)/mon.a"
         let fsid = "3b6f1f3a-6c4c-4f7d-9e53-7b0f5f0f9a11"
         let address =
             "[v2:127.0.0.1:\(try CephMonitor.freePort()),v1:127.0.0.1:\(try CephMonitor.freePort())]"
-        for arguments in [
-            ["--create-keyring", keyring, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *"],
-            [keyring, "--gen-key", "-n", "client.admin", "--cap", "mon", "allow *"],
-        ] { try #require(Program.run("ceph-authtool", arguments).status == 0) }
-        let map = "\(folder.path)/monmap"
-        let options = ["--set-min-mon-release", "16", "--enable-all-features", map]
-        try #require(
-            Program.run(
-                "monmaptool", ["--create", "--addv", "a", address, "--fsid", fsid] + options
-            ).status == 0)
-        let conf = "\(folder.path)/ceph.conf"
-        try
-            "[global]\nfsid = \(fsid)\nmon_keyvaluedb = leveldb\nlog_file = \(folder.path)/log\nrun_dir = \(folder.path)\n"
-            .write(toFile: conf, atomically: true, encoding: .utf8)
-        let made = try Program.run(
-            "ceph-mon",
-            ["-c", conf, "--mkfs", "-i", "a", "--mon-data", data, "--monmap", map, "--keyring", keyring])
-        try #require(made.status == 0, "\(made.errorText)")
+        let harness = try ClusterHarness(in: folder, fsid: fsid, addresses: [address])
+        try harness.makeKeyring()
+        try harness.makeMonMap([("a", address)])
+        try harness.makeStore("a")
         let monitor = try CephMonitor(dataDirectory: data, known: (fsid, address))
-        let text = try String(contentsOfFile: keyring, encoding: .utf8)
+        let text = try String(contentsOfFile: harness.keyring, encoding: .utf8)
         return (monitor, folder, try KeyRing(text: text), address)
     }
 
@@ -243,11 +228,9 @@ struct CephPeerInteropTests {
         }
 
         func wait(_ isTrue: @Sendable (State) -> Bool) async throws {
-            for _ in 0..<12_000 {
-                if state.withLockedValue({ isTrue($0) }) { return }
-                try await Task.sleep(nanoseconds: 5_000_000)
+            try await eventually("the state is as wanted: \(state.withLockedValue { $0 })") {
+                state.withLockedValue { isTrue($0) }
             }
-            throw WireError("waited in vain: \(state.withLockedValue { $0 })")
         }
     }
 

@@ -4,6 +4,7 @@ import CephMessages
 import CephTypes
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import Messenger
@@ -61,8 +62,8 @@ import Testing
             cluster.messengers.firstIndex { $0.ownAddresses.addresses.contains(first.front) })
         cluster.scripts[index].state.withLockedValue { $0.isMute = true }
         async let reply = client.command(Self.status)
-        while cluster.scripts[index].state.withLockedValue({ $0.commands.isEmpty }) {
-            try await Task.sleep(nanoseconds: 1_000_000)
+        try await eventually("the command has arrived") {
+            cluster.scripts[index].state.withLockedValue { !$0.commands.isEmpty }
         }
         let start = NIODeadline.now()
         await cluster.messengers[index].shutdown()
@@ -141,9 +142,8 @@ import Testing
         #expect("\(try #require(error))".contains("the name no-such-host.invalid has no address"))
     }
 
-    /// `MESSENGER_CONNECTIONS=5000` tests the number of clients in a large cluster.
     @Test func `many clients are served at once`() async throws {
-        let count = Environment.number("MESSENGER_CONNECTIONS") ?? 300
+        let count = Tier.count(300, long: 5000)
         let cluster = try await Cluster(1, readyTimeout: .seconds(100))
         let clients = (0..<count).map { _ in
             cluster.client {
@@ -171,11 +171,11 @@ import Testing
         await cluster.shutdown()
     }
 
-    /// Measures the round-trip time of one command. `MESSENGER_ROUNDTRIPS` sets the number of samples.
+    /// Measures the round-trip time of one command.
     @Test(
         arguments: [(nil, .secure), (nil, .crc), (.legacy, .crc)] as [(EntityAddress.Kind?, ConnectionMode)])
     func `a command's round trip is short`(kind: EntityAddress.Kind?, mode: ConnectionMode) async throws {
-        let count = Environment.number("MESSENGER_ROUNDTRIPS") ?? 200
+        let count = Tier.count(200, long: 2000)
         let cluster = try await Cluster(1, modes: [mode])
         let client = cluster.client { $0.onlyKind = kind }
         try await client.connect()

@@ -1,5 +1,6 @@
 import CephEncoding
 import NIOConcurrencyHelpers
+import TestSupport
 import Testing
 
 @testable import Messenger
@@ -22,8 +23,8 @@ struct RequiredFeatureTests {
         let connection = client.connect(to: TestAddress.only(isV1, of: monitor.ownAddresses), type: .mon)
         connection.send(ping(1))
         let refusal = "the peer requires features that this side lacks: 4000000000"
-        while !lines.withLockedValue({ $0.contains { $0.contains(refusal) } }) {
-            try await Task.sleep(nanoseconds: 5_000_000)
+        try await eventually("the refusal is logged") {
+            lines.withLockedValue { $0.contains { $0.contains(refusal) } }
         }
         #expect(atMonitor.state.withLockedValue { $0.ready } == 0)
         monitor.require([:])

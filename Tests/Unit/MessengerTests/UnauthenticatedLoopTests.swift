@@ -3,6 +3,7 @@ import Glibc
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import Messenger
@@ -33,9 +34,7 @@ import Testing
             let loop = connection.state.withLockedValue { $0.transport }?.channel.eventLoop
             return loop != nil && loop !== unauthenticated.next()
         }
-        for _ in 0..<2000 where !theirs.allSatisfy(isAmongPeers) {
-            try await Task.sleep(for: .milliseconds(5))
-        }
+        try await eventually("all sockets have moved") { theirs.allSatisfy(isAmongPeers) }
         // These connections no longer depend on the unauthenticated loop.
         let mayGoOn = NIOLockedValueBox(false)
         let hasGoneOn = NIOLockedValueBox(false)
@@ -66,10 +65,7 @@ import Testing
         func channel() throws -> any Channel {
             try #require(connection.state.withLockedValue { $0.transport }).channel
         }
-        for _ in 0..<2000 where try channel().eventLoop === unauthenticated.next() {
-            try await Task.sleep(for: .milliseconds(5))
-        }
-        #expect(try channel().eventLoop !== unauthenticated.next())
+        try await eventually("the socket has moved") { try channel().eventLoop !== unauthenticated.next() }
         let isSet = try await channel().getOption(.tcpOption(.tcp_nodelay)).get() != 0
         #expect(isSet == noDelay)
         await client.shutdown()

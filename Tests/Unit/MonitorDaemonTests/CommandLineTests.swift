@@ -52,7 +52,7 @@ import Testing
         let configuration = try DaemonConfiguration(
             MonitorCommandLine(["-i", "a"] + words), environment: ["CEPH_CONF": "/dev/null"])
         #expect(configuration.warnings.count == 4)
-        #expect(try configuration.address("public_bind_addr") == nil)
+        #expect(try configuration.address(.public_bind_addr) == nil)
         #expect(configuration.options.string("mon_lease") == "6.000000")
         #expect(throws: UsageError.self) {
             try DaemonConfiguration(
@@ -90,11 +90,11 @@ import Testing
     @Test func `a renamed log file is reopened under its original name`() throws {
         let folder = try TemporaryDirectory()
         let path = "\(folder.path)/log"
-        let file = try LogFile(path)
+        let file = try TextLogFile(path)
         #expect(!file.isRenamed)
         try FileManager.default.moveItem(atPath: path, toPath: "\(path).1")
         #expect(file.isRenamed)
-        _ = try LogFile(path)
+        _ = try TextLogFile(path)
         #expect(file.isRenamed)
     }
 

@@ -73,11 +73,7 @@ import Testing
             try StandaloneMonitor.open(
                 folder, on: loop, synced: false, log: log, options: MonitorOptions(settings))
         }
-        let deadline = Date().addingTimeInterval(60)
-        while try !loop.submit({ monitor.monitor.isLeader }).wait() {
-            guard Date() < deadline else { throw OwnCluster.Failure(description: "it does not lead") }
-            usleep(10_000)
-        }
+        try waitUntil("the monitor leads") { try loop.submit { monitor.monitor.isLeader }.wait() }
         try monitor.stop()
         return log.lines.withLockedValue { $0.filter { $0.contains("compaction") } }
     }

@@ -58,7 +58,7 @@ import Testing
     @Test func `log files are readable by log collectors`() throws {
         let old = umask(0o077)
         defer { umask(old) }
-        _ = try LogFile("\(folder.path)/log")
+        _ = try TextLogFile("\(folder.path)/log")
         try Files.write("7\n", toPublic: "\(folder.path)/pid")
         for name in ["log", "pid"] {
             let attributes = try FileManager.default.attributesOfItem(atPath: "\(folder.path)/\(name)")

@@ -6,7 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Commands that must fail without changing anything. The error codes and messages are those of ceph-mon
 /// 16.2.15.

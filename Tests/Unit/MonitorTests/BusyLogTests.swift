@@ -1,7 +1,9 @@
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct BusyLogTests {
     @Test func `a few log lines wait to be batched, and many are committed at once`() throws {

@@ -5,7 +5,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests keys with different ciphers. The expected messages are those of ceph-mon 20.2.4.
 @Suite struct CipherCommandTests {

@@ -2,7 +2,9 @@ import Foundation
 import SeededRandom
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct CommandJSONTests {
     private func foundation(_ text: String) -> [String: CommandValue]? {

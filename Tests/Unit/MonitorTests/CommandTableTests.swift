@@ -4,8 +4,10 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// The command table, compared with `get_command_descriptions` of Ceph 16.2.15, 18.2.7 and 20.2.4. The help texts are
 /// blank in the fixtures and are not compared.

@@ -5,7 +5,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct ConfigServiceTests {
     @Test func `config and config-key answer as Ceph's monitor does`() throws {

@@ -2,7 +2,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct CrushCommandTests {
     /// A session of some 340 commands, with the CRUSH map's dump between them.

@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests CRUSH maps and rules that would crash or hang OSDs and clients.
 @Suite struct CrushSmokeTests {

@@ -1,7 +1,9 @@
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests hierarchies that only an imported CRUSH map can have.
 @Suite struct CrushTreeTests {

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The number and size of epochs, and the PGs that are mapped for each, must not grow with the load.
 @Suite struct EpochCostTests {

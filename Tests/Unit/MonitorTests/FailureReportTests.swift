@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A failure report counts until it is cancelled or stale, whichever monitor leads.
 @Suite struct FailureReportTests {

@@ -4,7 +4,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct KeyValueTests {
     @Test func `a scan that is too long for the monitor's thread returns every key once`() throws {

@@ -3,8 +3,10 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct LogLineTests {
     @Test func `a monitor without a quorum logs the missing monitors every 30 seconds`() throws {

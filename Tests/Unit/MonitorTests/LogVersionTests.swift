@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The versions of the cluster log.
 @Suite struct LogVersionTests {

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A subscriber that lacks many OSD maps gets them in batches, and each map once.
 @Suite struct MapCatchUpTests {

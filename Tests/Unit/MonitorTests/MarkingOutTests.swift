@@ -1,7 +1,9 @@
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the automatic marking out of OSDs that stay down.
 @Suite struct MarkingOutTests {

@@ -4,8 +4,10 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// A cluster of 20.2 with two gateways that send beacons every second.
 @Suite struct NVMeofClusterTests {

@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the state changes of one gateway group, without a monitor.
 @Suite struct NVMeofGroupChangeTests {

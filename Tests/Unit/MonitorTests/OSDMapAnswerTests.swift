@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Queries on a real cluster's OSD map, with the replies of ceph-mon 16.2.15 at that epoch.
 /// Tests/Fixtures/osdmap/answers has them as `ceph` printed them, with a newline before JSON.

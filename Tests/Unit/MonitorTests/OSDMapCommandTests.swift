@@ -4,7 +4,9 @@ import Foundation
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A sequence of commands on a new cluster, including dumps of entire maps, with the replies of ceph-mon
 /// 16.2.15. Each line of Tests/Fixtures/osdmap/commands.jsonl has a command, its input, the result, the

@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the handling of OSD map messages from OSDs and clients.
 @Suite struct OSDMapMessageTests {

@@ -1,7 +1,9 @@
 import CephEncoding
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 struct OSDSecretsTests {
     @Test func `a name with different capitalization is rejected, since the OSD would have no key`() throws {

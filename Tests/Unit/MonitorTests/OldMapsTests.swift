@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the oldest OSD map that is still needed, from which on the store keeps all maps.
 @Suite struct OldMapsTests {

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// If OSDs have newer maps than the monitors, the store is outdated and must not make the OSDs delete pools.
 @Suite struct OldStoreTests {

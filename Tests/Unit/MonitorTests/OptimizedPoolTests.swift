@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests pools with `allow_ec_optimizations`, whose pg_temp entries are stored with the primary-capable
 /// shards first.

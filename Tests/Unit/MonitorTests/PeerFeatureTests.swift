@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests how monitors track their peers' features, and which features the OSD map requires.
 @Suite struct PeerFeatureTests {

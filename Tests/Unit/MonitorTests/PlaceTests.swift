@@ -5,8 +5,10 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor's name, rank and addresses, as the monmap has them.
 @Suite struct PlaceTests {

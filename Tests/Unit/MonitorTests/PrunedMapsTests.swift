@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// If many OSD maps must be kept, only some are stored in full, and the others are rebuilt on demand.
 @Suite struct PrunedMapsTests {

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The record of the snapshots that OSDs have purged.
 @Suite struct PurgedSnapshotTests {

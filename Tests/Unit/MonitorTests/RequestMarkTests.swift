@@ -5,7 +5,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct RequestMarkTests {
     private func value(_ marks: RequestMark...) -> StoreTransaction {
@@ -18,19 +20,19 @@ import Testing
     @Test func `a committed value carries the replies for one monitor's clients`() throws {
         let answer = CommandReply(status: "created", text: "17\n")
         let change = value(
-            RequestMark(monitor: "a.b", number: 1, answer: answer),
-            RequestMark(monitor: "c", number: 2, answer: nil),
-            RequestMark(monitor: "a.b", number: .max, answer: CommandReply()))
+            RequestMark(monitor: "a.b", number: 1, reply: answer),
+            RequestMark(monitor: "c", number: 2, reply: nil),
+            RequestMark(monitor: "a.b", number: .max, reply: CommandReply()))
         let read = try CephDecoder.decode(StoreTransaction.self, from: CephEncoder.encode(change))
         let marks = RequestMark.all(of: "a.b", in: read)
         #expect(marks.map(\.number) == [1, .max])
-        #expect(marks.map(\.answer) == [answer, nil])
+        #expect(marks.map(\.reply) == [answer, nil])
         #expect(RequestMark.all(of: "c", in: read).map(\.number) == [2])
         #expect(RequestMark.all(of: "b", in: read).isEmpty)
     }
 
     @Test func `marks are not kept in the store`() throws {
-        let change = value(RequestMark(monitor: "a", number: 1, answer: CommandReply(status: "done")))
+        let change = value(RequestMark(monitor: "a", number: 1, reply: CommandReply(status: "done")))
         let store = MemoryStore()
         try store.apply(change)
         #expect(store.value(of: StoreKey("mon_forward", "a.1")) == nil)
@@ -38,7 +40,7 @@ import Testing
     }
 
     @Test func `a value without its marks has all other changes, in their order`() {
-        var change = value(RequestMark(monitor: "a", number: 1, answer: CommandReply(status: "done")))
+        var change = value(RequestMark(monitor: "a", number: 1, reply: CommandReply(status: "done")))
         change.erase("osdmap", "4")
         change.compact("osdmap", from: "3", to: "5")
         var expected = value()
@@ -51,8 +53,8 @@ import Testing
     @Test func `an oversized or corrupt reply is dropped, and the request still counts as executed`() throws {
         let long = CommandReply(text: String(repeating: "x", count: 70_000))
         #expect(
-            RequestMark.all(of: "a", in: value(RequestMark(monitor: "a", number: 1, answer: long))).map(
-                \.answer)
+            RequestMark.all(of: "a", in: value(RequestMark(monitor: "a", number: 1, reply: long))).map(
+                \.reply)
                 == [nil])
         var damaged = StoreTransaction()
         damaged.put("mon_forward", "a.1", ByteBuffer(bytes: [255, 255, 255, 255, 1]))
@@ -67,8 +69,8 @@ import Testing
         func isLeft(_ number: UInt64, _ answer: CommandReply?) -> Bool {
             let session = Session(connection: ConnectionID(9), name: EntityName(.client, 9))
             let request = Request(MessageEnvelope(MMonCommand()), session: session, received: .zero)
-            _ = value(RequestMark(monitor: "a", number: number, answer: answer, request: request))
-            return request.isAnsweredByValue
+            _ = value(RequestMark(monitor: "a", number: number, reply: answer, request: request))
+            return request.hasReplyInValue
         }
         let (ours, done) = (RequestMark.readByPeonBit | 7, CommandReply(status: "done"))
         #expect(isLeft(ours, done))
@@ -92,12 +94,12 @@ import Testing
         }
         let (first, environment) = try TestEnvironment.newCluster()
         let monitor = Monitor(name: "a", monmap: first.monmap, environment: environment) {
-            [Idle(monitor: $0, name: "idle")]
+            [Idle(context: $0, name: "idle")]
         }
         monitor.member.leadOffline()
         let service = monitor.service(Idle.self)
         (service.lastCommitted, service.hasPending) = (1, true)
-        service.marks = [RequestMark(monitor: "b", number: 1, answer: CommandReply(status: "done"))]
+        service.marks = [RequestMark(monitor: "b", number: 1, reply: CommandReply(status: "done"))]
         service.proposeNow()
         #expect(service.marks.isEmpty)
     }
@@ -116,20 +118,20 @@ import Testing
         throws
     {
         let (monitor, _) = try TestEnvironment.newCluster()
-        func isAnswered(_ message: any CephMessage) -> Bool {
+        func hasReply(_ message: any CephMessage) -> Bool {
             let name = EntityName(.client, 9)
             let session = Session(
                 connection: ConnectionID(9), name: name, authName: AuthEntityName(.client, "admin"))
             let request = Request(
                 MessageEnvelope(message, tid: 1, source: name), session: session, received: .zero)
             request.number = 7
-            request.committedMark = RequestMark(monitor: "a", number: 7, answer: nil)
+            request.committedMark = RequestMark(monitor: "a", number: 7, reply: nil)
             return monitor.forwarder.answerIfApplied(request)
         }
         let fsid = monitor.monmap.fsid
-        #expect(isAnswered(MMonCommand(fsid: fsid, command: [#"{"prefix":"osd set"}"#])))
+        #expect(hasReply(MMonCommand(fsid: fsid, command: [#"{"prefix":"osd set"}"#])))
         let snapshot = MPoolOp.Op.createUnmanagedSnap.rawValue
-        #expect(!isAnswered(MPoolOp(fsid: fsid, pool: 1, op: snapshot, snapID: 0, name: "")))
-        #expect(!isAnswered(MRemoveSnaps(snaps: [:])))
+        #expect(!hasReply(MPoolOp(fsid: fsid, pool: 1, op: snapshot, snapID: 0, name: "")))
+        #expect(!hasReply(MRemoveSnaps(snaps: [:])))
     }
 }

@@ -7,7 +7,9 @@ import StoreAnalysis
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor on a rescued store has the release and settings of the lost monitors, even if no monmap
 /// survived.
@@ -48,7 +50,7 @@ import Testing
         let environment = SteppedEnvironment()
         try rescue.write { try environment.memory.apply($0) }
         let monitor = try TestEnvironment.start(environment)
-        #expect(monitor.isLeader && monitor.level == .tentacle)
+        #expect(monitor.isLeader && monitor.release == .tentacle)
         for command in rescue.losses.flatMap(\.commands) where command.hasPrefix("ceph mon feature set ") {
             let feature = String(command.split(separator: " ")[4])
             #expect(

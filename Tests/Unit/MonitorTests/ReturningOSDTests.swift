@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests how the monitor interprets a returning OSD's superblock. Marking it lost makes the other OSDs
 /// continue without its writes.

@@ -4,7 +4,9 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Counts the work of the monitor's thread, the epochs and the queued bytes at one size and at ten times that size.
 @Suite struct ScaleTests {
@@ -44,9 +46,11 @@ import Testing
         // With a pgp_num of 1, all PGs have the same two OSDs.
         let raw = world.map.placement(of: PGID(pool: 1, seed: 0)).raw
         let spare = 3 - raw[0] - raw[1]
-        for seed in 5..<count { service.pending.newPGUpmap[PGID(pool: 1, seed: seed)] = [raw[1], raw[0]] }
+        for seed in 5..<count {
+            service.pending.setUpmap(of: PGID(pool: 1, seed: seed), to: [raw[1], raw[0]])
+        }
         for seed: UInt32 in 0..<5 {
-            service.pending.newPGUpmapItems[PGID(pool: 1, seed: seed)] = [Pair(raw[1], spare)]
+            service.pending.setUpmapItems(of: PGID(pool: 1, seed: seed), to: [Pair(raw[1], spare)])
         }
         try commitPending()
         try #require(world.map.upmapCount == count)
@@ -59,7 +63,7 @@ import Testing
     func `an OSD that lacks many maps is queued few bytes while the sockets are full`(epochs: Int) throws {
         let first = world.map.epoch + 1
         for _ in 0..<epochs {
-            service.pending.newErasureCodeProfiles["large"] = ["text": String(repeating: "x", count: 10_000)]
+            service.pending.setProfile("large", ["text": String(repeating: "x", count: 10_000)])
             try commitPending()
         }
         world.environment.unsentBytes = 100 << 20

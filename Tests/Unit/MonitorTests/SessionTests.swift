@@ -6,8 +6,10 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests what a session may do and receive, and what happens to it when its key changes.
 @Suite struct SessionTests {
@@ -247,9 +249,9 @@ import Testing
         answer(from: 2)
         monitor.member.elector.epoch = 8
         answer(from: 1)
-        #expect(!told(client).contains(.monCommandAck) && !request.isAnswered)
+        #expect(!told(client).contains(.monCommandAck) && !request.hasReply)
         monitor.forwarder.forward(request)
         answer(from: 1)
-        #expect(told(client).contains(.monCommandAck) && request.isAnswered)
+        #expect(told(client).contains(.monCommandAck) && request.hasReply)
     }
 }

@@ -4,13 +4,16 @@ import CephTypes
 import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor's replies depend only on its store's contents, not on how it obtained them.
-@Suite struct StaleCacheTests {
+@Suite(.tier(.ceph)) struct StaleCacheTests {
     /// Changes every service. Histories with different tags have equal version numbers and different contents.
     private func play(_ tag: String, on cluster: FileSystemCluster) throws {
         let text = CommandValue.string(tag)

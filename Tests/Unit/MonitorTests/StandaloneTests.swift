@@ -4,8 +4,10 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct StandaloneTests {
     @Test func `a new cluster's only monitor leads and commits the first monmap`() throws {

@@ -2,8 +2,10 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct StretchSitesTests {
     /// `a` and `b` in `west`, `c` and `d` in `east`, and the tiebreaker `e` in a third location.

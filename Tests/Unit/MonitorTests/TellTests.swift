@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests commands for a single daemon (`ceph tell mon.a`), and its tracking of requests (`ops`).
 @Suite struct TellTests {

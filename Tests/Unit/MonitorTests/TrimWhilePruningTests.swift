@@ -4,7 +4,9 @@ import MonitorStore
 import StoreAnalysis
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A trim and a prune both rewrite the manifest of pinned full maps.
 @Suite struct TrimWhilePruningTests {

@@ -88,7 +88,7 @@ struct BlameTests {
         ),
         (
             #"cmd='[{"prefix": "fs new", "n": 3, "force": true, "l": ["x", "\u00fc\n"]}]': finished"#,
-            "ceph fs new --force 3 x 'ü\\n'"
+            "ceph fs new --force x 'ü\\n' 3"
         ),
         (#"cmd='[{"entity": "client.a", "prefix": "auth rm"}]': finished"#, "ceph auth rm client.a"),
         ("", "(config set or config-key set: the log hides which)"),

@@ -5,6 +5,7 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 import StoreAnalysis
+import TestSupport
 import Testing
 
 @Suite struct StoreCheckTests {
@@ -18,6 +19,7 @@ import Testing
     }
 
     @Test(
+        .tier(.ceph),
         arguments: SmallStore.allCases.flatMap { small in PlantedDamage.all(in: small).map { (small, $0) } })
     func `Corruption is found, reported and repaired`(small: SmallStore, damage: PlantedDamage) throws {
         let store = try DamagedStore(small)
@@ -102,7 +104,7 @@ import Testing
     }
 
     /// Checking and repairing must terminate, whatever the store contains.
-    @Test(arguments: 1...4 as ClosedRange<UInt64>)
+    @Test(.tier(.ceph), arguments: 1...4 as ClosedRange<UInt64>)
     func `Any corruption is survived`(seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         let store = try DamagedStore()

@@ -4,12 +4,13 @@ import DamagedStores
 import Foundation
 import MonitorStore
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import StoreAnalysis
 
 /// Whichever stores survive a disaster, an OSD whose maps were read must never delete an existing pool.
-@Suite struct WorstDayTests {
+@Suite(.tier(.ceph)) struct WorstDayTests {
     private let old: MemoryStore
     private let first: OSDMap
 
@@ -95,8 +96,8 @@ import Testing
     }
 
     @Test func `No pool is deleted in random disasters`() throws {
-        let count = ProcessInfo.processInfo.environment["WORST_DAYS"].flatMap { UInt64($0) } ?? 40
-        let start = ProcessInfo.processInfo.environment["SEED"].flatMap { UInt64($0) } ?? 1
+        let count = Tier.count(UInt64(40), long: 400)
+        let start = Tier.seed
         let rescued = try (start..<start + count).count { try worstDay($0) }
         #expect(rescued > 0, "no seed left a store with an OSD map, so nothing was checked")
     }

@@ -3,7 +3,7 @@ import Testing
 @Suite struct GlossaryTests {
     /// These files write the JSON keys `mend` and `mends`, which scripts depend on.
     private static let filesWithOldKeys: Set = [
-        "Sources/Monitor/StatusPage/ClusterPicture.swift", "Sources/Store/StoreAnalysis/CheckReport.swift",
+        "Sources/Monitor/StatusPage/ClusterOverview.swift", "Sources/Store/StoreAnalysis/CheckReport.swift",
     ]
 
     @Test func `The documentation uses the standard terms`() throws {

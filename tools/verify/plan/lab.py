@@ -101,13 +101,8 @@ class Lab:
         arguments = " ".join(f"--monitor {port}" for port in ports.values()) + f" --fsid {fsid} --directory {live}"
         configuration = subprocess.check_output([HERE.parents[1] / "lib/ceph-conf", *arguments.split(), OPTIONS])
         (live / "ceph.conf").write_bytes(configuration)
-        caps = " ".join(f"--cap {service} 'allow *'" for service in ("mon", "osd", "mds", "mgr"))
-        self.in_root(f"ceph-authtool -C {live}/keyring -g -n mon. {caps}")
-        self.in_root(f"ceph-authtool {live}/keyring -g -n client.admin {caps}")
-        members = " ".join(f"--addv {name} [v2:127.0.0.1:{port},v1:127.0.0.1:{port + 1}]" for name, port in ports.items())
-        self.in_root(f"monmaptool --create --fsid {fsid} {members} {live}/monmap")
+        subprocess.check_output([HERE.parents[1] / "lib/make-monitors", live / "ceph.conf", self.root, "chroot", self.root, "ceph-mon"])
         for name in ports:
-            self.in_root(f"ceph-mon -i {name} --mkfs --monmap {live}/monmap")
             self.start(f"mon.{name}")
 
     def save_keys(self) -> None:

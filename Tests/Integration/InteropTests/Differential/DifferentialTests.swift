@@ -5,13 +5,10 @@ import Testing
 
 /// Sends the same random commands and daemon messages to swift-ceph-mon and ceph-mon, lets both restart, tick and
 /// sync, and compares results and state after every step.
-///
-/// `DIFFERENTIAL_STEPS` sets the number of steps per release, and `DIFFERENTIAL_SEED` the first seed.
-@Suite(.enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct DifferentialTests {
-    private static let variables = ProcessInfo.processInfo.environment
-    private static let steps = variables["DIFFERENTIAL_STEPS"].flatMap { Int($0) } ?? 120
-    private static let firstSeed = variables["DIFFERENTIAL_SEED"].flatMap { UInt64($0) } ?? 1
+    private static let steps = Tier.count(120, long: 10_000)
+    private static let firstSeed = Tier.seed
     /// Long sequences drift into states in which most commands fail.
     private static let sequenceLength = 500
 
@@ -65,7 +62,7 @@ struct DifferentialTests {
         for (index, step) in steps.enumerated() {
             let outcome = try await pair.run(step)
             if let divergence = outcome.divergence {
-                Issue.record("DIFFERENTIAL_SEED=\(seed), step \(index): \(step): \(divergence)")
+                Issue.record("TEST_SEED=\(seed), step \(index): \(step): \(divergence)")
             } else if !outcome.canContinue {
                 print("seed \(seed) ends with a listed difference at step \(index): \(step)")
             }

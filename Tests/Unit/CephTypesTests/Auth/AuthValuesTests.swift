@@ -5,7 +5,7 @@ import NIOCore
 import Testing
 
 struct AuthValuesTests {
-    static let stores = [StoredValues.fixture("auth")] + StoredValues.outside
+    static let stores = [StoredValues.fixture("auth")]
 
     @Test("Every value of prefix auth decodes and re-encodes to the same bytes", arguments: stores.indices)
     func reencodes(_ index: Int) throws {

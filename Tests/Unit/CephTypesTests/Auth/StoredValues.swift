@@ -13,15 +13,6 @@ struct StoredValues {
         StoredValues(folder: fixturePath("\(name)/values"))
     }
 
-    /// The directory that `MONITOR_STORE_VALUES` names, and each subdirectory that has values.
-    static let outside: [StoredValues] = {
-        guard let root = ProcessInfo.processInfo.environment["MONITOR_STORE_VALUES"] else { return [] }
-        let inner = (try? FileManager.default.contentsOfDirectory(atPath: root))?.sorted() ?? []
-        return ([root] + inner.map { "\(root)/\($0)" }).map(StoredValues.init).filter {
-            FileManager.default.fileExists(atPath: "\($0.folder)/auth")
-        }
-    }()
-
     static func fixturePath(_ name: String) -> String {
         Repository.tests.appendingPathComponent("Fixtures/\(name)").path
     }

@@ -2,12 +2,13 @@ import CephEncoding
 import CephTypes
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 @testable import CephCluster
 
 /// Corrupt values give an error or a value, and never a trap.
-@Suite struct HostileClusterTests {
+@Suite(.tier(.ceph)) struct HostileClusterTests {
     static let values: [(path: String, type: any CephRecord.Type)] = [
         ("live/monmap.6", MonMap.self), ("live/fsmap.19", FSMap.self), ("nautilus/fsmap", FSMap.self),
         ("pacific-rich/mgr/1", MgrMap.self), ("pacific-rich/health/quorum", QuorumHealth.self),

@@ -6,16 +6,8 @@ import Testing
 
 @testable import CephCluster
 
-/// The directory that `MONITOR_STORE_VALUES` names, and each subdirectory that has values.
-private let outsideFolders: [String] = {
-    guard let root = ProcessInfo.processInfo.environment["MONITOR_STORE_VALUES"] else { return [] }
-    let files = FileManager.default
-    let inner = (try? files.contentsOfDirectory(atPath: root))?.sorted() ?? []
-    return ([root] + inner.map { "\(root)/\($0)" }).filter { files.fileExists(atPath: "\($0)/monmap") }
-}()
-
 /// Values of real monitors' stores: files PREFIX/KEY (percent-encoded; `_empty_` for an empty key) in
-/// `Tests/Fixtures/cluster/pacific-rich`, and in the directory that `MONITOR_STORE_VALUES` names.
+/// `Tests/Fixtures/cluster/pacific-rich`.
 @Suite struct StoreValueTests {
     private struct Value {
         let prefix: String
@@ -39,15 +31,9 @@ private let outsideFolders: [String] = {
     private func check(_ folder: String) throws -> [String] {
         let all = try values(in: folder)
         var unknown: [String] = []
-        // Ceph decodes the encodings of older releases, and re-encodes them in its own.
-        let features = all.first { $0.prefix == "monitor" && $0.key == "feature_set" }
-        let byPacific =
-            try features.map {
-                try CompatSet.decode(from: $0.bytes).incompat.contains(.monPacific)
-            } ?? true
         for value in all {
             if let type = ClusterStoreValues.type(prefix: value.prefix, key: value.key) {
-                try check(value, type, exactly: byPacific)
+                try check(value, type)
             } else {
                 unknown.append("\(value.prefix)/\(value.key)")
             }
@@ -55,7 +41,7 @@ private let outsideFolders: [String] = {
         return unknown
     }
 
-    private func check<T: CephRecord>(_ value: Value, _ type: T.Type, exactly: Bool) throws {
+    private func check<T: CephRecord>(_ value: Value, _ type: T.Type) throws {
         let name = "\(value.prefix)/\(value.key)"
         let record: T
         do {
@@ -64,34 +50,12 @@ private let outsideFolders: [String] = {
             Issue.record("\(name): \(error)")
             return
         }
-        let again = record.encoded()
-        if exactly || again == value.bytes {
-            #expect(again == value.bytes, "\(name)")
-        } else {
-            let renewed = try T.decode(from: again)
-            #expect(renewed.encoded() == again, "\(name)")
-            #expect(
-                CephFormatter.format(renewed, as: .json) == CephFormatter.format(record, as: .json), "\(name)"
-            )
-        }
+        #expect(record.encoded() == value.bytes, "\(name)")
     }
 
     @Test("Every value of a 16.2 store re-encodes to the same bytes")
     func fixture() throws {
         #expect(try check("\(ClusterFixtures.root)/pacific-rich") == [])
-    }
-
-    @Test(
-        "Every value of an external store re-encodes to the same bytes, or to its 16.2 encoding",
-        .enabled(if: !outsideFolders.isEmpty, "MONITOR_STORE_VALUES is not set"),
-        arguments: outsideFolders)
-    func outside(_ folder: String) throws {
-        // The store may have other prefixes too. These prefixes must have no unknown keys.
-        let ours: Set = [
-            "monmap", "mdsmap", "mgr", "health", "monitor", "monitor_store", "mgr_command_descs",
-        ]
-        let unknown = try check(folder)
-        #expect(unknown.filter { ours.contains(String($0.prefix { $0 != "/" })) } == [])
     }
 
     @Test("Bare numbers and text lines decode to their values")

@@ -3,10 +3,11 @@ import CephTypes
 import Foundation
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Broken and malicious maps: an error or a value, never a trap or a hang.
-struct CrushHostileTests {
+@Suite(.tier(.ceph)) struct CrushHostileTests {
     /// Runs the operations that a monitor applies to a map.
     private func use(_ map: CrushMap) throws {
         // Skip maps with very many devices, which are only slow.

@@ -3,10 +3,11 @@ import CephTypes
 import Foundation
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Random maps against the real crushtool.
-@Suite(.enabled(if: CrushTool.installed != nil, "crushtool is not installed"))
+@Suite(.tier(.ceph), .enabled(if: CrushTool.installed != nil, "crushtool is not installed"))
 struct CrushToolTests {
     @Test(
         "Random maps compile, decompile, dump and map as in crushtool",

@@ -4,7 +4,7 @@ import NIOCore
 import Testing
 
 struct LogTests {
-    static let stores = [StoredValues.fixture("log")] + StoredValues.outside
+    static let stores = [StoredValues.fixture("log")]
 
     @Test(arguments: [1, 2], [0, 3, 50])
     func `applying a version gives the same summary as adding its lines one by one`(

@@ -1,11 +1,13 @@
 import CephEncoding
 import CephTypes
+import Foundation
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Corrupt maps give an error or a value, never a trap.
-struct HostileOSDMapTests {
+@Suite(.tier(.ceph)) struct HostileOSDMapTests {
     private func samples() throws -> [(any CephRecord.Type, ByteBuffer)] {
         let store = MapStore.fixtures[0]
         let epochs = store.epochs
@@ -72,7 +74,21 @@ struct HostileOSDMapTests {
 
     @Test("Unsorted keys decode in less than quadratic time, and the last duplicate wins")
     func order() throws {
-        let count: UInt32 = 200_000
+        func cost(_ count: UInt32) throws -> Double {
+            func cpuTime() -> Double {
+                var time = timespec()
+                clock_gettime(CLOCK_THREAD_CPUTIME_ID, &time)
+                return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
+            }
+            let start = cpuTime()
+            try decodeUnsortedKeys(count)
+            return cpuTime() - start
+        }
+        // A hundred times the keys would cost 10,000 times as much with quadratic growth.
+        #expect(try cost(500_000) < 500 * cost(5000))
+    }
+
+    private func decodeUnsortedKeys(_ count: UInt32) throws {
         var encoder = CephEncoder()
         encoder.count(Int(count) + 2)
         for key in (0..<count).reversed() + [5, 5] {

@@ -3,13 +3,14 @@ import CephTypes
 import Foundation
 import NIOCore
 import SeededRandom
+import TestSupport
 import Testing
 
 /// Ceph's osdmaptool.
 private let osdMapTools = CephTool.all(named: "osdmaptool")
 
 /// Compares random maps with the real osdmaptool.
-@Suite(.enabled(if: !osdMapTools.isEmpty, "osdmaptool is not installed"))
+@Suite(.tier(.ceph), .enabled(if: !osdMapTools.isEmpty, "osdmaptool is not installed"))
 struct OSDMapToolTests {
     @Test(
         "osdmaptool reads random maps and finds the same placements, dump and text",
@@ -48,11 +49,10 @@ struct OSDMapToolTests {
     }
 }
 
-/// How many random maps are compared with Ceph's tools: `RANDOM_MAPS=200` for a thorough run.
+/// How many random maps are compared with Ceph's tools.
 enum RandomMaps {
-    private static let requested = ProcessInfo.processInfo.environment["RANDOM_MAPS"].flatMap { UInt64($0) }
 
-    static var isLongRun: Bool { requested != nil }
+    static var isLongRun: Bool { Tier.current == .all }
 
-    static func count(usually few: UInt64) -> UInt64 { requested ?? few }
+    static func count(usually few: UInt64) -> UInt64 { Tier.count(few, long: 200) }
 }

@@ -13,33 +13,6 @@ import Testing
         #expect(CephEncoder.encode(try PGMapFixture.mgrStat(name)) == bytes)
     }
 
-    /// A directory of such values, one file each (`ceph-kvstore-tool … get mgrstat N out FILE`).
-    static let values = ProcessInfo.processInfo.environment["CEPH_MGRSTAT_VALUES"]
-
-    @Test(
-        "All versions of complete stores re-encode to the same bytes",
-        .enabled(if: values != nil, "CEPH_MGRSTAT_VALUES is not set"))
-    func allStored() throws {
-        let folder = try #require(Self.values)
-        let files = try #require(FileManager.default.enumerator(atPath: folder)?.allObjects as? [String])
-        var count = 0
-        for file in files where Int((file as NSString).lastPathComponent) != nil {
-            let bytes = ByteBuffer(bytes: try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(file)")))
-            let value: MgrStat = try CephDecoder.decode(from: bytes, named: file)
-            // 14.2 wrote progress events without a flag that 16.2 adds. All bytes before the events are
-            // equal.
-            var same = value
-            if file.hasPrefix("nautilus"), value.progressEvents?.isEmpty == false {
-                same.progressEvents = nil
-            }
-            let again = CephEncoder.encode(same)
-            #expect(again == bytes.getSlice(at: 0, length: again.readableBytes), "\(file)")
-            #expect(same != value || again.readableBytes == bytes.readableBytes, "\(file)")
-            count += 1
-        }
-        #expect(count > 0)
-    }
-
     @Test("The digest's summary matches the monitor's status")
     func status() throws {
         let digest = try PGMapFixture.mgrStat("pacific-88").digest

@@ -1,10 +1,11 @@
 import CephEncoding
 import CephTypes
 import NIOCore
+import TestSupport
 import Testing
 
 /// Corrupt input gives an error or a value, never a trap.
-@Suite struct PGMapHostileTests {
+@Suite(.tier(.ceph)) struct PGMapHostileTests {
     private struct Generator: RandomNumberGenerator {
         var state: UInt64
         mutating func next() -> UInt64 {

@@ -3,7 +3,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Unusual arguments, with the results that ceph-mon has for them.
 @Suite struct ArgumentEdgeTests {

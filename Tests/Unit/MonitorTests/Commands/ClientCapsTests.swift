@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the capabilities that `auth` commands and `fs authorize` store.
 @Suite struct ClientCapsTests {

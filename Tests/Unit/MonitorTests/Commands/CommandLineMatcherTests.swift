@@ -4,7 +4,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Compares parsed command lines with the JSON that `ceph` sends for them, using the commands of 16.2, 18.2
 /// and 20.2 and their manager modules.

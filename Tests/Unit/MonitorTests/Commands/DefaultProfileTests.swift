@@ -2,7 +2,9 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// `osd_pool_default_erasure_code_profile` may be JSON or `key=value` pairs.
 @Suite struct DefaultProfileTests {

@@ -1,7 +1,9 @@
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct DocumentTests {
     @Test func `A long reply is rendered once per version`() throws {

@@ -3,7 +3,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests commands added after 16.2. The expected messages are those of ceph-mon 18.2.7 and 20.2.4.
 @Suite struct NewerCommandTests {

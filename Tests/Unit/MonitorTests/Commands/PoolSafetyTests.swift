@@ -3,7 +3,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the checks on rules, profiles and sizes that keep pools readable. The expected messages are those of
 /// ceph-mon 16.2.15, 18.2.7 and 20.2.4.

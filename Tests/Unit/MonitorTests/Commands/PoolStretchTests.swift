@@ -3,8 +3,10 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the commands of 20.2 for stretch pools and for force-removing snapshots. The expected messages are
 /// those of ceph-mon 20.2.4.

@@ -5,7 +5,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A sequence of valid and invalid commands that 18.2 and 20.2 have and 16.2 lacks. The expected replies are
 /// those of ceph-mon 18.2.7 and 20.2.4 (Tests/Fixtures/commands/newer.jsonl).

@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests replies that Ceph's own tests receive but do not check. The expected values are those of ceph-mon
 /// 16.2.15, 18.2.7 and 20.2.4.

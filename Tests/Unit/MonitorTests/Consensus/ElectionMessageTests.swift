@@ -3,8 +3,10 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// The conditions on election messages and pings without which ceph-mon crashes or miscounts.
 @Suite struct ElectionMessageTests {

@@ -4,7 +4,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct FSCommandTests {
     /// Removes timestamps, which are the only allowed difference.

@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A pool belongs to at most one file system. The expected messages are those of ceph-mon 18.2.7 and 20.2.4.
 @Suite struct FilesystemPoolTests {

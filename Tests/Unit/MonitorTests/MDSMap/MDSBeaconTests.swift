@@ -5,7 +5,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct MDSBeaconTests {
     let cluster: FileSystemCluster

@@ -7,7 +7,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The files of `Tests/Fixtures/fsmap`: the replies of ceph-mon 16.2.15 to a sequence of file system
 /// commands.

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Which MDS gets a rank, and in which state.
 @Suite struct RankAssignmentTests {

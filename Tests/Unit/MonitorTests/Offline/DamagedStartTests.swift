@@ -6,7 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor refuses to start if a value that it reads is corrupt, and names the key.
 @Suite struct DamagedStartTests {

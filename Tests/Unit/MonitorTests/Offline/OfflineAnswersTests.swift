@@ -6,7 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Offline replies from a store must equal those of the monitor that wrote it, except as listed in
 /// `differing-fields.txt` and `differing-answers.txt`.
@@ -111,7 +113,7 @@ import Testing
         let environment = TestEnvironment(store)
         let before = Set(try store.keys(of: "logm"))
         let monitor = try TestEnvironment.start(environment)
-        #expect(monitor.isLeader && monitor.level == release)
+        #expect(monitor.isLeader && monitor.release == release)
         #expect(monitor.version.release == release)
         for (prefix, arguments) in [
             ("log", ["logtext": CommandValue.strings(["hello"])]),

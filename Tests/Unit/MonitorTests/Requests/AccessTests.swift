@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Message access depends only on the key with which the sender authenticated.
 @Suite struct AccessTests {

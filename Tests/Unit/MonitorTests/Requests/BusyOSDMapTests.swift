@@ -2,7 +2,9 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests that periodic work is neither skipped nor lost while the osdmap is changing.
 @Suite struct BusyOSDMapTests {

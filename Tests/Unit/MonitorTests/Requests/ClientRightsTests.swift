@@ -6,7 +6,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Each kind of client may do exactly what ceph-mon allows it.
 @Suite struct ClientRightsTests {

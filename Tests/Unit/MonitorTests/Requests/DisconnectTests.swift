@@ -4,8 +4,10 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests what happens to the requests of a peer that disconnects.
 @Suite struct DisconnectTests {

@@ -2,8 +2,10 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Clients that write sequentially should share Paxos rounds.
 @Suite struct ExpectedRequestsTests {

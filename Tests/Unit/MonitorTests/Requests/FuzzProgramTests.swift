@@ -2,7 +2,7 @@ import TestSupport
 import Testing
 
 /// `monfuzz clients` is useful only if it detects a crashed monitor.
-struct FuzzProgramTests {
+@Suite(.tier(.ceph)) struct FuzzProgramTests {
     /// `tools/dev/test-module` builds only the module's tests, so the program may be missing.
     private static let isBuilt = Program.built("monfuzz").hasPrefix("/")
 

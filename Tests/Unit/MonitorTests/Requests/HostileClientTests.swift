@@ -2,13 +2,16 @@ import CephEncoding
 import CephMessages
 import MonitorHarness
 import NIOCore
+import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// A short run of `monfuzz clients`, and regression tests from longer runs.
-@Suite struct HostileClientTests {
+@Suite(.tier(.ceph)) struct HostileClientTests {
     @Test(arguments: 0..<8)
     func `Hostile clients leave a monitor alive, its store clean, and others served`(_ number: Int) throws {
         let cluster = try PreparedCluster()

@@ -4,7 +4,9 @@ import CephTypes
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// An undecodable Paxos value would permanently crash all monitors, so it is rejected before it is proposed.
 @Suite struct ProposalTests {

@@ -3,7 +3,9 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the proposal interval, during which changes are batched.
 @Suite struct VersionPaceTests {

@@ -3,7 +3,9 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A proposal that breaks a reference between the maps is refused, whichever handler made it.
 @Suite struct BrokenReferenceTests {
@@ -33,9 +35,9 @@ import Testing
             ("does not list it", { service.withPendingPool(3) { $0.tierOf = 4 } }),
             ("lists pool 4", { service.withPendingPool(3) { $0.tiers = [4] } }),
             ("overlay 4", { service.withPendingPool(3) { $0.readTier = 4 } }),
-            ("same name", { service.pending.newPoolNames[4] = "c" }),
-            ("lose its pool 2", { service.pending.oldPools.insert(2) }),
-            ("names osd.7", { service.pending.newPGTemp[pg] = [0, 7] }),
+            ("same name", { service.pending.setName(of: 4, to: "c") }),
+            ("lose its pool 2", { service.pending.removePool(2, from: service.map) }),
+            ("names osd.7", { service.pending.setPGTemp(of: pg, to: [0, 7]) }),
         ]
         let epoch = world.map.epoch
         for (words, inject) in faults {

@@ -3,14 +3,15 @@ import CephTypes
 import Foundation
 import MonitorStore
 import SeededRandom
+import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Commands that arrive in one round have the results and the effect of some serial order.
-///
-/// `SERIAL_ORDER_CASES=10000` runs that many random cases.
-@Suite struct SerialOrderTests {
+@Suite(.tier(.ceph)) struct SerialOrderTests {
     private typealias Commands = RoundCommands
 
     private struct Outcome: Equatable {
@@ -113,8 +114,7 @@ import Testing
     }
 
     @Test func `random pairs and triples equal a serial order`() throws {
-        let variables = ProcessInfo.processInfo.environment
-        for seed in 0..<(variables["SERIAL_ORDER_CASES"].flatMap { UInt64($0) } ?? 25) {
+        for seed in 0..<(Tier.count(UInt64(25), long: 10_000)) {
             var random = SeededRandom(seed: seed)
             let group = try #require(
                 (Commands.groups + [Commands.groups.flatMap(\.self)]).randomElement(using: &random))

@@ -4,7 +4,9 @@ import Foundation
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor on a recorded store must give the same replies as ceph-mon, byte for byte.
 @Suite struct AnswersTests {

@@ -3,8 +3,10 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Clusters of 19.2.6, which have the cipher feature of 20.2.4 at an older release.
 @Suite struct CipherBackportTests {
@@ -37,7 +39,8 @@ import Testing
         #expect(try MonMap.decode(from: monitor.ask("mon getmap").output).ciphers == .strict)
         #expect(monitor.service(AuthService.self).keyServer?.ciphers == .strict)
         #expect(String(buffer: try monitor.ask("mon dump").output).contains("auth_allowed_ciphers aes256k\n"))
-        #expect(monitor.level == .squid && monitor.member.featureRequirements.store.impliedRelease == .squid)
+        #expect(
+            monitor.release == .squid && monitor.member.featureRequirements.store.impliedRelease == .squid)
     }
 
     @Test func `a cluster of 19.2 with ciphers has their commands and options`() throws {
@@ -53,7 +56,7 @@ import Testing
         #expect(try monitor.ask("config set", option).code == 0)
         #expect(try monitor.ask("auth add", ["entity": "client.x", "key_type": "aes"]).code == -22)
         #expect(try monitor.ask("mon feature set", Self.setFeature).code == 0)
-        #expect(monitor.level == .squid)
+        #expect(monitor.release == .squid)
         #expect(try TestEnvironment.newCluster(release: .squid).0.commands["mon set"] == nil)
     }
 

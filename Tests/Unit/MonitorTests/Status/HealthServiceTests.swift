@@ -4,7 +4,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The expected messages are those of ceph-mon 16.2.15.
 @Suite struct HealthServiceTests {

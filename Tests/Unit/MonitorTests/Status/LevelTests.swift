@@ -4,8 +4,10 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
 @Suite struct LevelTests {
@@ -65,7 +67,7 @@ import Testing
             "feature_name": .string("reef"), "yes_i_really_mean_it": .bool(true),
         ]
         #expect(try monitor.ask("mon feature set", raise).code == 0)
-        #expect(monitor.level == .reef && environment.files["min_mon_release"] == "reef\n")
+        #expect(monitor.release == .reef && environment.files["min_mon_release"] == "reef\n")
         #expect(monitor.isLeader)
         _ = try monitor.ask("log", ["logtext": .strings(["after"])])
         let last = String(buffer: try monitor.ask("log last", ["num": .int(20)]).output)
@@ -81,6 +83,6 @@ import Testing
         #expect(monitor.osdMap.requireOSDRelease == .reef)
         monitor.shutDown()
         let again = try TestEnvironment.start(environment)
-        #expect(again.level == .reef && again.version.release == .reef)
+        #expect(again.release == .reef && again.version.release == .reef)
     }
 }

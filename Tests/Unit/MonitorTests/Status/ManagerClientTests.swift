@@ -5,7 +5,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the monitor's own session with a simulated active manager.
 @Suite struct ManagerClientTests {

@@ -3,7 +3,9 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The expected messages and codes are those of ceph-mon 16.2.15.
 @Suite struct MonMapCommandTests {

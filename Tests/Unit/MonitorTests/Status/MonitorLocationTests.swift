@@ -3,8 +3,10 @@ import CephMessages
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// Tests the CRUSH locations of monitors, which define the sites of a stretch cluster.
 @Suite struct MonitorLocationTests {

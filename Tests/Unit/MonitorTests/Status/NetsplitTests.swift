@@ -2,8 +2,10 @@ import CephEncoding
 import CephTypes
 import Testing
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 @Suite struct NetsplitTests {
     private func descriptions(_ pairs: [(String, String)], _ places: [String: String?]) -> [String] {

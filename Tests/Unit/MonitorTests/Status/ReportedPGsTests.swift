@@ -6,7 +6,9 @@ import MonitorStore
 import NIOCore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Reports that OSDs of 0.52 to 11.2 sent (`MPGStats` in Ceph's object corpus), stored as jewel stored them.
 @Suite(.enabled(if: PGReportCorpus.root != nil, "CEPH_OBJECT_CORPUS is not set"))

@@ -3,7 +3,9 @@ import CephTypes
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Releases and point releases for which no ceph-mon is available as a referee.
 @Suite struct SquidTests {
@@ -44,7 +46,7 @@ import Testing
         let monitor = try cluster(release).monitor
         let isAvailable = release == .squid && feature == "cephx_auth_aes256k"
         #expect((try setFeature(feature, on: monitor).code == 0) == isAvailable)
-        #expect(monitor.level == release && monitor.monmap.hasCiphers == isAvailable)
+        #expect(monitor.release == release && monitor.monmap.hasCiphers == isAvailable)
     }
 
     @Test func `a store of 19.2 gets no gateway map`() throws {

@@ -4,12 +4,14 @@ import MonitorHarness
 import MonitorStore
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor that has taken the place of the last ceph-mon.
 @Suite struct TakeoverTests {
     private func versions(_ monitor: Monitor) -> [String] {
-        Array(DaemonInventory(monitor: monitor).daemonsByVersion().keys)
+        Array(DaemonInventory(context: monitor).daemonsByVersion().keys)
     }
 
     @Test(arguments: ["18.2.4", "18.2.11"])

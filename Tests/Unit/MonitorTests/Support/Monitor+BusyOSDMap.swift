@@ -2,7 +2,9 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 extension Monitor {
     /// Lets one tick pass while an osdmap proposal is in progress, and then commits the proposal.

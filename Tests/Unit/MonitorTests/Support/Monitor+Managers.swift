@@ -4,7 +4,9 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 extension Monitor {
     /// Starts a manager whose module `prometheus` has the integer option `server_port`, and lets it become available.

@@ -1,7 +1,9 @@
 import CephTypes
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 extension Monitor {
     /// The monmap, for tests that change it without a commit.

@@ -5,7 +5,9 @@ import MonitorStore
 import NIOCore
 import TestSupport
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A monitor on the OSD maps of a real cluster (Tests/Fixtures/osdmap).
 enum OSDMapCluster {

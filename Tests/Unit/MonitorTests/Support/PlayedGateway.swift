@@ -4,7 +4,9 @@ import CephTypes
 import MonitorHarness
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// A simulated NVMe-oF gateway that sends beacons and applies maps as `ceph-nvmeof-monitor-client` does.
 final class PlayedGateway {

@@ -7,7 +7,9 @@ import NIOCore
 import TestSupport
 import Testing
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// The replies of ceph-mon 16.2.15 to a sequence of commands on a new cluster, from
 /// `Tests/Fixtures/commands`. Its monmap and keyring are those of ``newMonitor()``.

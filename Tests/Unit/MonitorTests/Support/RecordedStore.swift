@@ -5,8 +5,10 @@ import MonitorStore
 import NIOCore
 import TestSupport
 
+@testable import CephCommands
 @testable import Consensus
 @testable import Monitor
+@testable import MonitorServices
 
 /// The store of a real 16.2.15 monitor (Tests/Fixtures/monitor) without old map versions, and that monitor's
 /// replies in the same state.

@@ -4,7 +4,9 @@ import CephTypes
 import MonitorStore
 import NIOCore
 
+@testable import CephCommands
 @testable import Monitor
+@testable import MonitorServices
 
 /// Three monitors in stepped time, with a network that delivers at once and can cut one of them off.
 final class SteppedQuorum {

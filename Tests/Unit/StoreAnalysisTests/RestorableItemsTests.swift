@@ -10,12 +10,12 @@ import Testing
 
 /// Tests the items that a real cluster deleted during its 30 seconds of recording, or that an earlier state
 /// of it lacks.
-struct LostThingsTests {
-    private func commands(_ thing: LostThing) -> String {
+struct RestorableItemsTests {
+    private func commands(_ thing: RestorableItem) -> String {
         thing.script.text(freePath: { "/free/\($0)" }, write: { "/written/\($0.name)" })
     }
 
-    private func commands(_ words: String..., in lost: LostThings) throws -> [String] {
+    private func commands(_ words: String..., in lost: RestorableItems) throws -> [String] {
         let thing = try #require(lost.named(words).first, "\(words) is not in \(lost.all.map(\.title))")
         return commands(thing).split(separator: "\n").filter { !$0.hasPrefix("#") }.map(String.init)
     }
@@ -23,7 +23,7 @@ struct LostThingsTests {
     @Test(arguments: ["small", "small-reef", "small-tentacle"])
     func `A removed key is restored with its secret, which the list does not show`(_ store: String) throws {
         let before = try RecordedMoments.before("auth", "6", in: store)
-        let lost = try LostThings(before: before, now: RecordedMoments.newest(store))
+        let lost = try RestorableItems(before: before, now: RecordedMoments.newest(store))
         let thing = try #require(lost.named(["auth", "client.gone"]).first)
         #expect(thing.description == "auth client.gone  gone  had mon 'allow r'")
         let full = try MapVersions(reader: before).auth(5)
@@ -41,7 +41,7 @@ struct LostThingsTests {
     }
 
     @Test func `Everything that an earlier state lacks is found`() throws {
-        let lost = try LostThings(
+        let lost = try RestorableItems(
             before: RecordedMoments.newest(), now: RecordedMoments.before("osdmap", "8"))
         #expect(
             lost.all.map(\.title) == [
@@ -75,13 +75,13 @@ struct LostThingsTests {
     }
 
     @Test func `Nothing is lost if nothing has changed`() throws {
-        let lost = try LostThings(before: RecordedMoments.newest(), now: RecordedMoments.newest())
+        let lost = try RestorableItems(before: RecordedMoments.newest(), now: RecordedMoments.newest())
         #expect(lost.all.isEmpty && lost.problems.isEmpty)
     }
 
     @Test func `Two clusters are not compared`() throws {
-        #expect(throws: LostThings.Failure.self) {
-            try LostThings(before: RecordedMoments.newest(), now: RecordedMoments.newest("small-reef"))
+        #expect(throws: RestorableItems.Failure.self) {
+            try RestorableItems(before: RecordedMoments.newest(), now: RecordedMoments.newest("small-reef"))
         }
     }
 
@@ -112,7 +112,7 @@ struct LostThingsTests {
         ] {
             let entity = try #require(AuthEntityName(name))
             let keyring = KeyRing([entity: EntityAuth(key: CryptoKey(), capTexts: [("mon", cap)])])
-            let thing = LostThing(.auth, name, summary: "", script: LostKeys.script(keyring, name: name))
+            let thing = RestorableItem(.auth, name, summary: "", script: LostKeys.script(keyring, name: name))
             let isPlain = name == "client.a b"
             #expect(commands(thing).contains("<<'END'") == isPlain, "\(name) \(cap)")
             guard !isPlain, case .ceph(_, .bytes(let file)?)? = thing.script.steps.first else { continue }

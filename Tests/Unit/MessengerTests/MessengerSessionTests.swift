@@ -6,7 +6,7 @@ import Testing
 
 @testable import Messenger
 
-struct SessionTests {
+struct MessengerSessionTests {
     static func message(_ tid: UInt64, priority: UInt16 = 127) -> MessageEnvelope {
         MessageEnvelope(MMonGetMap(), tid: tid, priority: priority)
     }
@@ -36,7 +36,7 @@ struct SessionTests {
     }
 
     @Test func `unacknowledged messages are resent from the peer's position`() {
-        var session = Session()
+        var session = MessengerSession()
         for tid in 1...5 { session.queue.append(Self.message(UInt64(tid))) }
         for seq in 1...4 { #expect(session.next(isLossy: false)?.seq == UInt64(seq)) }
         session.acknowledge(1)
@@ -55,8 +55,8 @@ struct SessionTests {
     @Test(arguments: 0..<50)
     func `broken sockets neither lose nor duplicate messages`(seed: UInt64) {
         var random = SeededRandom(seed: seed)
-        var sender = Session()
-        var receiver = Session()
+        var sender = MessengerSession()
+        var receiver = MessengerSession()
         var received: [UInt64] = []
         var nextTID: UInt64 = 1
         for _ in 0..<40 {
