@@ -49,7 +49,10 @@ struct UndeleteTests {
         }
         let run = try undelete("crush", "--run", "--yes")
         #expect(run.status == 0, "\(run.text)\n\(run.errorText)")
-        #expect(run.errorText.contains("Predicted result:\naccepted: osd setcrushmap"), "\(run.errorText)")
+        #expect(
+            run.errorText.contains(
+                "Predicted result:\nI/O that works now continues.\n\naccepted: osd setcrushmap"),
+            "\(run.errorText)")
         // Only a deleted pool's objects cannot be restored.
         #expect(try undelete().text.hasPrefix("pool coded "))
         #expect(try undelete().text.split(separator: "\n").count == 1)

@@ -154,16 +154,9 @@ struct RealCephTests {
 
     @Test func `ceph-mon authenticates to this server as a peer monitor`() throws {
         let listener = try WireListener()
-        try cluster.makeStore(others: [("b", listener.port)])
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: Program.installed("ceph-mon") ?? "/usr/bin/ceph-mon")
-        process.arguments = [
-            "-c", "\(cluster.folder.path)/mkfs.conf", "-i", "a", "-f", "--public-addrv",
-            "[v2:127.0.0.1:\(port)]",
-        ]
-        process.standardOutput = FileHandle.nullDevice
-        process.standardError = FileHandle.nullDevice
-        try process.start()
+        let harness = try cluster.makeStore(others: [("b", listener.port)])
+        let process = try harness.start(
+            ["ceph-mon"], id: "a", ["-f", "--public-addrv", "[v2:127.0.0.1:\(port)]"])
         defer { process.crash() }
         let connection = try listener.accept(limit: 60)
         #expect(try connection.greet(as: .mon) == .mon)

@@ -35,11 +35,13 @@ final class RealCluster {
 
     /// Creates a monitor's store.
     /// - Parameter others: the monitors in the monmap other than `a`, with their ports.
-    func makeStore(others: [(String, UInt16)] = []) throws {
+    @discardableResult
+    func makeStore(others: [(String, UInt16)] = []) throws -> ClusterHarness {
         let members = ([("a", port)] + others).map { (name: $0.0, address: "[v2:127.0.0.1:\($0.1)]") }
         let harness = try ClusterHarness(in: folder, fsid: fsid, addresses: members.map(\.address))
         try harness.makeMonMap(members)
         try harness.makeStore("a")
+        return harness
     }
 
     func startMonitor() throws -> CephMonitor {
