@@ -19,8 +19,18 @@ extension FSMap: HistoryMap {
             list.compare(
                 "default file system", before.name(of: before.legacyClientFSCID), name(of: legacyClientFSCID))
         }
+        if list.isEmpty { compareAllowedFeatures(before, &list) }
         if list.isEmpty { list.add(old == nil ? "no file system" : "no visible change") }
         return list.lines
+    }
+
+    /// Allowing a feature that is already on changes only this record.
+    private func compareAllowedFeatures(_ old: FSMap, _ list: inout ChangeList) {
+        for (id, before, after) in MapComparison(old.filesystems, filesystems).changed {
+            list.compare(
+                "explicitly_allowed_features of \(name(of: id))", before.mdsMap.explicitlyAllowedFeatures,
+                after.mdsMap.explicitlyAllowedFeatures)
+        }
     }
 
     private func name(of id: Int32) -> String {
