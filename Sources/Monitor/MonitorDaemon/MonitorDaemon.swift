@@ -26,6 +26,7 @@ public final class MonitorDaemon: @unchecked Sendable {
     /// How often this process has returned to a store that it had taken for corrupt.
     let returns: Int
     var runningVerification: EventLoopFuture<Bool>?
+    var settingsSaver: RepairSettingsSaver?
     var environment: DaemonEnvironment?
     private let descriptors: DescriptorLimit
     var monitor: Monitor?
@@ -347,6 +348,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         try await unauthenticatedGroup.shutdownGracefully()
         await managerLink?.shutdown()
         _ = try? await loop.submit { self.runningVerification }.get()?.get()
+        try await loop.flatSubmit { self.saveRepairSettings() }.get()
         try await adminSocket?.close()
         try await metrics?.close()
         try await loop.submit {

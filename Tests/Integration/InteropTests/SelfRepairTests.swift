@@ -23,7 +23,15 @@ struct SelfRepairTests {
         while await ledger.write((0..<40).map { "old/\($0)" }, via: names[0]) < 40 {
             try #require(timeout.isOver() == false)
         }
+        // A monitor that is killed in its first second may have only the monmap in its store.
+        try waitUntil("each monitor has saved the monmap") {
+            Set(names).subtracting(originals).allSatisfy { hasMonmapCopy($0, cluster) }
+        }
         return (cluster, ledger)
+    }
+
+    private func hasMonmapCopy(_ name: String, _ cluster: OwnCluster) -> Bool {
+        access("\(cluster.dataDirectory(name))/monmap_copy", F_OK) == 0
     }
 
     private func files(of name: String, _ cluster: OwnCluster, endingIn suffixes: String...) throws
@@ -51,7 +59,10 @@ struct SelfRepairTests {
         while (try? cluster.waitForQuorum(limit: 0.3)) == nil {
             let copies = victims.map { "\(cluster.dataDirectory($0))/store.db.incoming" }
             if copies.allSatisfy({ access($0, F_OK) == 0 }) { return true }
-            try #require(timeout.isOver() == false, "there is no quorum, though one of \(victims) is intact")
+            try #require(
+                timeout.isOver() == false,
+                "neither a quorum nor repairs: \(cluster.exits) \(victims.map { cluster.log($0).suffix(1500) })"
+            )
         }
         return false
     }
@@ -215,6 +226,19 @@ struct SelfRepairTests {
         #expect(check.status != 0)
         if kind == .truncation { #expect(check.text.contains("store_synced")) }
         #expect(try FileState.all(below: "\(cluster.dataDirectory("a"))/store.db") == before)
+    }
+
+    @Test func `a monitor that is stopped right after a change has saved what a repair needs`() throws {
+        let cluster = try OwnCluster()
+        try cluster.waitForQuorum()
+        for isOn in [false, true, false] {
+            try #require(
+                try cluster.ceph("config", "set", "mon", "mon_self_repair", "\(isOn)", "--force").status == 0)
+            try cluster.shutDown("a")
+            #expect(hasMonmapCopy("a", cluster))
+            #expect((access("\(cluster.dataDirectory())/self_repair_off", F_OK) == 0) == !isOn)
+            try cluster.start("a")
+        }
     }
 
     @Test func `two monitors whose read errors pass return without a copy`() async throws {

@@ -56,17 +56,16 @@ extension MonitorDaemon {
         if case .repaired(let line) = daemonStore.handover {
             monitor.turn { monitor.clusterLog(.warn, line) }
         }
-        let files = RepairFiles(directory: configuration.dataDirectory)
-        let saved = NIOLoopBoundBox<RepairFiles.Settings?>(nil, eventLoop: loop)
-        loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop, log] _ in
-            guard let settings = self?.repairSettings, settings != saved.value else {
-                return loop.makeSucceededVoidFuture()
-            }
-            saved.value = settings
-            return NIOThreadPool.singleton.runIfActive(eventLoop: loop) { try files.save(settings) }.recover {
-                log.note("cannot save the monmap for self-repair in \(files.directory): \($0)", level: -1)
-            }
+        settingsSaver = RepairSettingsSaver(
+            files: RepairFiles(directory: configuration.dataDirectory), log: log, on: loop)
+        loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop] _ in
+            self?.saveRepairSettings() ?? loop.makeSucceededVoidFuture()
         }
+    }
+
+    /// Must be called on the loop.
+    func saveRepairSettings() -> EventLoopFuture<Void> {
+        settingsSaver?.save(repairSettings) ?? loop.makeSucceededVoidFuture()
     }
 
     private var repairSettings: RepairFiles.Settings? {
