@@ -21,15 +21,10 @@ final class AccessSide {
     static func admin(
         of cluster: OwnCluster, _ addresses: EntityAddressVector
     ) async throws -> DirectClient {
-        for _ in 0..<20 {
-            if let address = addresses.msgr2,
-                let client = try await DirectClient.connected(.admin(of: cluster), to: address)
-            {
-                return client
-            }
-            try await Task.sleep(for: .milliseconds(500))
+        guard let address = addresses.msgr2 else {
+            throw OwnCluster.Failure(description: "\(addresses) lacks a v2 address")
         }
-        throw OwnCluster.Failure(description: "\(addresses) lets nobody in")
+        return try await DirectClient.admitted(.admin(of: cluster), to: address)
     }
 
     /// - Parameter argument: an additional argument for the monitor's command line.

@@ -75,6 +75,16 @@ final class DirectClient: Dispatcher {
         return nil
     }
 
+    /// Connects a client that the monitor must accept. A monitor refuses logins while it has no quorum or no global ids, so this
+    /// retries as librados does.
+    static func admitted(_ identity: Identity, to address: EntityAddress) async throws -> DirectClient {
+        for _ in 0..<20 {
+            if let client = await connected(identity, to: address) { return client }
+            try await Task.sleep(for: .milliseconds(500))
+        }
+        throw OwnCluster.Failure(description: "\(identity.entity) cannot connect to \(address)")
+    }
+
     private func connect(to address: EntityAddress, within limit: TimeAmount) {
         var configuration = MessengerConfiguration(
             name: EntityName(identity.says, identity.says == .client ? -1 : identity.number),

@@ -91,8 +91,7 @@ struct FailoverTests {
             let leader = try #require(cluster.leader())
             let peon = try #require(Self.names.firstIndex { $0 != leader })
             let address = try #require(EntityAddressVector(cluster.addresses[peon])?.msgr2)
-            let connected = await DirectClient.connected(admin, to: address)
-            let client = try #require(connected)
+            let client = try await DirectClient.admitted(admin, to: address)
             let process = try #require(cluster.processID(leader))
             kill(process, SIGSTOP)
             let began = ContinuousClock.now

@@ -25,8 +25,7 @@ struct FloodTests {
         let addresses = try #require(EntityAddressVector(cluster.addresses[0]))
         let admin = try DirectClient.Identity.admin(of: cluster)
         let address = try #require(addresses.msgr2)
-        let connected = await DirectClient.connected(admin, to: address)
-        let honest = try #require(connected)
+        let honest = try await DirectClient.admitted(admin, to: address)
         let large = String(repeating: "x", count: 60_000)
         let set = #"{"prefix":"config-key set","key":"large","val":"\#(large)"}"#
         let stored = await honest.command(set, of: fsid, within: .seconds(30))

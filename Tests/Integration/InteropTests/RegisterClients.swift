@@ -47,7 +47,7 @@ final class RegisterClients: Sendable {
             try body()
         }
         for (name, address) in monitors {
-            let client = try await connect(to: address, name)
+            let client = try await DirectClient.admitted(identity, to: address)
             for register in Self.written + Self.replaced {
                 await act(client, .read, register, "", by: "the last look at \(name)")
             }
@@ -56,17 +56,9 @@ final class RegisterClients: Sendable {
         return state.withLockedValue { $0.history }
     }
 
-    private func connect(to address: EntityAddress, _ name: String) async throws -> DirectClient {
-        for _ in 0..<20 {
-            if let client = await DirectClient.connected(identity, to: address) { return client }
-            try await Task.sleep(for: .milliseconds(500))
-        }
-        throw OwnCluster.Failure(description: "mon.\(name) lets nobody in")
-    }
-
     /// Gives each register its first value.
     private func prepare() async throws {
-        let client = try await connect(to: monitors[0].address, monitors[0].name)
+        let client = try await DirectClient.admitted(identity, to: monitors[0].address)
         for register in Self.written { await act(client, .write, register, "\(register).0", by: "the first") }
         for register in Self.replaced {
             let began = now

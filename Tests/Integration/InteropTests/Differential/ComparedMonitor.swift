@@ -121,7 +121,7 @@ final class ComparedMonitor {
             number: Int64(entity.id) ?? -1,
             nonce: nonce, addresses: addresses)
         guard let address = side.addresses.msgr2,
-            let client = await DirectClient.connected(identity, to: address)
+            let client = try? await DirectClient.admitted(identity, to: address)
         else { throw OwnCluster.Failure(description: "\(entity) cannot connect\n\(log)") }
         for message in messages { client.send(message) }
         // Most messages get no reply. The reply to a later command shows that they were handled.
