@@ -22,7 +22,7 @@ final class OSDMapEncoder: OSDMapComponent {
         pending.beginEncoding(of: map, at: environment.now)
         try PGTempPrimer(service: service).primeTemporaries()
         pending.finishStates(of: map)
-        let next = try service.pendingMap()
+        let (requested, next) = (pending.incremental, try service.pendingMap())
         service.overrides.clean(in: next, searched: search)
         let nextCreating = service.pgCreation.creatingPGs(in: next)
         transaction.put(
@@ -32,7 +32,7 @@ final class OSDMapEncoder: OSDMapComponent {
         requireCompatibleClients(in: next)
         try ReleaseUpgrade(service: service).convertForNewRelease(next, nextCreating, into: &transaction)
         resetLaggy()
-        let final = try service.pendingMap()
+        let final = try pending.incremental == requested ? next : service.pendingMap()
         encodeMaps(final, into: &transaction)
         service.storeGuard.encodeUnseen(into: &transaction)
         var options = service.healthOptions
@@ -100,8 +100,10 @@ final class OSDMapEncoder: OSDMapComponent {
         if incremental.epoch % 64 != 0, decodedEpoch == map.epoch, let made = proposed?.map,
             made.epoch == incremental.epoch
         {
-            // The parts shared with the previous map have already been decoded.
-            let part = made.withoutParts(of: map).encodedWithCRC(features: made.encodingFeatures).bytes
+            // The parts shared with the previous map have already been decoded, and so has each pg_temp, in its incremental.
+            var changed = made.withoutParts(of: map)
+            changed.pgTemp = [:]
+            let part = changed.encodedWithCRC(features: made.encodingFeatures).bytes
             _ = try CephDecoder.decode(
                 OSDMap.self, from: part, named: "osdmap/\(service.fullKey(service.lastCommitted + 1))")
         } else {
