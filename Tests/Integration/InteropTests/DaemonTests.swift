@@ -116,13 +116,11 @@ struct DaemonTests {
 
     /// Polls `quorum_status` for up to a minute until its output matches, and returns that output.
     private func wait(for cluster: OwnCluster, _ isWanted: (String) -> Bool) throws -> String {
-        let deadline = Date().addingTimeInterval(60)
         var status = ""
-        while Date() < deadline {
+        try waitUntil("the quorum is as wanted: \(status)", every: 0.2) {
             status = try cluster.ceph("quorum_status", "-f", "json", limit: 20).text
-            if isWanted(status) { return status }
-            usleep(200_000)
+            return isWanted(status)
         }
-        throw OwnCluster.Failure(description: "the quorum is not as wanted after a minute: \(status)")
+        return status
     }
 }

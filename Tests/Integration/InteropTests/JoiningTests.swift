@@ -18,13 +18,9 @@ struct JoiningTests {
 
         #expect(try cluster.ceph("mon", "rm", "a").status == 0)
         #expect(cluster.exitStatus("a") == 0)
-        let deadline = Date().addingTimeInterval(40)
-        var seen: [[Int]] = []
-        repeat {
-            usleep(100_000)
-            seen = ["b", "c", "d"].map { cluster.status($0)?["quorum"] as? [Int] ?? [] }
-        } while Set(seen) != [[0, 1, 2]] && Date() < deadline
-        #expect(Set(seen) == [[0, 1, 2]])
+        try waitUntil("the other monitors form a quorum") {
+            ["b", "c", "d"].allSatisfy { cluster.status($0)?["quorum"] as? [Int] == [0, 1, 2] }
+        }
         let ranks = ["b", "c", "d"].map { cluster.status($0)?["rank"] as? Int }
         #expect(ranks == [0, 1, 2])
         #expect(try cluster.ceph("config-key", "set", "with", "three").status == 0)

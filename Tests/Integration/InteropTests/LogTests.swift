@@ -7,13 +7,8 @@ import Testing
 struct LogTests {
     /// Waits for up to a minute until a monitor's log has a matching line.
     private func wait(for pattern: String, in name: String, of cluster: OwnCluster) throws {
-        let deadline = Date().addingTimeInterval(60)
-        while cluster.log(name).range(of: pattern, options: .regularExpression) == nil {
-            guard Date() < deadline else {
-                throw OwnCluster.Failure(
-                    description: "mon.\(name) does not say '\(pattern)': \(cluster.log(name))")
-            }
-            usleep(50_000)
+        try waitUntil("mon.\(name) logs '\(pattern)': \(cluster.log(name))") {
+            cluster.log(name).range(of: pattern, options: .regularExpression) != nil
         }
     }
 

@@ -10,13 +10,13 @@ struct StatusPageTests {
         // Bash's /dev/tcp avoids a dependency on an HTTP client.
         let script =
             "exec 3<> /dev/tcp/127.0.0.1/$1 && printf 'GET %s HTTP/1.1\\r\\nHost: %s\\r\\n\\r\\n' \"$2\" \"$3\" >&3 && cat <&3"
-        let deadline = Date().addingTimeInterval(30)
-        while true {
-            let text = try Program.run("bash", ["-c", script, "bash", "\(port)", path, host], limit: 30).text
-            // The port opens a moment after the admin socket.
-            if !text.isEmpty || Date() > deadline { return text }
-            usleep(50_000)
+        var text = ""
+        // The port opens a moment after the admin socket.
+        try waitUntil("port \(port) replies") {
+            text = try Program.run("bash", ["-c", script, "bash", "\(port)", path, host], limit: 30).text
+            return !text.isEmpty
         }
+        return text
     }
 
     private func monitors(_ port: UInt16) throws -> [[String: Any]] {

@@ -70,7 +70,9 @@ struct LiveWriterTests {
         }
         defer {
             stop.isSet.store(true, ordering: .relaxed)
-            while !writer.isSet.load(ordering: .acquiring) { Thread.sleep(forTimeInterval: 0.01) }
+            #expect(throws: Never.self) {
+                try waitUntil("the writer stops", every: 0.01) { writer.isSet.load(ordering: .acquiring) }
+            }
         }
         var last = 0
         var views = 0

@@ -178,12 +178,6 @@ final class ComparedMonitor {
 
     /// Polls a condition for at most a minute.
     func wait(for subject: String, until isMet: () async throws -> Bool) async throws {
-        var timeout = Timeout(60)
-        while try await !isMet() {
-            guard !timeout.isOver() else {
-                throw OwnCluster.Failure(description: "timed out waiting for \(subject)\n\(log)")
-            }
-            try await Task.sleep(for: .milliseconds(50))
-        }
+        try await eventually("\(subject)\n\(log)", every: 0.05, isMet)
     }
 }
