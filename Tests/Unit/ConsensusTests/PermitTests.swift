@@ -63,4 +63,30 @@ import Testing
         network.sites = [[0], [1]]
         #expect(!network[1].member.isUnfitForClients)
     }
+
+    @Test func `one monitor of a site keeps serving if all of the site's stores have diverged`() throws {
+        let network = try TestNetwork(count: 5)
+        network.sites = [[0, 1], [2, 3]]
+        for rank in [2, 3] {
+            network[rank].repairObstacle = "no space"
+            network[rank].member.repair.plan(.diverged)
+        }
+        network.run(10)
+        #expect([2, 3].map { network[$0].member.isUnfitForClients } == [false, true])
+    }
+
+    @Test func `one slow round on an idle cluster postpones a repair only for a minute`() throws {
+        let network = try TestNetwork()
+        func attempt(after seconds: Double) -> StoreChange? {
+            network.run(seconds)
+            network[1].member.repair.plan(.partlyUnreadable)
+            network.run(0.1)
+            return network[1].storeChange
+        }
+        network.run(10)
+        let now = network[0].member.environment.monotonicTime
+        network[0].member.paxos.pace.noteRound(from: now - .seconds(2), to: now)
+        #expect(attempt(after: 10) == nil)
+        #expect(attempt(after: 60) == .partlyUnreadable)
+    }
 }
