@@ -102,8 +102,8 @@ import Testing
     }
 
     @Test func `A database can be compacted`() throws {
-        let folder = try TemporaryDirectory()
-        let path = try folder.copy(of: "\(small)/store.db", as: "store.db")
+        let directory = try TemporaryDirectory()
+        let path = try directory.copy(of: "\(small)/store.db", as: "store.db")
         switch try DatabaseRewrite.run(path: path, blockSize: 4096, compresses: true) {
         case .done: print("compacted")
         case .locked: print("another process has the store open")
@@ -152,8 +152,8 @@ import Testing
     }
 
     @Test func `The CRUSH map of bad epochs can be replaced`() throws {
-        let folder = try TemporaryDirectory()
-        let store = try LevelDBStore(path: try folder.copy(of: "\(small)/store.db", as: "store.db"))
+        let directory = try TemporaryDirectory()
+        let store = try LevelDBStore(path: try directory.copy(of: "\(small)/store.db", as: "store.db"))
         let rewrite = try CrushRewrite(store, goodEpoch: -3, crush: nil)
         if rewrite.isNeeded {
             let content = try rewrite.content { print($0) }

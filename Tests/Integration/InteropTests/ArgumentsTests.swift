@@ -27,7 +27,7 @@ import Testing
     }
 
     @Test func `No program has lost a command or an option, or gained a required argument`() throws {
-        let fixture = "\(Fixtures.folder)/compatibility/arguments.txt"
+        let fixture = "\(Fixtures.directory)/compatibility/arguments.txt"
         let old = try String(contentsOfFile: fixture, encoding: .utf8).split(separator: "\n").map(String.init)
         #expect(old.count > 350)
         var new: Set<String> = []

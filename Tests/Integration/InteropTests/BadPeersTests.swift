@@ -26,7 +26,7 @@ struct BadPeersTests {
 
     @Test func `a wrong key, an unknown name and insufficient capabilities are rejected and logged`() throws {
         let cluster = try OwnCluster()
-        let ring = "\(cluster.folder.path)/strangers"
+        let ring = "\(cluster.directory.path)/strangers"
         for name in ["client.admin", "client.nobody"] {
             let create = name == "client.admin" ? ["--create-keyring"] : []
             #expect(try Program.run("ceph-authtool", create + [ring, "--gen-key", "-n", name]).status == 0)
@@ -39,7 +39,7 @@ struct BadPeersTests {
         #expect(cluster.log().contains("unexpected key of client.admin"))
         #expect(cluster.log().contains("couldn't find entity name: client.nobody"))
 
-        let low = "\(cluster.folder.path)/low"
+        let low = "\(cluster.directory.path)/low"
         let caps = ["auth", "get-or-create", "client.low", "mon", "allow r", "-o", low]
         #expect(try cluster.ceph(caps, limit: 20).status == 0)
         let refused = try cluster.ceph(["--keyring", low, "-n", "client.low", "osd", "pool", "create", "x"])

@@ -11,7 +11,7 @@ struct BlockDeviceTests {
     private static var roots: [CephRoot?] { [nil] + CephRoot.all.map(Optional.some) }
 
     private func client(_ cluster: OwnCluster, _ name: String, osd: String) throws -> [String] {
-        let keyring = "\(cluster.folder.path)/\(name)"
+        let keyring = "\(cluster.directory.path)/\(name)"
         let made = try cluster.ceph(
             "auth", "get-or-create", "client.\(name)", "mon", "profile rbd", "osd", osd, "-o", keyring)
         #expect(made.status == 0, "\(made.errorText)")

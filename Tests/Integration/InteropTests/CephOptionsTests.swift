@@ -20,7 +20,7 @@ struct CephOptionsTests {
 
     @Test func `options for files, counters and the store take effect, and the others are named`() throws {
         let cluster = try OwnCluster(engine: "rocksdb", options: "mon_cpu_threads = 2")
-        let directory = cluster.folder.path
+        let directory = cluster.directory.path
         for name in ["mon_compact_on_start", "ms_die_on_bug"] {
             try #require(try cluster.ceph("config", "set", "mon", name, "true").status == 0)
         }

@@ -39,7 +39,7 @@ final class ClusterWriters: Sendable {
         of cluster: OwnCluster, group: MultiThreadedEventLoopGroup = ClusterWriters.group,
         startingAt addresses: [String]? = nil
     ) throws -> MonClient {
-        let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.folder.path)/keyring"))
+        let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.directory.path)/keyring"))
         let configuration = MonClientConfiguration(
             monitors: (addresses ?? cluster.addresses).compactMap { EntityAddressVector($0) },
             name: AuthEntityName(.client, "admin"), keyring: try KeyRing(bytes: ByteBuffer(bytes: keyring)))

@@ -6,18 +6,18 @@ import Testing
 /// image includes.
 @Suite(.tier(.ceph)) struct ContainerTests {
     private final class Container {
-        let folder: TemporaryDirectory
+        let directory: TemporaryDirectory
         /// A loopback address on which the monitor can use the default ports.
         let address: String
         let metrics: String
         private var process: Process?
-        private static let package = URL(fileURLWithPath: Fixtures.folder)
+        private static let package = URL(fileURLWithPath: Fixtures.directory)
             .deletingLastPathComponent().deletingLastPathComponent().path
         private static let programs = URL(fileURLWithPath: Program.built("monctl"))
             .deletingLastPathComponent().path
 
         init() throws {
-            folder = try TemporaryDirectory()
+            directory = try TemporaryDirectory()
             address = "127.\(Int.random(in: 1...254)).\(Int.random(in: 0...255)).\(Int.random(in: 1...254))"
             metrics = "127.0.0.1:\(try CephMonitor.freePort())"
         }
@@ -26,8 +26,8 @@ import Testing
 
         private var environment: [String: String] {
             [
-                "PATH": "\(Self.programs):/usr/bin:/bin", "DATA": folder.path, "METRICS": metrics,
-                "MON_ADDR": address, "KEYRING": "\(folder.path)/none",
+                "PATH": "\(Self.programs):/usr/bin:/bin", "DATA": directory.path, "METRICS": metrics,
+                "MON_ADDR": address, "KEYRING": "\(directory.path)/none",
             ]
         }
 
@@ -36,8 +36,8 @@ import Testing
             process.executableURL = URL(fileURLWithPath: "\(Self.package)/deploy/container/entrypoint")
             process.environment = environment
             process.standardInput = FileHandle.nullDevice
-            process.standardOutput = try folder.file("out")
-            process.standardError = try folder.file("err")
+            process.standardOutput = try directory.file("out")
+            process.standardError = try directory.file("err")
             try process.start()
             self.process = process
         }
@@ -61,7 +61,7 @@ import Testing
 
         func monctl(_ arguments: String...) throws -> ProgramResult {
             try Program.run(
-                Program.built("monctl"), ["-c", "\(folder.path)/ceph.conf", "--timeout", "30"] + arguments)
+                Program.built("monctl"), ["-c", "\(directory.path)/ceph.conf", "--timeout", "30"] + arguments)
         }
     }
 

@@ -8,14 +8,14 @@ struct CrashReportTests {
     @Test(arguments: [SIGSEGV, SIGABRT])
     func `a monitor that crashes leaves a report, and starts again`(signal: Int32) throws {
         let cluster = try OwnCluster(options: "crash_dir = $run_dir/crash")
-        let folder = "\(cluster.folder.path)/crash"
-        try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
+        let directory = "\(cluster.directory.path)/crash"
+        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
         Foundation.kill(try #require(cluster.processID()), signal)
         #expect(cluster.exitStatus("a") == signal)
-        let ids = try FileManager.default.contentsOfDirectory(atPath: folder)
+        let ids = try FileManager.default.contentsOfDirectory(atPath: directory)
         let id = try #require(ids.first)
-        #expect(ids.count == 1 && FileManager.default.fileExists(atPath: "\(folder)/\(id)/done"))
-        let meta = try Data(contentsOf: URL(filePath: "\(folder)/\(id)/meta"))
+        #expect(ids.count == 1 && FileManager.default.fileExists(atPath: "\(directory)/\(id)/done"))
+        let meta = try Data(contentsOf: URL(filePath: "\(directory)/\(id)/meta"))
         let report = try #require(try JSONSerialization.jsonObject(with: meta) as? [String: Any])
         #expect(report["crash_id"] as? String == id)
         #expect(report["entity_name"] as? String == "mon.a")

@@ -19,14 +19,15 @@ struct DaemonKillTests {
 
         init(_ number: Int, _ cluster: OwnCluster) throws {
             self.number = number
-            acknowledgements = "\(cluster.folder.path)/writer.\(number)"
+            acknowledgements = "\(cluster.directory.path)/writer.\(number)"
             process.executableURL = URL(fileURLWithPath: LibradosClient.python)
             process.arguments = [
-                "\(Fixtures.folder)/interop/write.py", cluster.configuration, "\(number)", acknowledgements,
+                "\(Fixtures.directory)/interop/write.py", cluster.configuration, "\(number)",
+                acknowledgements,
             ]
             process.standardInput = FileHandle.nullDevice
             process.standardOutput = FileHandle.nullDevice
-            process.standardError = try cluster.folder.file("writer.\(number).err")
+            process.standardError = try cluster.directory.file("writer.\(number).err")
             try process.start()
         }
 

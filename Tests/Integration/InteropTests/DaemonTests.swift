@@ -71,10 +71,10 @@ struct DaemonTests {
         let profiler = try cluster.ceph("tell", "mon.a", "heap", "start_profiler")
         #expect(profiler.status == 95 && profiler.errorText.contains("this tcmalloc has no profiler"))
         let reader = try cluster.ceph("auth", "get-or-create", "client.reader", "mon", "allow r")
-        try reader.output.write(to: cluster.folder.url.appendingPathComponent("reader"))
+        try reader.output.write(to: cluster.directory.url.appendingPathComponent("reader"))
         let denied = try cluster.ceph(
             [
-                "-n", "client.reader", "--keyring", "\(cluster.folder.path)/reader", "tell", "mon.a",
+                "-n", "client.reader", "--keyring", "\(cluster.directory.path)/reader", "tell", "mon.a",
                 "mon_status",
             ])
         #expect(denied.status == 13, "\(denied.errorText)")
@@ -88,9 +88,9 @@ struct DaemonTests {
 
     @Test func `a store created by ceph-mon opens in swift-ceph-mon, and ceph-mon sees later changes`() throws
     {
-        let folder = try TemporaryDirectory()
-        let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
-        let known = try #require(try OwnMonitor.start(on: store, in: folder))
+        let directory = try TemporaryDirectory()
+        let store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
+        let known = try #require(try OwnMonitor.start(on: store, in: directory))
         #expect(try known.ceph("config-key", "set", "made", "here").status == 0)
         #expect(try known.ceph("osd", "dump").text.hasPrefix("epoch "))
         known.stop()

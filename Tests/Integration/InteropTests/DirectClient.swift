@@ -26,7 +26,7 @@ final class DirectClient: Dispatcher {
 
         /// The identity of `client.admin`.
         static func admin(of cluster: OwnCluster) throws -> Identity {
-            let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.folder.path)/keyring"))
+            let keyring = try Data(contentsOf: URL(fileURLWithPath: "\(cluster.directory.path)/keyring"))
             return Identity(
                 entity: AuthEntityName(.client, "admin"),
                 keyring: try KeyRing(bytes: ByteBuffer(bytes: keyring)), says: .client)

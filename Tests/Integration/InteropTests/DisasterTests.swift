@@ -5,12 +5,12 @@ import Testing
 /// Compares the disaster recovery commands with Ceph's tools, and starts ceph-mon on their results.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct DisasterTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
+        directory = try TemporaryDirectory()
+        store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
     }
 
     private func tool(_ arguments: String...) throws -> ProgramResult {
@@ -28,7 +28,7 @@ struct DisasterTests {
     }
 
     private func makeKeyring() throws -> String {
-        let path = "\(folder.path)/keyring"
+        let path = "\(directory.path)/keyring"
         try Program.run(
             "ceph-authtool", ["--create-keyring", path, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *"])
         return path
@@ -36,9 +36,9 @@ struct DisasterTests {
 
     @Test func `A store is rebuilt from OSD maps as Ceph rebuilds it, and ceph-mon starts on it`() throws {
         try keepOSDMapsAlone()
-        let theirs = try folder.copy(of: store, as: "theirs")
+        let theirs = try directory.copy(of: store, as: "theirs")
         let keyring = try makeKeyring()
-        let conf = "\(folder.path)/ceph.conf"
+        let conf = "\(directory.path)/ceph.conf"
         let fsid = "11111111-2222-3333-4444-555555555555"
         let address = "127.0.0.1:\(try CephMonitor.freePort())"
         try "[global]\nfsid = \(fsid)\nmon_host = \(address)\n"
@@ -65,7 +65,7 @@ struct DisasterTests {
     }
 
     private func poolNames() throws -> String {
-        let map = try tool("\(Fixtures.folder)/stores/small", "get", "osdmap", "-f", "json")
+        let map = try tool("\(Fixtures.directory)/stores/small", "get", "osdmap", "-f", "json")
         let json = try #require(try JSONSerialization.jsonObject(with: map.output) as? [String: Any])
         let pools = try #require(json["pools"] as? [[String: Any]])
         return pools.compactMap { $0["pool_name"] as? String }.map { $0 + "\n" }.joined()
@@ -92,7 +92,7 @@ struct DisasterTests {
         let before = try questions.map {
             try Program.run(Program.built("monstore-tool"), [store, "ask"] + $0)
         }
-        let maps = try folder.copy(of: store, as: "maps")
+        let maps = try directory.copy(of: store, as: "maps")
         // Corrupt an old OSD map, and destroy the list of database files.
         let table = "\(store)/store.db/000008.ldb"
         var bytes = try Data(contentsOf: URL(fileURLWithPath: table))
@@ -100,7 +100,7 @@ struct DisasterTests {
         try bytes.write(to: URL(fileURLWithPath: table))
         try FileManager.default.removeItem(atPath: "\(store)/store.db/CURRENT")
         #expect(try tool(store, "check").status == 65)
-        let new = "\(folder.path)/ceph-a"
+        let new = "\(directory.path)/ceph-a"
         let result = try tool(new, "rescue", "--osd-maps", maps, "--old", store)
         #expect(result.status == 0, "\(result.errorText)")
         #expect(result.text.contains("is corrupt"), "\(result.text)")
@@ -112,7 +112,7 @@ struct DisasterTests {
     }
 
     @Test func `A rewritten CRUSH map is proposed as Ceph proposes it`() throws {
-        let theirs = try folder.copy(of: store, as: "theirs")
+        let theirs = try directory.copy(of: store, as: "theirs")
         let expected = try Program.run(
             "ceph-monstore-tool", [theirs, "rewrite-crush", "--", "--good-epoch", "-3"])
         let found = try tool(store, "rewrite-crush", "--good-epoch=-3", "--no-undo")
@@ -130,13 +130,13 @@ struct DisasterTests {
         let before = try #require(
             try tool(store, "show-versions", "osdmap").text.split(whereSeparator: \.isWhitespace).last.flatMap
             { Int($0) })
-        let good = "\(folder.path)/good"
+        let good = "\(directory.path)/good"
         #expect(try tool(store, "get", "crushmap", "--version", "3", "--out", good).status == 0)
         let result = try tool(store, "rewrite-crush", "--good-epoch", "3", "--commit", "--no-undo")
         #expect(result.status == 0, "\(result.errorText)")
         let monitor = try CephMonitor(dataDirectory: store)
         #expect(try monitor.ceph("osd", "stat").text.contains("epoch: e\(before + 1)"))
-        let now = "\(folder.path)/now"
+        let now = "\(directory.path)/now"
         #expect(try monitor.ceph("osd", "getcrushmap", "-o", now).status == 0)
         #expect(FileManager.default.contents(atPath: now) == FileManager.default.contents(atPath: good))
     }

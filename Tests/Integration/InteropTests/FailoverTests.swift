@@ -58,10 +58,11 @@ struct FailoverTests {
         try await Task.sleep(for: .milliseconds(500))
     }
 
-    private func expect(_ keys: [String], in folder: String) throws {
-        let store = try SnapshotStore(path: "\(folder)/store.db")
+    private func expect(_ keys: [String], in directory: String) throws {
+        let store = try SnapshotStore(path: "\(directory)/store.db")
         let missing = try keys.filter { try store.value(of: StoreKey("mon_config_key", $0)) == nil }
-        #expect(missing.isEmpty, "\(folder) lacks \(missing.count) acknowledged keys: \(missing.prefix(5))")
+        #expect(
+            missing.isEmpty, "\(directory) lacks \(missing.count) acknowledged keys: \(missing.prefix(5))")
     }
 
     private func expectNewcomerToCopy(_ cluster: OwnCluster) throws {
@@ -118,7 +119,7 @@ struct FailoverTests {
         let leader = try #require(cluster.leader())
         let measured = try Program.run(
             Program.built("monbench"),
-            ["cluster", cluster.configuration, "--failover", "\(cluster.folder.path)/mon.\(leader).pid"],
+            ["cluster", cluster.configuration, "--failover", "\(cluster.directory.path)/mon.\(leader).pid"],
             limit: 60)
         let words = measured.text.split(separator: " ")
         let seconds = try #require(words.dropLast().last.flatMap { Double($0) }, "\(measured.errorText)")

@@ -41,7 +41,7 @@ struct FollowerHarmTests {
     @Test func `A backup that cannot be written releases the monitor's copy`() throws {
         let words = [
             Program.built("monctl"), "-c", cluster.configuration, "backup", "--to",
-            "\(cluster.folder.path)/b",
+            "\(cluster.directory.path)/b",
         ]
         let result = try Program.run(
             "/bin/sh", ["-c", "trap '' XFSZ; ulimit -f 1; exec \"$@\"", "sh"] + words)
@@ -50,8 +50,8 @@ struct FollowerHarmTests {
     }
 
     @Test func `A backup of another cluster is not replaced`() throws {
-        let directory = cluster.folder.path
-        let packed = "\(Fixtures.folder)/compatibility/8736822.tar.gz"
+        let directory = cluster.directory.path
+        let packed = "\(Fixtures.directory)/compatibility/8736822.tar.gz"
         try #require(try Program.run("tar", ["-xzf", packed, "-C", directory]).status == 0)
         let file = URL(filePath: "\(directory)/8736822-leveldb/backup")
         let before = try Data(contentsOf: file)
@@ -63,7 +63,7 @@ struct FollowerHarmTests {
     }
 
     @Test func `Alerts continue while the archive cannot be written, and the archive catches up`() throws {
-        let archive = "\(cluster.folder.path)/archive"
+        let archive = "\(cluster.directory.path)/archive"
         let follower = Process()
         follower.executableURL = URL(fileURLWithPath: "/bin/sh")
         follower.arguments = [
@@ -71,7 +71,7 @@ struct FollowerHarmTests {
             "follow",
             archive, "--listen", "127.0.0.1:0",
         ]
-        follower.standardError = try cluster.folder.file("follow.err")
+        follower.standardError = try cluster.directory.file("follow.err")
         try follower.start()
         defer { follower.crash() }
         func limitFiles(to size: String) throws {
@@ -98,7 +98,7 @@ struct FollowerHarmTests {
     }
 
     @Test func `Unusual names and values are restored by the printed commands`() throws {
-        let (old, new) = ("\(cluster.folder.path)/old", "\(cluster.folder.path)/new")
+        let (old, new) = ("\(cluster.directory.path)/old", "\(cluster.directory.path)/new")
         let environment = ["CEPH_ARGS": "-c \(cluster.configuration)"]
         let create = #"""
             ceph auth add 'client.a;b\c' mon 'allow r'

@@ -33,7 +33,7 @@ struct FollowerLeakTests {
     /// Kills a follower after a random number of requests, and then makes a backup.
     /// - Parameter isFull: whether both start without their files, and therefore with a full copy.
     private func runRound(_ provider: SyncProvider, isFull: Bool, _ random: inout SeededRandom) throws {
-        let directory = provider.cluster.folder.path
+        let directory = provider.cluster.directory.path
         let (archive, backup) = ("\(directory)/\(isFull ? "new-archive" : "archive")", "\(directory)/backup")
         if isFull { for path in [archive, backup] { try? FileManager.default.removeItem(atPath: path) } }
         let last = try provider.receivedMessages() + Int.random(in: 1...(isFull ? 10 : 4), using: &random)

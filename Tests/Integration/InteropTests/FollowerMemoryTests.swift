@@ -18,7 +18,7 @@ struct FollowerMemoryTests {
     private static let valueSize = 1_000_000
 
     private let provider: SyncProvider
-    private var directory: String { provider.cluster.folder.path }
+    private var directory: String { provider.cluster.directory.path }
     private var archive: String { "\(directory)/archive" }
 
     init() throws {

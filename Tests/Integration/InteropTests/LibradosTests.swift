@@ -18,10 +18,10 @@ struct LibradosTests {
         init() throws {
             own = try OwnCluster(options: "paxos_propose_interval = 0.05\npaxos_min_wait = 0.02")
             own.stop()
-            let copy = try own.folder.copy(of: own.dataDirectory(), as: "copy")
+            let copy = try own.directory.copy(of: own.dataDirectory(), as: "copy")
             original = try CephMonitor(dataDirectory: copy)
             try own.start()
-            originalAdmin = ["keyring=\(own.folder.path)/keyring", "paxos_propose_interval=0.05"]
+            originalAdmin = ["keyring=\(own.directory.path)/keyring", "paxos_propose_interval=0.05"]
         }
 
         func ask(_ commands: [String], as options: [String] = []) throws -> (
@@ -100,7 +100,7 @@ struct LibradosTests {
     @Test(arguments: ["", OwnCluster.manyThreads])
     func `clients that connect simultaneously all get prompt replies`(options: String) throws {
         let cluster = try OwnCluster(options: options)
-        let script = "\(Fixtures.folder)/interop/connect.py"
+        let script = "\(Fixtures.directory)/interop/connect.py"
         let parts = try #require(cluster.addresses.first).dropFirst().dropLast().split(separator: ",")
         for address in parts {
             let result = try Program.run(

@@ -24,7 +24,7 @@ final class ManualHost {
         let programs = URL(fileURLWithPath: Program.built("monctl")).deletingLastPathComponent().path
         environment = [
             "PATH": "/run/bin:\(programs):/usr/sbin:/usr/bin:/sbin:/bin",
-            "FIXTURES": "\(Fixtures.folder)/pages", "CALLS": "\(directory.path)/calls",
+            "FIXTURES": "\(Fixtures.directory)/pages", "CALLS": "\(directory.path)/calls",
         ]
         namespaces.executableURL = URL(fileURLWithPath: try #require(Program.installed("unshare")))
         // As process 1, bash reaps the daemons. When it is killed, the kernel kills them all.

@@ -34,21 +34,24 @@ struct MistakeTests {
 
     @Test func `mistakes in starting a monitor get errors that give the fix`() throws {
         let cluster = try OwnCluster()
-        let (conf, folder) = (cluster.configuration, cluster.folder.path)
+        let (conf, directory) = (cluster.configuration, cluster.directory.path)
         let text = try String(contentsOfFile: conf, encoding: .utf8)
         // Use the same addresses with another data directory.
-        let second = "\(folder)/second.conf"
-        try text.replacing("\(folder)/$name", with: "\(folder)/second/$name").replacing("run_dir", with: "#")
-            .write(toFile: second, atomically: true, encoding: .utf8)
-        try FileManager.default.createDirectory(atPath: "\(folder)/second", withIntermediateDirectories: true)
+        let second = "\(directory)/second.conf"
+        try text.replacing("\(directory)/$name", with: "\(directory)/second/$name").replacing(
+            "run_dir", with: "#"
+        )
+        .write(toFile: second, atomically: true, encoding: .utf8)
+        try FileManager.default.createDirectory(
+            atPath: "\(directory)/second", withIntermediateDirectories: true)
         let made = try Program.run(Program.built("swift-ceph-mon"), ["-c", second, "-i", "a", "--mkfs"])
         #expect(made.status == 0, "\(made.errorText)")
-        let broken = "\(folder)/broken.conf"
+        let broken = "\(directory)/broken.conf"
         try "[global\nfsid = 1\n".write(toFile: broken, atomically: true, encoding: .utf8)
 
         let daemon = "swift-ceph-mon"
         try check([
-            Mistake(daemon, "-c", conf, "-i", "b", "-f", says: ["\(folder)/mon.b", "'mkfs'", "mon.a"]),
+            Mistake(daemon, "-c", conf, "-i", "b", "-f", says: ["\(directory)/mon.b", "'mkfs'", "mon.a"]),
             Mistake(daemon, "-c", conf, "-i", "a", "-f", says: ["is open in swift-ceph-mon (pid "]),
             Mistake(
                 daemon, "-c", second, "-i", "a", "-f", "--ms-bind-retry-delay=0",
@@ -58,25 +61,25 @@ struct MistakeTests {
                 daemon, "-c", conf, "-i", "a", "--public-adr", "::1", says: ["did you mean --public-addr?"]),
             Mistake(
                 daemon, "-c", conf, "-i", "a", "--public-addr", "10.0.0", says: ["'10.0.0'", "10.0.0.1:3300"]),
-            Mistake(daemon, "-c", "\(folder)/none.conf", "-i", "a", says: ["none.conf", "No such file"]),
+            Mistake(daemon, "-c", "\(directory)/none.conf", "-i", "a", says: ["none.conf", "No such file"]),
             Mistake(daemon, "-c", broken, "-i", "a", says: ["broken.conf"]),
             Mistake(
-                daemon, "-c", second, "-i", "b", "--mkfs", "--keyring", "\(folder)/none",
-                says: ["no keyring at \(folder)/none", "--generate-keyring"]),
+                daemon, "-c", second, "-i", "b", "--mkfs", "--keyring", "\(directory)/none",
+                says: ["no keyring at \(directory)/none", "--generate-keyring"]),
             Mistake(daemon, "-c", conf, "-i", "a", "--setuser", "cehp", says: ["no user 'cehp'"]),
         ])
     }
 
     @Test func `mistakes in monctl commands get errors that give the fix`() throws {
         let cluster = try OwnCluster()
-        let (conf, folder) = (cluster.configuration, cluster.folder.path)
+        let (conf, directory) = (cluster.configuration, cluster.directory.path)
         let address = try #require(cluster.addresses.first)
         // Without a configuration file, the monitor's address and a key are enough.
         let plain = try Program.run(
-            Program.built("monctl"), ["-m", address, "-k", "\(folder)/keyring", "mon", "stat"],
+            Program.built("monctl"), ["-m", address, "-k", "\(directory)/keyring", "mon", "stat"],
             environment: ["CEPH_CONF": ""])
         #expect(plain.text.contains("quorum 0 a"), "\(plain.errorText)")
-        let damaged = "\(folder)/damaged"
+        let damaged = "\(directory)/damaged"
         try "[client.admin]\n\tkey = secret\n".write(toFile: damaged, atomically: true, encoding: .utf8)
         let nobody = "127.0.0.1:\(try CephMonitor.freePort())"
 
@@ -110,14 +113,14 @@ struct MistakeTests {
                 says: ["no key for client.bob", "--keyring"]),
             Mistake("monctl", "-c", "/dev/zero", "status", says: ["not a regular file"]),
             Mistake("monctl", "-c", conf, "-k", damaged, "status", says: ["corrupt key"]),
-            Mistake("monctl", "-c", "\(folder)/none.conf", "status", says: ["none.conf", "No such file"]),
+            Mistake("monctl", "-c", "\(directory)/none.conf", "status", says: ["none.conf", "No such file"]),
             Mistake(
                 "monctl", "-c", conf, "-m", nobody, "--timeout", "1", "status",
                 says: [nobody, "no reply within 1 s", "no monitor is listening", "systemctl start"]),
         ])
         // As with `ceph`, options can come from the environment. The command line takes precedence.
         let variables = [
-            "CEPH_ARGS": "--id nobody -m \(address)", "CEPH_KEYRING": "\(folder)/keyring", "CEPH_CONF": "",
+            "CEPH_ARGS": "--id nobody -m \(address)", "CEPH_KEYRING": "\(directory)/keyring", "CEPH_CONF": "",
         ]
         for words in [["--id", "admin", "osd", "stat"], ["osd", "stat", "--user", "admin"]] {
             let named = try Program.run(Program.built("monctl"), words, environment: variables)
@@ -126,7 +129,7 @@ struct MistakeTests {
         // As with `ceph`, options may come last, and the whole command may be one word.
         let late = try Program.run(Program.built("monctl"), ["-c", conf, "osd ls", "-f", "json"])
         #expect(late.text == "[]\n", "\(late.errorText)")
-        let withoutFile = ["-c", "/dev/null", "-m", address, "-k", "\(folder)/keyring", "osd", "stat"]
+        let withoutFile = ["-c", "/dev/null", "-m", address, "-k", "\(directory)/keyring", "osd", "stat"]
         let direct = try Program.run(Program.built("monctl"), withoutFile)
         #expect(direct.text.hasPrefix("0 osds: 0 up"), "\(direct.errorText)")
         let help = try Program.run(Program.built("monctl"), ["help", "osd", "pool", "create"])
@@ -134,11 +137,11 @@ struct MistakeTests {
     }
 
     @Test func `mistakes in monstore-tool commands get errors that give the fix`() throws {
-        let folder = try TemporaryDirectory()
-        let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
+        let directory = try TemporaryDirectory()
+        let store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"
         try check([
-            Mistake(tool, folder.path, "summary", says: ["contain stores: ceph-a"], status: 66),
+            Mistake(tool, directory.path, "summary", says: ["contain stores: ceph-a"], status: 66),
             Mistake(tool, store, "sumary", says: ["did you mean 'summary'?"], status: 64),
             Mistake(tool, store, "ask", "osd", "df", says: ["manager"], status: 22),
             Mistake(tool, store, "ask", "osd", "pool", "rm", "rbd", says: ["only read-only commands"]),
@@ -149,10 +152,10 @@ struct MistakeTests {
 
     @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
     func `a store that the user may not read gives a permission error`() throws {
-        let folder = try TemporaryDirectory()
-        let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "ceph-a")
+        let directory = try TemporaryDirectory()
+        let store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "ceph-a")
         let tool = "monstore-tool"
-        chmod(folder.path, 0o755)
+        chmod(directory.path, 0o755)
         chmod(store, 0o700)
         let other = try Program.run(
             "setpriv", ["--reuid", "65534", "--clear-groups", Program.built(tool), store, "summary"])

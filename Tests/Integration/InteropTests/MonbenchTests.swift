@@ -18,7 +18,7 @@ struct MonbenchTests {
 
     @Test func `more clients can connect at once than the limit on unauthenticated connections`() throws {
         let cluster = try OwnCluster()
-        let pidFile = "\(cluster.folder.path)/mon.a.pid"
+        let pidFile = "\(cluster.directory.path)/mon.a.pid"
         let runs = try runs(["logins", cluster.configuration, "--clients", "600", "--pid-file", pidFile])
         #expect(runs.map { $0["name"] as? String } == ["in turn", "at once"])
         for run in runs {

@@ -18,14 +18,14 @@ private let canMount: Bool = {
 struct OrchestratorTests {
     /// The results of running a monitor with an orchestrator's command lines.
     private struct Run {
-        let folder: TemporaryDirectory
+        let directory: TemporaryDirectory
 
         init(_ program: String, _ orchestrator: String) throws {
-            folder = try TemporaryDirectory()
+            directory = try TemporaryDirectory()
             let port = try Self.freePair()
-            let words = ["-m", "--propagation", "private", "\(Fixtures.folder)/orchestrators/start"]
+            let words = ["-m", "--propagation", "private", "\(Fixtures.directory)/orchestrators/start"]
             let result = try Program.run(
-                "unshare", words + [program, folder.path, "\(port)", orchestrator])
+                "unshare", words + [program, directory.path, "\(port)", orchestrator])
             try #require(result.status == 0, "\(result.errorText)")
         }
 
@@ -39,7 +39,7 @@ struct OrchestratorTests {
         }
 
         func text(_ name: String) throws -> String {
-            try String(contentsOfFile: "\(folder.path)/\(name)", encoding: .utf8)
+            try String(contentsOfFile: "\(directory.path)/\(name)", encoding: .utf8)
         }
     }
 
@@ -94,7 +94,7 @@ struct OrchestratorTests {
     /// Each procedure runs in its own isolated host, and is idle half of the time. The calls block, so Swift tasks would run
     /// only one procedure per core.
     private static func walk(_ release: String, _ root: String?) throws -> [String: ProgramResult] {
-        let program = "\(Fixtures.folder)/orchestrators/run-ways"
+        let program = "\(Fixtures.directory)/orchestrators/run-ways"
         let environment = root.map { ["CEPH_ROOT": $0] } ?? [:]
         let results = NIOLockedValueBox<[String: Result<ProgramResult, any Error>]>([:])
         let queue = OperationQueue()
@@ -112,7 +112,7 @@ struct OrchestratorTests {
 
     @Test func `monitors start, join, move and leave with the procedures of common tools and guides`() throws
     {
-        let steps = try String(contentsOfFile: "\(Fixtures.folder)/orchestrators/ways", encoding: .utf8)
+        let steps = try String(contentsOfFile: "\(Fixtures.directory)/orchestrators/ways", encoding: .utf8)
             .split(separator: "\n").filter { $0.hasPrefix("== ") }.map { String($0.dropFirst(3)) }
         #expect(Set(steps.map { String($0.prefix { $0 != ":" }) }) == Set(Self.people))
         let releases: [(String, String?)] = [("pacific", nil)] + CephRoot.all.map { ($0.release, $0.path) }

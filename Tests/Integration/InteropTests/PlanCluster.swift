@@ -79,7 +79,7 @@ final class PlanCluster {
         try key.output.write(toFile: keyring, atomically: true, encoding: .utf8)
     }
 
-    private var keyring: String { "\(cluster.folder.path)/planner.keyring" }
+    private var keyring: String { "\(cluster.directory.path)/planner.keyring" }
 
     private func makeTree() throws {
         for (host, osds) in cluster.hosts.enumerated() {
@@ -145,7 +145,7 @@ final class PlanCluster {
 
     /// The lines of the audit log about the planner's key.
     func auditedCommands() throws -> [Substring] {
-        try String(contentsOfFile: "\(cluster.folder.path)/mon.a.cluster.log", encoding: .utf8)
+        try String(contentsOfFile: "\(cluster.directory.path)/mon.a.cluster.log", encoding: .utf8)
             .split(separator: "\n").filter { $0.contains("entity='client.planner'") }
     }
 
@@ -154,7 +154,8 @@ final class PlanCluster {
     /// The bytes of objects and shards that each running OSD has written since it started.
     func bytesWritten() throws -> [Int: Int] {
         try runningOSDs.reduce(into: [:]) { bytes, osd in
-            let counters = try AdminClient.object("perf dump", at: "\(cluster.folder.path)/osd.\(osd).asok")
+            let counters = try AdminClient.object(
+                "perf dump", at: "\(cluster.directory.path)/osd.\(osd).asok")
             bytes[osd] = (counters["bluestore"] as? [String: Any])?["write_big_bytes"] as? Int
         }
     }
@@ -216,7 +217,7 @@ final class PlanCluster {
     private func hasNoStrays(_ pgs: [PG]) throws -> Bool {
         guard pgs.allSatisfy({ $0.states.contains("clean") }) else { return true }
         return try runningOSDs.allSatisfy { osd in
-            let status = try AdminClient.object("status", at: "\(cluster.folder.path)/osd.\(osd).asok")
+            let status = try AdminClient.object("status", at: "\(cluster.directory.path)/osd.\(osd).asok")
             return status["num_pgs"] as? Int == pgs.flatMap(\.acting).count { $0 == osd }
         }
     }

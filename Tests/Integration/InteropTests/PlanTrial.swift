@@ -17,7 +17,7 @@ struct PlanTrial {
 
     /// Plans and executes commands. Like a plan, the execution stops at the first refusal.
     mutating func check(_ commands: [String]) throws {
-        let file = "\(lab.cluster.folder.path)/plan.txt"
+        let file = "\(lab.cluster.directory.path)/plan.txt"
         try commands.joined(separator: "\n").write(toFile: file, atomically: true, encoding: .utf8)
         let prediction = try lab.prediction(["--file", file])
         // An undersized PG fills its acting set with any OSD that has a recent log, including one that only an

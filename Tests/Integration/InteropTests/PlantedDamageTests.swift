@@ -29,8 +29,8 @@ struct PlantedDamageTests {
 
     @Test(arguments: releases.flatMap { release in damages(of: release.small).map { (release, $0) } })
     private func `ceph-mon starts on each repaired store`(release: Release, damage: PlantedDamage) throws {
-        let folder = try TemporaryDirectory()
-        let store = try folder.copy(of: release.small.path, as: "mon")
+        let directory = try TemporaryDirectory()
+        let store = try directory.copy(of: release.small.path, as: "mon")
         let damaged = try DamagedStore(release.small)
         try damage.plant(damaged)
         try FileManager.default.removeItem(atPath: "\(store)/store.db")

@@ -27,7 +27,7 @@ struct RealDaemonsTests {
         #expect(try cluster.ceph("osd", "pool", "create", "data", "8", "--autoscale-mode=off").status == 0)
         let stat = ["pg", "stat", "-f", "json"]
         try cluster.wait(stat, until: isClean(9))
-        let object = "\(cluster.folder.path)/object"
+        let object = "\(cluster.directory.path)/object"
         try "hello".write(toFile: object, atomically: true, encoding: .utf8)
         let rados = ["-c", cluster.configuration, "-p", "data"]
         #expect(try Program.run("rados", rados + ["put", "one", object]).status == 0)

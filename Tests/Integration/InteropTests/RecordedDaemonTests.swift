@@ -55,8 +55,8 @@ struct RecordedDaemonTests {
             .joined(separator: "\n")
     }
 
-    private func start(_ recorded: RecordedCluster, in folder: TemporaryDirectory) throws -> OwnMonitor {
-        let store = try folder.copy(of: recorded.store, as: "mon.a")
+    private func start(_ recorded: RecordedCluster, in directory: TemporaryDirectory) throws -> OwnMonitor {
+        let store = try directory.copy(of: recorded.store, as: "mon.a")
         // Disable the timers that would change the recorded map, for example by marking the silent OSDs down.
         let options = """
             mon_max_pg_per_osd = 1000
@@ -66,14 +66,14 @@ struct RecordedDaemonTests {
             """
         return try OwnMonitor(
             ClusterHarness(
-                in: folder, fsid: "648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9",
+                in: directory, fsid: "648d0fe0-c41a-420b-a7b6-a1e29c8e4cf9",
                 addresses: ["[v2:127.0.0.1:6700,v1:127.0.0.1:6701]"], store: store, options: options))
     }
 
     @Test func `every reply matches the recorded one, in plain text and JSON`() throws {
         let recorded = try RecordedCluster.shared.get()
-        let folder = try TemporaryDirectory()
-        let monitor = try start(recorded, in: folder)
+        let directory = try TemporaryDirectory()
+        let monitor = try start(recorded, in: directory)
         #expect(try monitor.ceph("osd", "tree").text == recorded.answer("osd tree", asJSON: false))
         #expect(try monitor.ceph("fs", "ls", "-f", "json").text == recorded.answer("fs ls", asJSON: true))
         var asked: [(command: String, asJSON: Bool, expected: String)] = []

@@ -5,12 +5,12 @@ import Testing
 /// Starts a real `ceph-mon` on stores that were corrupted and repaired.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RepairedStoreTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
+        directory = try TemporaryDirectory()
+        store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
     }
 
     private func tool(_ arguments: String...) throws -> ProgramResult {

@@ -6,9 +6,9 @@ import Testing
 /// releases whose roots the environment names.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RocksDBStoreTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { directory = try TemporaryDirectory() }
 
     private func tool(_ arguments: String...) throws -> ProgramResult {
         try Program.run(Program.built("monstore-tool"), arguments)
@@ -17,9 +17,9 @@ struct RocksDBStoreTests {
     /// Compares the checksums that each release's tools compute. The tools get copies, because they write to
     /// any store that they open.
     private func expectSame(_ store: String, _ engine: String, as expected: Data) throws {
-        let database = "\(folder.path)/theirs"
+        let database = "\(directory.path)/theirs"
         func checksums(_ run: ([String]) throws -> ProgramResult) throws -> Data {
-            _ = try folder.copy(of: "\(store)/store.db", as: "theirs")
+            _ = try directory.copy(of: "\(store)/store.db", as: "theirs")
             defer { try? FileManager.default.removeItem(atPath: database) }
             return try run(["ceph-kvstore-tool", engine, database, "list-crc"]).output
         }
@@ -33,7 +33,7 @@ struct RocksDBStoreTests {
 
     /// The fixture store, and the data directories below `MONITOR_STORES`.
     private static let stores: [String] = {
-        let fixture = "\(Fixtures.folder)/stores/small"
+        let fixture = "\(Fixtures.directory)/stores/small"
         guard let root = ProcessInfo.processInfo.environment["MONITOR_STORES"] else { return [fixture] }
         let found = (FileManager.default.subpaths(atPath: root) ?? []).filter { $0.hasSuffix("/kv_backend") }
         return [fixture] + found.sorted().map { "\(root)/\($0.dropLast("/kv_backend".count))" }
@@ -41,7 +41,7 @@ struct RocksDBStoreTests {
 
     @Test(arguments: stores)
     func `Ceph's tools read a store after conversion in each direction`(original: String) throws {
-        let store = try folder.copy(of: original, as: "mon")
+        let store = try directory.copy(of: original, as: "mon")
         let expected = try tool(store, "list-crc").output
         let old = try String(contentsOfFile: "\(store)/kv_backend", encoding: .utf8)
             .trimmingCharacters(in: .newlines)
@@ -54,7 +54,7 @@ struct RocksDBStoreTests {
 
     @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT is not set"))
     func `ceph-mon 18 runs on a converted store of release 16`() throws {
-        let store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
+        let store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
         let pools = try tool(store, "ask", "osd", "pool", "ls").text
         #expect(try tool(store, "convert", "--to", "rocksdb").status == 0)
         let monitor = try CephMonitor(dataDirectory: store, root: CephRoot.reef)

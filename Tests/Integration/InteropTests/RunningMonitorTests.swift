@@ -5,12 +5,12 @@ import Testing
 /// Tests the store tools with a real `ceph-mon`.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct RunningMonitorTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "mon")
+        directory = try TemporaryDirectory()
+        store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
     }
 
     private func tool(_ arguments: String...) throws -> ProgramResult {
@@ -33,7 +33,7 @@ struct RunningMonitorTests {
     }
 
     @Test func `ceph-mon starts on a store that monstore-tool copied`() throws {
-        let target = "\(folder.path)/copy"
+        let target = "\(directory.path)/copy"
         #expect(try tool("store-copy", target).status == 0)
         let monitor = try CephMonitor(dataDirectory: target)
         #expect(try monitor.ceph("osd", "dump").text.hasPrefix("epoch "))

@@ -9,7 +9,7 @@ struct SecurityTests {
         let cluster = try OwnCluster()
         let own = try String(contentsOfFile: "\(cluster.dataDirectory())/keyring", encoding: .utf8)
         #expect(own.contains("[mon.]") && !own.contains("[client"))
-        let boss = "\(cluster.folder.path)/boss"
+        let boss = "\(cluster.directory.path)/boss"
         let made = try cluster.ceph("auth", "get-or-create", "client.boss", "mon", "allow *", "-o", boss)
         #expect(made.status == 0, "\(made.errorText)")
         // A client that removes its own key still gets the reply.
@@ -48,20 +48,20 @@ struct SecurityTests {
             let attributes = try files.attributesOfItem(atPath: path)
             return (attributes[.posixPermissions] as? NSNumber)?.intValue ?? 0
         }
-        let folder = cluster.dataDirectory()
-        for name in try files.subpathsOfDirectory(atPath: folder) + [""] {
-            #expect(try mode("\(folder)/\(name)") & 0o77 == 0, "\(name)")
+        let directory = cluster.dataDirectory()
+        for name in try files.subpathsOfDirectory(atPath: directory) + [""] {
+            #expect(try mode("\(directory)/\(name)") & 0o77 == 0, "\(name)")
         }
-        #expect(try mode("\(cluster.folder.path)/mon.a.log") & 0o777 == 0o644)
+        #expect(try mode("\(cluster.directory.path)/mon.a.log") & 0o777 == 0o644)
     }
 
     @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
     func `every thread runs as the requested user`() throws {
         let cluster = try OwnCluster()
         cluster.stop()
-        let folder = cluster.folder.path
-        #expect(try Program.run("chown", ["-R", "nobody:nogroup", folder]).status == 0)
-        #expect(try Program.run("chmod", ["755", folder]).status == 0)
+        let directory = cluster.directory.path
+        #expect(try Program.run("chown", ["-R", "nobody:nogroup", directory]).status == 0)
+        #expect(try Program.run("chmod", ["755", directory]).status == 0)
         try cluster.start("a", "--setuser", "nobody", "--setgroup", "nogroup")
         #expect(try cluster.ceph(["fsid"], limit: 60).status == 0)
         let process = try #require(cluster.processID())

@@ -111,7 +111,7 @@ struct SelfRepairTests {
             var context = "round \(round)"
             for name in ["a", "b"] { cluster.kill(name) }
             for name in ["a", "b"] {
-                _ = try cluster.folder.copy(of: cluster.dataDirectory(name), as: "intact.\(name)")
+                _ = try cluster.directory.copy(of: cluster.dataDirectory(name), as: "intact.\(name)")
                 let corruption = try FileCorruption(in: cluster.dataDirectory(name), using: &random)
                 try corruption.apply()
                 context += ", \(corruption)"
@@ -121,7 +121,7 @@ struct SelfRepairTests {
             for name in Self.names { _ = await ledger.read(via: name, within: .milliseconds(500), context) }
             for name in ["a", "b"] {
                 // Only a monitor that has not voted since may go back to its copy.
-                let intact = "\(cluster.folder.path)/intact.\(name)"
+                let intact = "\(cluster.directory.path)/intact.\(name)"
                 for path in try cluster.corruptStores(name) {
                     try FileManager.default.removeItem(atPath: path)
                 }

@@ -8,15 +8,15 @@ import Testing
 @Suite(.tier(.ceph)) struct SilentMonitorsTests {
     /// Runs `monctl status` with a new key until it times out.
     private func status(monitors: [String]) throws -> ProgramResult {
-        let folder = try TemporaryDirectory()
-        let keyring = "\(folder.path)/keyring"
+        let directory = try TemporaryDirectory()
+        let keyring = "\(directory.path)/keyring"
         try Program.run(Program.built("swift-ceph-mon"), ["--generate-keyring", keyring])
         let options = [
             "-c", "/dev/null", "-k", keyring, "-m", monitors.joined(separator: ","), "--timeout", "1",
         ]
         let result = try Program.run(Program.built("monctl"), options + ["status"], limit: 30)
         #expect(result.status == 1)
-        return withExtendedLifetime(folder) { result }
+        return withExtendedLifetime(directory) { result }
     }
 
     @Test func `a port that closes connections at once is reachable, and is listed once`() async throws {

@@ -17,14 +17,14 @@ struct StoreExchangeTests {
     }
 
     /// Checks that Ceph's tools can read every full map in the store.
-    private func expectReadableMaps(_ store: String, _ folder: TemporaryDirectory) throws {
-        let copy = try folder.copy(of: store, as: "maps")
+    private func expectReadableMaps(_ store: String, _ directory: TemporaryDirectory) throws {
+        let copy = try directory.copy(of: store, as: "maps")
         let versions = try Program.run(
             "ceph-monstore-tool", [copy, "show-versions", "--", "--map-type", "osdmap"])
         let last = try #require(
             versions.text.firstMatch(of: /last +committed:\t(\d+)/).flatMap { Int($0.output.1) })
         #expect(last > 30)
-        let file = "\(folder.path)/map"
+        let file = "\(directory.path)/map"
         for version in 1...last {
             let get = ["get", "osdmap", "--", "--version", "\(version)", "--out", file]
             #expect(try Program.run("ceph-monstore-tool", [copy] + get).status == 0)
@@ -52,7 +52,7 @@ struct StoreExchangeTests {
         let before = try asked.map { try cluster.ceph($0).text }
         cluster.stop()
         try expectClean(cluster.dataDirectory())
-        try expectReadableMaps(cluster.dataDirectory(), cluster.folder)
+        try expectReadableMaps(cluster.dataDirectory(), cluster.directory)
 
         let original = try CephMonitor(dataDirectory: cluster.dataDirectory())
         #expect(try original.ceph("-s").text.contains("mon: 1 daemons, quorum a"))
@@ -70,7 +70,7 @@ struct StoreExchangeTests {
         cluster.stop()
         let store = cluster.dataDirectory()
         let original = try CephMonitor(dataDirectory: store)
-        let admin = ["keyring=\(cluster.folder.path)/keyring"]
+        let admin = ["keyring=\(cluster.directory.path)/keyring"]
         let commands = try LibradosClient.commands("changes")
         let answers = try LibradosClient.ask(original.configuration, commands, options: admin, limit: 200)
         for (command, answer) in zip(commands, answers) {
@@ -80,7 +80,7 @@ struct StoreExchangeTests {
         let dump = try original.ceph("osd", "dump").text
         original.stop()
 
-        let own = try #require(try OwnMonitor.start(on: store, in: cluster.folder))
+        let own = try #require(try OwnMonitor.start(on: store, in: cluster.directory))
         #expect(try own.ceph("osd", "tree").text == tree)
         // Ceph prints the blocklist in hash table order.
         #expect(lines(try own.ceph("osd", "dump").text) == lines(dump))

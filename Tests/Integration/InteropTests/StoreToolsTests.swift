@@ -5,14 +5,14 @@ import Testing
 /// Compares `monstore-tool` with Ceph's store tools on the same stores.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct StoreToolsTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     /// A separate copy for Ceph's tools, which write to any store that they open.
     private let theirs: String
-    private let ours = "\(Fixtures.folder)/stores/small"
+    private let ours = "\(Fixtures.directory)/stores/small"
 
     init() throws {
-        folder = try TemporaryDirectory()
-        theirs = try folder.copy(of: "\(Fixtures.folder)/stores/small", as: "theirs")
+        directory = try TemporaryDirectory()
+        theirs = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "theirs")
     }
 
     private func tool(_ store: String, _ arguments: [String]) throws -> ProgramResult {
@@ -55,7 +55,7 @@ struct StoreToolsTests {
     }
 
     @Test func `Odd prefixes and keys are escaped as Ceph escapes them`() throws {
-        let mine = try folder.copy(of: ours, as: "mine")
+        let mine = try directory.copy(of: ours, as: "mine")
         for (prefix, key) in [("a%20b%25", "k/%c3%bc:~-_.+@="), ("x", "%01%ff%7f"), ("plus+", "%25%25")] {
             _ = try kvstore("\(theirs)/store.db", ["set", prefix, key, "ver", "3"])
             #expect(try tool(mine, ["set", prefix, key, "ver", "3", "--no-undo"]).status == 0)
@@ -69,9 +69,9 @@ struct StoreToolsTests {
     }
 
     @Test func `Rows of zeros are dumped as Ceph dumps them`() throws {
-        let mine = try folder.copy(of: ours, as: "mine")
+        let mine = try directory.copy(of: ours, as: "mine")
         for (index, length) in [0, 1, 15, 16, 17, 31, 32, 33, 100, 112, 113].enumerated() where length > 0 {
-            let file = "\(folder.path)/value"
+            let file = "\(directory.path)/value"
             try (Data(count: length) + Data([7])).write(to: URL(fileURLWithPath: file))
             _ = try kvstore("\(theirs)/store.db", ["set", "z", "\(index)", "in", file])
             _ = try tool(mine, ["set", "z", "\(index)", "in", file, "--no-undo"])
@@ -80,25 +80,26 @@ struct StoreToolsTests {
     }
 
     @Test func `Stores that monstore-tool writes open in Ceph's tools with the same checksums`() throws {
-        let folderCopy = "\(folder.path)/copy"
-        #expect(try tool(ours, ["store-copy", folderCopy]).status == 0)
-        let bareCopy = "\(folder.path)/copy.db"
+        let directoryCopy = "\(directory.path)/copy"
+        #expect(try tool(ours, ["store-copy", directoryCopy]).status == 0)
+        let bareCopy = "\(directory.path)/copy.db"
         #expect(try tool("\(ours)/store.db", ["store-copy", bareCopy]).status == 0)
-        let random = "\(folder.path)/random"
+        let random = "\(directory.path)/random"
         let generate = ["random-gen", "--", "-k", "30", "-s", "300", "-n", "30", "--no-undo"]
         #expect(try tool(random, generate).status == 0)
         for (store, database) in [
-            (folderCopy, "\(folderCopy)/store.db"), (bareCopy, bareCopy), (random, "\(random)/store.db"),
+            (directoryCopy, "\(directoryCopy)/store.db"), (bareCopy, bareCopy),
+            (random, "\(random)/store.db"),
         ] {
             let mine = try tool(store, ["list-crc"]).output
             #expect(mine.count > 100)
             #expect(try kvstore(database, ["list-crc"]).output == mine)
         }
-        #expect(try monstore(folderCopy, ["dump-keys"]).output == tool(ours, ["dump-keys"]).output)
+        #expect(try monstore(directoryCopy, ["dump-keys"]).output == tool(ours, ["dump-keys"]).output)
     }
 
     @Test func `Stores that Ceph's tools write open in monstore-tool with the same checksums`() throws {
-        let bareCopy = "\(folder.path)/copy.db"
+        let bareCopy = "\(directory.path)/copy.db"
         #expect(try kvstore("\(theirs)/store.db", ["store-copy", bareCopy]).status == 0)
         _ = try monstore(theirs, ["random-gen", "--", "-k", "20", "-s", "500", "-n", "30"])
         for (store, database) in [(bareCopy, bareCopy), (theirs, "\(theirs)/store.db")] {
@@ -109,7 +110,7 @@ struct StoreToolsTests {
     }
 
     @Test func `Ceph's tools can write to a store that monstore-tool compacted`() throws {
-        let mine = try folder.copy(of: ours, as: "mine")
+        let mine = try directory.copy(of: ours, as: "mine")
         let database = "\(mine)/store.db"
         let before = try tool(ours, ["list-crc"]).output
         func checksums() throws -> Data { try kvstore(database, ["list-crc"]).output }
@@ -134,7 +135,7 @@ struct StoreToolsTests {
             let get = ["get", "zz", "new"]
             #expect(try kvstore(database, get).output == tool(mine, get).output)
             for (prefix, key) in [("osdmap", "last_committed"), ("paxos", "first_committed")] {
-                let file = "\(folder.path)/value"
+                let file = "\(directory.path)/value"
                 #expect(try tool(ours, ["get", prefix, key, "out", file]).status == 0)
                 _ = try kvstore(database, ["set", prefix, key, "in", file])
             }
@@ -149,7 +150,7 @@ struct StoreToolsTests {
     func `Copying a database prints the same output as Ceph's tool`(_ arguments: [String]) throws {
         var database = "\(theirs)/store.db"
         if arguments[0] != "mon" {
-            let made = "\(folder.path)/made"
+            let made = "\(directory.path)/made"
             database = "\(made)/store.db"
             let transactions = arguments[0] == "empty" ? "0" : "3"
             _ = try tool(
@@ -163,7 +164,7 @@ struct StoreToolsTests {
             }
         }
         // Use the same target path for both tools, because they print it.
-        let target = "\(folder.path)/target.db"
+        let target = "\(directory.path)/target.db"
         let copy = [database, "store-copy", target, arguments[1]]
         let expected = try kvstore(copy[0], Array(copy[1...]))
         try FileManager.default.removeItem(atPath: target)
@@ -174,14 +175,15 @@ struct StoreToolsTests {
     }
 
     @Test func `A trace is dumped and replayed as Ceph does`() throws {
-        let mine = try folder.copy(of: ours, as: "mine")
+        let mine = try directory.copy(of: ours, as: "mine")
         // An undo file is a trace. Removing a prefix produces one with real values.
-        #expect(try tool(mine, ["rm-prefix", "osdmap", "--undo-file", "\(folder.path)/trace"]).status == 0)
-        let dump = ["dump-trace", "\(folder.path)/trace"]
+        #expect(
+            try tool(mine, ["rm-prefix", "osdmap", "--undo-file", "\(directory.path)/trace"]).status == 0)
+        let dump = ["dump-trace", "\(directory.path)/trace"]
         let expected = try monstore(theirs, dump)
         #expect(try tool(mine, dump).output == expected.output)
         #expect(expected.output.count > 100)
-        let replay = ["replay-trace", "\(folder.path)/trace"]
+        let replay = ["replay-trace", "\(directory.path)/trace"]
         _ = try monstore(theirs, replay)
         #expect(try tool(mine, replay + ["--no-undo"]).status == 0)
         #expect(try tool(mine, ["list-crc"]).output == tool(ours, ["list-crc"]).output)
@@ -189,9 +191,10 @@ struct StoreToolsTests {
     }
 
     @Test func `The checksum of a store equals Ceph's`() throws {
-        let expected = try kvstore("\(theirs)/store.db", ["store-crc", "\(folder.path)/list"])
-        let list = try Data(contentsOf: URL(fileURLWithPath: "\(folder.path)/list"))
-        #expect(try tool("\(ours)/store.db", ["store-crc", "\(folder.path)/list"]).output == expected.output)
-        #expect(try Data(contentsOf: URL(fileURLWithPath: "\(folder.path)/list")) == list)
+        let expected = try kvstore("\(theirs)/store.db", ["store-crc", "\(directory.path)/list"])
+        let list = try Data(contentsOf: URL(fileURLWithPath: "\(directory.path)/list"))
+        #expect(
+            try tool("\(ours)/store.db", ["store-crc", "\(directory.path)/list"]).output == expected.output)
+        #expect(try Data(contentsOf: URL(fileURLWithPath: "\(directory.path)/list")) == list)
     }
 }

@@ -32,7 +32,7 @@ struct SyncProvider {
             + (command == "backup" ? ["--to", target] : [target])
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = FileHandle.nullDevice
-        process.standardError = try cluster.folder.file("\(command).err")
+        process.standardError = try cluster.directory.file("\(command).err")
         try process.start()
         return process
     }
@@ -41,7 +41,7 @@ struct SyncProvider {
     func suspendDuringFullCopy(_ command: String) throws -> Process {
         // On a busy host, a copy can begin and end between two polls.
         for _ in 0..<5 {
-            let target = "\(cluster.folder.path)/\(UUID())"
+            let target = "\(cluster.directory.path)/\(UUID())"
             let process = try start(command, writing: target)
             // Both commands create a temporary file just before they request the copy.
             func isCopying() -> Bool {

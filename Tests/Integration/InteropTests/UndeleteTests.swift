@@ -18,9 +18,9 @@ struct UndeleteTests {
     ]
 
     @Test func `A key, an option, a config-key, the CRUSH map and a profile are restored`() throws {
-        let folder = try TemporaryDirectory()
-        let old = "\(Fixtures.folder)/stores/small"
-        let store = try folder.copy(of: old, as: "mon")
+        let directory = try TemporaryDirectory()
+        let old = "\(Fixtures.directory)/stores/small"
+        let store = try directory.copy(of: old, as: "mon")
         let monitor = try CephMonitor(dataDirectory: store)
         let answers = try LibradosClient.ask(monitor.configuration, Self.losses, options: ["name=mon."])
         #expect(answers.allSatisfy { $0.hasPrefix("[0,") }, "\(answers)")
@@ -28,7 +28,7 @@ struct UndeleteTests {
         let environment = ["CEPH_ARGS": "-c \(monitor.configuration) -n mon. --connect-timeout 30"]
         func undelete(_ words: String...) throws -> ProgramResult {
             let tool = Program.built("monstore-tool")
-            let shell = "cd \(folder.path) && exec \"$@\""
+            let shell = "cd \(directory.path) && exec \"$@\""
             return try Program.run(
                 "/bin/sh", ["-c", shell, "sh", tool, store, "undelete"] + words + ["--from", old],
                 environment: environment)

@@ -22,12 +22,12 @@ struct WatchTests {
         var watchers: [Process] = []
         defer { for watcher in watchers { watcher.crash() } }
         for (index, arguments) in Self.variants.enumerated() {
-            let output = try cluster.folder.file("watched\(index)")
+            let output = try cluster.directory.file("watched\(index)")
             watchers.append(try start(program, ["-c", cluster.configuration] + arguments, output: output))
         }
         func outputs() throws -> [[String]] {
             try Self.variants.indices.map {
-                try String(contentsOfFile: "\(cluster.folder.path)/watched\($0)", encoding: .utf8)
+                try String(contentsOfFile: "\(cluster.directory.path)/watched\($0)", encoding: .utf8)
                     .split(separator: "\n").map(String.init)
             }
         }

@@ -5,14 +5,14 @@ import Testing
 /// Runs commands on the archive in `Fixtures/compatibility`, in which the pool `old` was renamed to `new`,
 /// and the key of `client.nova` was created and removed.
 @Suite struct ArchiveCommandTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let archive: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        archive = "\(folder.path)/archive-1/plain"
-        let packed = "\(Fixtures.folder)/compatibility/archive-1.tar.gz"
-        let unpacked = try Program.run("tar", ["-xzf", packed, "-C", folder.path])
+        directory = try TemporaryDirectory()
+        archive = "\(directory.path)/archive-1/plain"
+        let packed = "\(Fixtures.directory)/compatibility/archive-1.tar.gz"
+        let unpacked = try Program.run("tar", ["-xzf", packed, "-C", directory.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
     }
 
@@ -26,7 +26,7 @@ import Testing
     }
 
     @Test func `A map is compared with that of an earlier time`() throws {
-        let moment = try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
+        let moment = try String(contentsOfFile: "\(directory.path)/archive-1/moment", encoding: .utf8)
             .trimmingCharacters(in: .newlines)
         let difference = try Tool.run(archive, "diff", "osdmap", "--from", moment).text
         #expect(difference.contains("pools[1 new].pool_name: old → new"))
@@ -35,7 +35,7 @@ import Testing
     }
 
     @Test func `Items deleted since a given time can be restored, and the deleting client is named`() throws {
-        let moment = try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
+        let moment = try String(contentsOfFile: "\(directory.path)/archive-1/moment", encoding: .utf8)
             .trimmingCharacters(in: .newlines)
         let list = try Tool.run(archive, "undelete", "--from", moment)
         #expect(list.text.contains("auth client.nova"), "\(list.text) \(list.errorText)")
@@ -47,7 +47,7 @@ import Testing
 
     private var moment: String {
         get throws {
-            try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
+            try String(contentsOfFile: "\(directory.path)/archive-1/moment", encoding: .utf8)
                 .trimmingCharacters(in: .newlines)
         }
     }
@@ -87,28 +87,29 @@ import Testing
     }
 
     @Test func `undelete --run refuses another cluster`() throws {
-        let ceph = "\(folder.path)/ceph"
-        try "#!/bin/sh\necho \"$*\" >> \(folder.path)/calls; echo another-fsid\n"
+        let ceph = "\(directory.path)/ceph"
+        try "#!/bin/sh\necho \"$*\" >> \(directory.path)/calls; echo another-fsid\n"
             .write(toFile: ceph, atomically: true, encoding: .utf8)
         chmod(ceph, 0o700)
         let result = try Program.run(
             Tool.path, [archive, "undelete", "auth", "client.nova", "--from", moment, "--run", "--yes"],
-            environment: ["PATH": "\(folder.path):/usr/bin:/bin"])
+            environment: ["PATH": "\(directory.path):/usr/bin:/bin"])
         #expect(result.status == 1 && result.errorText.contains("connects to cluster another-fsid"))
-        #expect(try String(contentsOfFile: "\(folder.path)/calls", encoding: .utf8) == "fsid\n")
+        #expect(try String(contentsOfFile: "\(directory.path)/calls", encoding: .utf8) == "fsid\n")
     }
 
     @Test func `recover and gather find the archive of the systemd unit, and cephadm gets a manager first`()
         throws
     {
-        let root = "\(folder.path)/host"
+        let root = "\(directory.path)/host"
         try FileManager.default.createDirectory(atPath: "\(root)/var/lib", withIntermediateDirectories: true)
         try FileManager.default.copyItem(atPath: archive, toPath: "\(root)/var/lib/ceph-archive")
-        #expect(try Tool.run("gather", "--root", root, "\(folder.path)/host.tar").status == 0)
+        #expect(try Tool.run("gather", "--root", root, "\(directory.path)/host.tar").status == 0)
         #expect(
-            try Program.run("tar", ["-tf", "\(folder.path)/host.tar"]).text.contains("ceph-archive/archive"))
+            try Program.run("tar", ["-tf", "\(directory.path)/host.tar"]).text.contains(
+                "ceph-archive/archive"))
         let result = try Tool.run(
-            "recover", "--root", root, "--into", "\(folder.path)/mon.a", "--yes", "--without-newer-maps",
+            "recover", "--root", root, "--into", "\(directory.path)/mon.a", "--yes", "--without-newer-maps",
             "--for", "cephadm")
         #expect(
             result.status == 0 && result.text.contains("ceph-archive"), "\(result.text) \(result.errorText)")
@@ -121,16 +122,16 @@ import Testing
         #expect(early.status == 66 && early.errorText.contains("begins at 2026-12-24T08:49:"))
         let typo = try Tool.run(archive, "--at", "yesteryear", "ask", "osd", "tree")
         #expect(typo.status == 64 && typo.errorText.contains("'yesteryear'"))
-        let store = try Tool.run("\(Fixtures.folder)/stores/small", "--at", "2h", "ask", "osd", "tree")
+        let store = try Tool.run("\(Fixtures.directory)/stores/small", "--at", "2h", "ask", "osd", "tree")
         #expect(store.status == 64 && store.errorText.contains("is not one"))
         let change = try Tool.run(archive, "rm", "osdmap", "1")
         #expect(change.status == 64 && change.errorText.contains("is an archive"))
     }
 
     @Test func `A new store is made from the state of any time`() throws {
-        let moment = try String(contentsOfFile: "\(folder.path)/archive-1/moment", encoding: .utf8)
+        let moment = try String(contentsOfFile: "\(directory.path)/archive-1/moment", encoding: .utf8)
             .trimmingCharacters(in: .newlines)
-        let new = "\(folder.path)/mon.a"
+        let new = "\(directory.path)/mon.a"
         let made = try Tool.run(new, "rescue", "--old", archive, "--at", moment)
         #expect(made.status == 0, "\(made.errorText)")
         #expect(try Tool.run(new, "ask", "osd", "pool", "ls").text == "old\n")

@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 @Suite struct CheckTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
     }
 
     private func keys(of store: String) throws -> String { try Tool.run(store, "list-crc").text }

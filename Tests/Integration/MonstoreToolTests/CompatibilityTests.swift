@@ -4,13 +4,13 @@ import Testing
 
 /// Tests the files and commands of earlier versions, from `Fixtures/compatibility`.
 @Suite struct CompatibilityTests {
-    private static let fixtures = "\(Fixtures.folder)/compatibility"
-    private let folder: TemporaryDirectory
+    private static let fixtures = "\(Fixtures.directory)/compatibility"
+    private let directory: TemporaryDirectory
 
     init() throws {
-        folder = try TemporaryDirectory()
+        directory = try TemporaryDirectory()
         let archive = "\(Self.fixtures)/8736822.tar.gz"
-        let unpacked = try Program.run("tar", ["-xzf", archive, "-C", folder.path])
+        let unpacked = try Program.run("tar", ["-xzf", archive, "-C", directory.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
     }
 
@@ -20,7 +20,7 @@ import Testing
 
     @Test(arguments: ["leveldb", "rocksdb"])
     func `Old stores open intact, and old undo traces restore the previous state`(_ engine: String) throws {
-        let sample = "\(folder.path)/8736822-\(engine)"
+        let sample = "\(directory.path)/8736822-\(engine)"
         #expect(try Tool.run("\(sample)/mon.a", "list-crc").text == text("\(sample)/list-crc.txt"))
         let check = try Tool.run("\(sample)/mon.a", "check")
         #expect(check.status == 0, "\(check.text)")
@@ -35,7 +35,7 @@ import Testing
 
     @Test(arguments: ["leveldb", "rocksdb"])
     func `Old backups give the same replies as before`(_ engine: String) throws {
-        let sample = "\(folder.path)/8736822-\(engine)"
+        let sample = "\(directory.path)/8736822-\(engine)"
         let answers = try text("\(sample)/backup.answers.txt").split(separator: "\n")
         #expect(answers.count == 5)
         for line in answers {
@@ -55,9 +55,9 @@ import Testing
 
     @Test func `Old archives still have all their states`() throws {
         let unpacked = try Program.run(
-            "tar", ["-xzf", "\(Self.fixtures)/archive-1.tar.gz", "-C", folder.path])
+            "tar", ["-xzf", "\(Self.fixtures)/archive-1.tar.gz", "-C", directory.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
-        let sample = "\(folder.path)/archive-1"
+        let sample = "\(directory.path)/archive-1"
         let moment = try text("\(sample)/moment").trimmingCharacters(in: .newlines)
         #expect(try Tool.run("\(sample)/plain", "list-crc").text == text("\(sample)/newest.txt"))
         #expect(
@@ -83,8 +83,8 @@ import Testing
     }
 
     @Test func `Exit statuses and the JSON of commands are what scripts rely on`() throws {
-        let sample = "\(folder.path)/8736822-leveldb/mon.a"
-        let other = "\(folder.path)/8736822-rocksdb/mon.a"
+        let sample = "\(directory.path)/8736822-leveldb/mon.a"
+        let other = "\(directory.path)/8736822-rocksdb/mon.a"
         let recorded = try text("\(Self.fixtures)/answers.txt").components(separatedBy: "$ ").dropFirst()
         #expect(recorded.count > 40)
         for record in recorded {

@@ -4,12 +4,12 @@ import Testing
 
 /// Conversions between LevelDB and RocksDB, and writing commands on RocksDB stores.
 @Suite struct ConversionTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
     }
 
     private func checksums(_ path: String) throws -> String {
@@ -49,7 +49,7 @@ import Testing
 
     @Test func `A store is converted into a new directory, with its other files`() throws {
         let before = try FileState.all(below: store)
-        let target = "\(folder.path)/new"
+        let target = "\(directory.path)/new"
         let result = try Tool.run(store, "convert", "--to", "rocksdb", "--into", target)
         #expect(result.status == 0, "\(result.errorText)")
         #expect(try FileState.all(below: store) == before)
@@ -99,10 +99,10 @@ import Testing
         let refused = try Tool.run(store, "compact", "--rocksdb_nope=1")
         #expect(refused.status == 64 && refused.errorText.contains("--rocksdb_nope=1"))
 
-        let copy = "\(folder.path)/copy"
+        let copy = "\(directory.path)/copy"
         #expect(try Tool.run(store, "store-copy", copy).status == 0)
         #expect(try backend(copy) == "rocksdb\n")
-        let other = "\(folder.path)/other"
+        let other = "\(directory.path)/other"
         #expect(try Tool.run(store, "store-copy", other, "128", "leveldb").status == 0)
         #expect(try backend(other) == "leveldb\n")
         #expect(try checksums(copy) == before && checksums(other) == before)
@@ -129,7 +129,7 @@ import Testing
     }
 
     @Test func `A new store uses the backend that Ceph's option selects`() throws {
-        let new = "\(folder.path)/random"
+        let new = "\(directory.path)/random"
         let made = try Tool.run(
             new, "random-gen", "-k", "3", "-n", "2", "--no-undo", "--mon-keyvaluedb=rocksdb")
         #expect(made.status == 0, "\(made.errorText)")

@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 @Suite struct DamageTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
         // Compact first, so that there are tables to corrupt and not only a log.
         try Tool.run(store, "compact")
         try Tool.run(store, "random-gen", "--", "--ntrans", "1", "--num-keys", "50", "--no-undo")
@@ -77,7 +77,7 @@ import Testing
     }
 
     @Test func `A path that is not a store is rejected with a description of what it is`() throws {
-        for path in ["\(folder.path)/absent", folder.path, "/etc/hostname"] {
+        for path in ["\(directory.path)/absent", directory.path, "/etc/hostname"] {
             let result = try Tool.run(path, "list")
             #expect(result.status == 66)
             #expect(result.errorText.contains(path))

@@ -5,25 +5,25 @@ import Testing
 
 /// Tests the commands that read a file from the command line.
 @Suite struct FileArgumentTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
     }
 
     @Test func `A value is read from a pipe`() throws {
         let script = #"printf piped | "$0" "$1" set a b in /dev/stdin"#
         let result = try Program.run("/bin/sh", ["-c", script, Tool.path, store])
         #expect(result.status == 0, "\(result.errorText)")
-        let copy = "\(folder.path)/copy"
+        let copy = "\(directory.path)/copy"
         #expect(try Tool.run(store, "get", "a", "b", "out", copy).status == 0)
         #expect(try Program.run("cat", [copy]).text == "piped")
     }
 
     @Test func `A record is decoded from a pipe`() throws {
-        let map = "\(folder.path)/monmap"
+        let map = "\(directory.path)/monmap"
         #expect(try Tool.run(store, "get", "monmap", "--", "--out", map).status == 0)
         let script = #"cat "$1" | "$0" decode MonMap /dev/stdin"#
         let result = try Program.run("/bin/sh", ["-c", script, Tool.path, map])
@@ -31,7 +31,7 @@ import Testing
     }
 
     @Test func `A record is decoded from a socket`() throws {
-        let map = "\(folder.path)/monmap"
+        let map = "\(directory.path)/monmap"
         #expect(try Tool.run(store, "get", "monmap", "--", "--out", map).status == 0)
         var ends: [Int32] = [0, 0]
         try #require(socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0)
@@ -49,9 +49,9 @@ import Testing
         ["rewrite-crush", "--crush"],
     ])
     func `An unreadable file is reported with the real cause`(_ command: [String]) throws {
-        let result = try Program.run(Tool.path, [store] + command + [folder.path])
+        let result = try Program.run(Tool.path, [store] + command + [directory.path])
         #expect(result.status == 74)
-        #expect(result.errorText.contains("\(folder.path): Is a directory"), "\(result.errorText)")
+        #expect(result.errorText.contains("\(directory.path): Is a directory"), "\(result.errorText)")
     }
 
     @Test func `Input that never ends is refused`() throws {

@@ -33,9 +33,9 @@ import Testing
     @Test func `rebuild takes the monitors from ceph.conf, and rejects invalid monmap and keyring files`()
         throws
     {
-        let folder = try TemporaryDirectory()
-        let store = try SmallStore.copy(in: folder)
-        let (conf, keyring) = ("\(folder.path)/ceph.conf", "\(folder.path)/keyring")
+        let directory = try TemporaryDirectory()
+        let store = try SmallStore.copy(in: directory)
+        let (conf, keyring) = ("\(directory.path)/ceph.conf", "\(directory.path)/keyring")
         let text = "[global]\nfsid = 062ada58-4365-4029-9b20-10746b4db03b\nmon host = 10.0.0.1,10.0.0.2"
         try text.write(toFile: conf, atomically: true, encoding: .utf8)
         let key = "key = AQB8QgFrsJLpMBAAJq/m/4C3rO5K5CdGgxfFXA=="
@@ -50,8 +50,8 @@ import Testing
     }
 
     /// The small store as `monctl backup` writes it: one file, without the monitor's private keys and values.
-    private func backup(in folder: TemporaryDirectory) throws -> String {
-        let path = "\(folder.path)/my backup"
+    private func backup(in directory: TemporaryDirectory) throws -> String {
+        let path = "\(directory.path)/my backup"
         var copy = StoreTransaction()
         try SnapshotStore(path: Self.database).forEach { prefix, key, value in
             let prefix = String(cephBytes: prefix)
@@ -67,8 +67,8 @@ import Testing
     }
 
     @Test func `Read-only commands accept a backup as a store`() throws {
-        let folder = try TemporaryDirectory()
-        let path = try backup(in: folder)
+        let directory = try TemporaryDirectory()
+        let path = try backup(in: directory)
         for command in [
             ["list", "osdmap"], ["get", "osdmap", "--readable"], ["get", "paxos", "1"], ["history"],
             ["diff", "osdmap", "1", "2"], ["dump-paxos"], ["show-versions", "osdmap"], ["monmap"],

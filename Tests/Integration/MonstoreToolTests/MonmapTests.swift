@@ -4,12 +4,12 @@ import Testing
 
 /// Tests `monmap`, which edits the monmap in a stopped monitor's store.
 @Suite struct MonmapTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder, as: "ceph-a")
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory, as: "ceph-a")
     }
 
     private func members(_ path: String) throws -> [String] {

@@ -9,7 +9,7 @@ import Testing
 
     init() throws {
         directory = try TemporaryDirectory()
-        let packed = "\(Fixtures.folder)/compatibility/5a026e0.tar.gz"
+        let packed = "\(Fixtures.directory)/compatibility/5a026e0.tar.gz"
         let unpacked = try Program.run("tar", ["-xzf", packed, "-C", directory.path])
         try #require(unpacked.status == 0, "\(unpacked.errorText)")
     }

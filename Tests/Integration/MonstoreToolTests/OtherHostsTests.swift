@@ -5,7 +5,7 @@ import Testing
 /// Tests `recover` with data on other hosts, and with Kubernetes.
 @Suite(.tier(.ceph)) struct OtherHostsTests {
     private let staged: StagedOSDs
-    private var folder: String { staged.folder.path }
+    private var directory: String { staged.directory.path }
 
     init() throws {
         staged = try StagedOSDs()
@@ -15,8 +15,8 @@ import Testing
             "ssh",
             """
             #!/bin/bash
-            [[ -d \(folder)/$1 ]] || { echo "ssh: Could not resolve hostname $1" >&2; exit 255; }
-            exec sh -c "${2/ gather / gather --root \(folder)/$1 }"
+            [[ -d \(directory)/$1 ]] || { echo "ssh: Could not resolve hostname $1" >&2; exit 255; }
+            exec sh -c "${2/ gather / gather --root \(directory)/$1 }"
             """)
     }
 
@@ -24,29 +24,30 @@ import Testing
     private func makeHost(_ name: String, osd: Int, epoch: Int) throws {
         _ = try staged.makeOSD(osd, epoch: epoch, in: "\(name)/var/lib/ceph/osd")
         try FileManager.default.createDirectory(
-            atPath: "\(folder)/\(name)/var/lib/ceph/mon", withIntermediateDirectories: true)
+            atPath: "\(directory)/\(name)/var/lib/ceph/mon", withIntermediateDirectories: true)
         let store = "\(name)/var/lib/ceph/mon/ceph-\(name)"
-        try staged.truncate(SmallStore.copy(in: staged.folder, as: store), to: 10)
+        try staged.truncate(SmallStore.copy(in: staged.directory, as: store), to: 10)
     }
 
     private func recover(_ arguments: String...) throws -> ProgramResult {
         try staged.run(
-            ["recover", "--root", "\(folder)/nowhere", "--into", "\(folder)/ceph-a", staged.old] + arguments)
+            ["recover", "--root", "\(directory)/nowhere", "--into", "\(directory)/ceph-a", staged.old]
+                + arguments)
     }
 
     @Test func `The output of gather has a host's stores, maps and keys`() throws {
         try makeHost("b", osd: 1, epoch: 20)
-        let file = "\(folder)/host-b.tar"
-        let gathered = try staged.run(["gather", "--root", "\(folder)/b", file])
+        let file = "\(directory)/host-b.tar"
+        let gathered = try staged.run(["gather", "--root", "\(directory)/b", file])
         #expect(gathered.status == 0, "\(gathered.errorText)")
         #expect(try FileManager.default.attributesOfItem(atPath: file)[.posixPermissions] as? Int == 0o600)
-        #expect(try staged.run(["gather", "--root", "\(folder)/b", file]).errorText.contains("exists"))
+        #expect(try staged.run(["gather", "--root", "\(directory)/b", file]).errorText.contains("exists"))
 
         let plan = try recover("--dry-run", file)
         #expect(plan.status == 0, "\(plan.errorText)")
         #expect(plan.text.contains("epochs 1 to 20") && plan.text.contains("host-b.tar:/"), "\(plan.text)")
         #expect(
-            try FileManager.default.contentsOfDirectory(atPath: folder).allSatisfy {
+            try FileManager.default.contentsOfDirectory(atPath: directory).allSatisfy {
                 !$0.contains(".recover")
             })
     }
@@ -54,13 +55,15 @@ import Testing
     @Test func `Unrelated files in a backup directory are ignored`() throws {
         try makeHost("a", osd: 1, epoch: 20)
         for file in ["var/backups/dpkg.status.0", "root/backup.sh", "root/old-backups/notes"] {
-            let path = "\(folder)/a/\(file)"
+            let path = "\(directory)/a/\(file)"
             try FileManager.default.createDirectory(
                 atPath: (path as NSString).deletingLastPathComponent, withIntermediateDirectories: true)
             try "Package: ceph-mon\n".write(toFile: path, atomically: true, encoding: .utf8)
         }
-        try "[mon.]\n".write(toFile: "\(folder)/some.keyring", atomically: true, encoding: .utf8)
-        let plan = try staged.run(["recover", "--root", "\(folder)/a", "--dry-run", "\(folder)/some.keyring"])
+        try "[mon.]\n".write(toFile: "\(directory)/some.keyring", atomically: true, encoding: .utf8)
+        let plan = try staged.run([
+            "recover", "--root", "\(directory)/a", "--dry-run", "\(directory)/some.keyring",
+        ])
         #expect(plan.status == 0 && plan.text.contains("epochs 1 to 20"), "\(plan.text) \(plan.errorText)")
     }
 
@@ -71,10 +74,10 @@ import Testing
         var whole = flock()
         whole.l_type = Int16(F_WRLCK)
         #expect(fcntl(lock, F_SETLK, &whole) == 0)
-        let result = try staged.run(["gather", "--root", "\(folder)/b", "\(folder)/host-b.tar"])
+        let result = try staged.run(["gather", "--root", "\(directory)/b", "\(directory)/host-b.tar"])
         #expect(
             result.status == 75 && result.errorText.contains("osd.1 must be stopped"), "\(result.errorText)")
-        #expect(!FileManager.default.fileExists(atPath: "\(folder)/host-b.tar"))
+        #expect(!FileManager.default.fileExists(atPath: "\(directory)/host-b.tar"))
     }
 
     @Test func `recover queries hosts over ssh, and leaves no files on them`() throws {
@@ -102,7 +105,7 @@ import Testing
         throws
     {
         let port = try (CephMonitor.freePort(), CephMonitor.freePort())
-        let log = "\(folder)/kubectl.log"
+        let log = "\(directory)/kubectl.log"
         try staged.install(
             "kubectl",
             """
@@ -111,24 +114,25 @@ import Testing
             case "$*" in
               *get\\ secret*) printf 062ada58-4365-4029-9b20-10746b4db03b | base64 ;;
               *rollout*)
-                \(Program.built("swift-ceph-mon")) -i a --mon-data \(folder)/ceph-a -f > \(folder)/log 2>&1 &
-                echo $! > \(folder)/pid ;;
+                \(Program.built("swift-ceph-mon")) -i a --mon-data \(directory)/ceph-a -f > \(directory)/log 2>&1 &
+                echo $! > \(directory)/pid ;;
             esac
             """)
         defer {
-            let pid = (try? String(contentsOfFile: "\(folder)/pid", encoding: .utf8))?
+            let pid = (try? String(contentsOfFile: "\(directory)/pid", encoding: .utf8))?
                 .trimmingCharacters(in: .whitespacesAndNewlines)
             if let pid = pid.flatMap({ Int32($0) }) { kill(pid, SIGKILL) }
         }
         // Hide the files of any real cluster on this machine.
         let hidden = "mount -t tmpfs none /var/lib && mount -t tmpfs none /etc/ceph; exec \"$@\""
-        let path = "PATH=\(folder)/bin:\(ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin")"
+        let path = "PATH=\(directory)/bin:\(ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin")"
         let result = try Program.run(
             "unshare",
             [
                 "--mount", "sh", "-c", hidden, "sh", "env", path, Tool.path, "recover", "--for", "rook",
                 "--into",
-                "\(folder)/ceph-a", "--members", "a=[v2:127.0.0.1:\(port.0),v1:127.0.0.1:\(port.1)]", "--yes",
+                "\(directory)/ceph-a", "--members", "a=[v2:127.0.0.1:\(port.0),v1:127.0.0.1:\(port.1)]",
+                "--yes",
                 "--without-newer-maps", staged.old,
             ])
         #expect(result.status == 0, "\(result.text) \(result.errorText)")

@@ -13,12 +13,12 @@ import Testing
 
     @Test(arguments: ["monmap", "osdmap", "mdsmap", "mgr", "crushmap"])
     func `A map and its versions equal what Ceph's tool gives`(_ map: String) throws {
-        let folder = try TemporaryDirectory()
-        let said = try Tool.run(SmallStore.path, "get", map, "--", "--out", "\(folder.path)/map")
+        let directory = try TemporaryDirectory()
+        let said = try Tool.run(SmallStore.path, "get", map, "--", "--out", "\(directory.path)/map")
         #expect(said.status == 0)
         #expect(said.text.hasPrefix("wrote \(map) version "))
         #expect(
-            FileManager.default.contents(atPath: "\(folder.path)/map")
+            FileManager.default.contents(atPath: "\(directory.path)/map")
                 == (try SmallStore.expected("\(map).bin")))
         #expect(
             try Tool.run(SmallStore.path, "show-versions", "--", "--map-type=\(map)").output
@@ -33,8 +33,8 @@ import Testing
         ["summary", "-f", "json-pretty"], ["store-copy"], ["store-crc"],
     ])
     func `Reading changes no contents, names or timestamps in the directory`(_ command: [String]) throws {
-        let folder = try TemporaryDirectory()
-        let store = try SmallStore.copy(in: folder)
+        let directory = try TemporaryDirectory()
+        let store = try SmallStore.copy(in: directory)
         // Set each access time before the modification time, so that a read would update it even under
         // relatime.
         for name in try FileManager.default.subpathsOfDirectory(atPath: store) {
@@ -43,7 +43,7 @@ import Testing
         }
         let before = try FileState.all(below: store)
         var arguments = [store] + command
-        if command[0].hasPrefix("store-") { arguments.append("\(folder.path)/target") }
+        if command[0].hasPrefix("store-") { arguments.append("\(directory.path)/target") }
         let result = try Program.run(Tool.path, arguments)
         #expect(result.status == 0, "\(result.errorText)")
         #expect(!result.output.isEmpty)

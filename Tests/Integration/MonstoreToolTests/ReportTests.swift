@@ -4,8 +4,8 @@ import Testing
 
 @Suite struct ReportTests {
     @Test func `A store's page shows its cluster and its corruption, and no keys`() throws {
-        let folder = try TemporaryDirectory()
-        let store = try SmallStore.copy(in: folder)
+        let directory = try TemporaryDirectory()
+        let store = try SmallStore.copy(in: directory)
         try Tool.run(store, "rm", "osdmap", "full_7", "--no-undo")
         let before = try FileState.all(below: store)
         let page = try Tool.run(store, "report", "--html", "-")

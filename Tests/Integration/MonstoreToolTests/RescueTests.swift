@@ -5,19 +5,19 @@ import Testing
 /// Tests `rescue`, which builds a store from OSD maps and the remains of old stores, and also `compare` and
 /// `summary`.
 @Suite struct RescueTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let old: String
     private let new: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        old = try SmallStore.copy(in: folder, as: "old")
-        new = "\(folder.path)/ceph-a"
+        directory = try TemporaryDirectory()
+        old = try SmallStore.copy(in: directory, as: "old")
+        new = "\(directory.path)/ceph-a"
     }
 
     /// Creates a store with only OSD maps, as `ceph-objectstore-tool --op update-mon-db` collects them.
     private func collectedMaps() throws -> String {
-        let maps = try SmallStore.copy(in: folder, as: "maps")
+        let maps = try SmallStore.copy(in: directory, as: "maps")
         let prefixes = Set(
             try Tool.run(maps, "list").text.split(separator: "\n").map { $0.prefix { $0 != "\t" } })
         for prefix in prefixes where prefix != "osdmap" {
@@ -43,7 +43,7 @@ import Testing
     }
 
     @Test func `A rescue from OSDs alone lists each missing item with its remedy`() throws {
-        let keyring = "\(folder.path)/keyring"
+        let keyring = "\(directory.path)/keyring"
         try "[mds.m]\nkey = AQBTsyBqxWpRBRAA1qp6lDLyh2Yo0xkFX1Q3uw==\n"
             .write(toFile: keyring, atomically: true, encoding: .utf8)
         let maps = try collectedMaps()
@@ -76,7 +76,7 @@ import Testing
             try #require(fromOSDs.text.range(of: $0), "\(fromOSDs.text)").lowerBound
         }
         #expect(positions == positions.sorted())
-        let fromStore = try Tool.run("\(folder.path)/mon.a", "rescue", "--old", old, "--for", "cephadm")
+        let fromStore = try Tool.run("\(directory.path)/mon.a", "rescue", "--old", old, "--for", "cephadm")
         #expect(fromStore.text.contains("ceph orch apply mon"), "\(fromStore.errorText)")
         #expect(!steps.contains(where: fromStore.text.contains), "\(fromStore.text)")
     }
@@ -85,14 +85,14 @@ import Testing
         let result = try Tool.run(old, "rescue", "--old", old)
         #expect(result.status == 64)
         #expect(result.errorText.contains("is not empty"))
-        let unknown = try Tool.run("\(folder.path)/ceph-x", "rescue", "--old", old)
+        let unknown = try Tool.run("\(directory.path)/ceph-x", "rescue", "--old", old)
         #expect(unknown.errorText.contains("--members x=ADDRESS"), "\(unknown.errorText)")
         #expect(try Tool.run(new, "rescue", "--old", old, "--dry-run").status == 0)
         #expect(!FileManager.default.fileExists(atPath: new))
     }
 
     @Test func `compare names the newest store, and the reason`() throws {
-        let newer = try SmallStore.copy(in: folder, as: "newer")
+        let newer = try SmallStore.copy(in: directory, as: "newer")
         try Tool.run(old, "set", "paxos", "last_committed", "ver", "58", "--no-undo")
         let result = try Tool.run(old, "compare", newer)
         #expect(result.status == 0, "\(result.errorText)")

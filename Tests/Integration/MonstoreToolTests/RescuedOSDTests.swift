@@ -5,7 +5,7 @@ import Testing
 /// `rescue` and `recover` with OSDs that have seen different maps.
 @Suite(.tier(.ceph)) struct RescuedOSDTests {
     private let staged: StagedOSDs
-    private var folder: TemporaryDirectory { staged.folder }
+    private var directory: TemporaryDirectory { staged.directory }
     private var old: String { staged.old }
 
     init() throws { staged = try StagedOSDs() }
@@ -21,7 +21,7 @@ import Testing
         try truncate(old, to: 12)
         let osds = [try makeOSD(0, epoch: 15), try makeOSD(1, epoch: 20)]
         for (name, order) in [("x", osds), ("y", osds.reversed())] {
-            let new = "\(folder.path)/ceph-\(name)"
+            let new = "\(directory.path)/ceph-\(name)"
             let result = try run(
                 new, "rescue", "--old", old, "--members", "\(name)=127.0.0.1", "--osd-maps", order[0],
                 order[1])
@@ -35,15 +35,16 @@ import Testing
         for (host, epoch) in [("b", 20), ("c", 15)] {
             let osd = try makeOSD(epoch, epoch: epoch)
             try FileManager.default.createDirectory(
-                atPath: "\(folder.path)/host-\(host)", withIntermediateDirectories: true)
+                atPath: "\(directory.path)/host-\(host)", withIntermediateDirectories: true)
             try FileManager.default.moveItem(
-                atPath: "\(osd)/maps", toPath: "\(folder.path)/host-\(host)/maps")
+                atPath: "\(osd)/maps", toPath: "\(directory.path)/host-\(host)/maps")
         }
         try truncate(old, to: 12)
         let plan = try run(
-            "recover", "--root", "\(folder.path)/nowhere", "--into", "\(folder.path)/ceph-a", "--dry-run",
+            "recover", "--root", "\(directory.path)/nowhere", "--into", "\(directory.path)/ceph-a",
+            "--dry-run",
             old,
-            "\(folder.path)/host-b", "\(folder.path)/host-c")
+            "\(directory.path)/host-b", "\(directory.path)/host-c")
         #expect(plan.status == 0, "\(plan.errorText)")
         #expect(plan.text.contains("epochs 1 to 20"), "\(plan.text)")
     }
@@ -52,41 +53,41 @@ import Testing
         let osds = [try makeOSD(0, epoch: 15), try makeOSD(1, epoch: 20)]
         try FileManager.default.removeItem(atPath: "\(osds[0])/maps")
         let result = try run(
-            "\(folder.path)/ceph-a", "rescue", "--dry-run", "--old", old, "--osd-maps", osds[0], osds[1])
+            "\(directory.path)/ceph-a", "rescue", "--dry-run", "--old", old, "--osd-maps", osds[0], osds[1])
         #expect(result.status == 0, "\(result.errorText)")
         #expect(result.text.contains("cannot read the maps of osd.0"), "\(result.text)")
     }
 
     @Test func `recover finds a host's store and OSDs, and undo restores the old store`() throws {
-        let root = "\(folder.path)/host/var/lib/ceph"
+        let root = "\(directory.path)/host/var/lib/ceph"
         try FileManager.default.createDirectory(atPath: "\(root)/mon", withIntermediateDirectories: true)
-        let store = try SmallStore.copy(in: folder, as: "host/var/lib/ceph/mon/ceph-a")
+        let store = try SmallStore.copy(in: directory, as: "host/var/lib/ceph/mon/ceph-a")
         try truncate(store, to: 12)
         try "kept".write(toFile: "\(store)/unit.run", atomically: true, encoding: .utf8)
         for osd in 0..<3 { _ = try makeOSD(osd, epoch: 18 + osd, in: "host/var/lib/ceph/osd") }
-        let plan = try run("recover", "--root", "\(folder.path)/host", "--dry-run")
+        let plan = try run("recover", "--root", "\(directory.path)/host", "--dry-run")
         #expect(plan.status == 0, "\(plan.errorText)")
         #expect(plan.text.contains("epochs 1 to 20") && plan.text.contains("nothing changed"), "\(plan.text)")
         #expect(try epoch(store) == "12")
 
-        let silent = try run("recover", "--root", "\(folder.path)/host")
+        let silent = try run("recover", "--root", "\(directory.path)/host")
         #expect(silent.status == 1 && silent.errorText.contains("--yes"), "\(silent.errorText)")
         #expect(try epoch(store) == "12")
 
-        let result = try run("recover", "--root", "\(folder.path)/host", "--yes", "--no-start")
+        let result = try run("recover", "--root", "\(directory.path)/host", "--yes", "--no-start")
         #expect(result.status == 0, "\(result.errorText)")
         #expect(try epoch(store) == "20")
         #expect(FileManager.default.fileExists(atPath: "\(store)/unit.run"))
-        let undone = try run("recover", "--root", "\(folder.path)/host", "--undo")
+        let undone = try run("recover", "--root", "\(directory.path)/host", "--undo")
         #expect(undone.status == 0, "\(undone.errorText)")
         #expect(try epoch(store) == "12")
     }
 
     @Test func `Ceph's tool runs through cephadm if the host does not have it`() throws {
         let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
-        let osd = "\(folder.path)/\(fsid)/osd.1"
+        let osd = "\(directory.path)/\(fsid)/osd.1"
         try FileManager.default.createDirectory(
-            atPath: "\(folder.path)/\(fsid)", withIntermediateDirectories: true)
+            atPath: "\(directory.path)/\(fsid)", withIntermediateDirectories: true)
         try FileManager.default.moveItem(atPath: makeOSD(1, epoch: 20), toPath: osd)
         // As in a real container, the OSD's directory has a different path, and the mounted directory keeps
         // its path.
@@ -106,18 +107,19 @@ import Testing
             done
             exec "${0%/*}/../bin/ceph-objectstore-tool" "${words[@]}"
             """
-        let path = "\(folder.path)/host/cephadm"
+        let path = "\(directory.path)/host/cephadm"
         try FileManager.default.createDirectory(
-            atPath: "\(folder.path)/host", withIntermediateDirectories: true)
+            atPath: "\(directory.path)/host", withIntermediateDirectories: true)
         try program.write(toFile: path, atomically: true, encoding: .utf8)
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
         try truncate(old, to: 12)
         let plan = try Program.run(
             Tool.path,
             [
-                "recover", "--root", "\(folder.path)/nowhere", "--into", "\(folder.path)/ceph-a", "--dry-run",
+                "recover", "--root", "\(directory.path)/nowhere", "--into", "\(directory.path)/ceph-a",
+                "--dry-run",
                 old, osd,
-            ], environment: ["PATH": "\(folder.path)/host"], limit: 60)
+            ], environment: ["PATH": "\(directory.path)/host"], limit: 60)
         #expect(plan.status == 0, "\(plan.errorText)")
         #expect(plan.text.contains("epochs 1 to 20"), "\(plan.text) \(plan.errorText)")
     }
@@ -130,7 +132,9 @@ import Testing
         var whole = flock()
         whole.l_type = Int16(F_WRLCK)
         #expect(fcntl(lock, F_SETLK, &whole) == 0)
-        let words = ["--root", "\(folder.path)/host", "--into", "\(folder.path)/a", "--for", "cephadm", old]
+        let words = [
+            "--root", "\(directory.path)/host", "--into", "\(directory.path)/a", "--for", "cephadm", old,
+        ]
         let plain = try Program.run(Tool.path, ["recover"] + words)
         #expect(plain.status == 75 && plain.errorText.contains("run: systemctl stop"), "\(plain.errorText)")
         try "".write(toFile: "\(osd)/lockbox.keyring", atomically: true, encoding: .utf8)
@@ -155,15 +159,15 @@ import Testing
     }
 
     @Test func `compare and summary work on badly corrupt stores`() throws {
-        let empty = "\(folder.path)/empty"
+        let empty = "\(directory.path)/empty"
         try FileManager.default.createDirectory(atPath: empty, withIntermediateDirectories: true)
         let result = try Tool.run(old, "compare", empty)
         #expect(result.status == 0 && result.errorText.contains("skipped: \(empty)"), "\(result.errorText)")
         #expect(try Tool.run(empty, "compare").status == 66)
 
-        let ruin = try folder.copy(of: "\(Fixtures.folder)/stores/small-reef", as: "ruin")
+        let ruin = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "ruin")
         try FileManager.default.removeItem(atPath: "\(ruin)/store.db/000008.sst")
-        for command in [["summary"], ["report", "--html", "\(folder.path)/page.html"]] {
+        for command in [["summary"], ["report", "--html", "\(directory.path)/page.html"]] {
             let found = try Program.run(Tool.path, [ruin] + command)
             #expect(found.status == 0, "\(found.errorText)")
             #expect(

@@ -4,12 +4,12 @@ import Testing
 
 /// An old store and OSDs that have seen different maps, with a stub for `ceph-objectstore-tool`.
 struct StagedOSDs {
-    let folder: TemporaryDirectory
+    let directory: TemporaryDirectory
     let old: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        old = try SmallStore.copy(in: folder, as: "old")
+        directory = try TemporaryDirectory()
+        old = try SmallStore.copy(in: directory, as: "old")
         // The stub tool. Each OSD is a directory with the store that the real tool would produce, and its
         // newest map.
         let program = """
@@ -34,9 +34,9 @@ struct StagedOSDs {
 
     /// An OSD whose newest map is of `epoch`.
     func makeOSD(_ number: Int, epoch: Int, in place: String = "osd") throws -> String {
-        let path = "\(folder.path)/\(place)/ceph-\(number)"
+        let path = "\(directory.path)/\(place)/ceph-\(number)"
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
-        try truncate(SmallStore.copy(in: folder, as: "\(place)/ceph-\(number)/maps"), to: epoch)
+        try truncate(SmallStore.copy(in: directory, as: "\(place)/ceph-\(number)/maps"), to: epoch)
         try "\(number)\n".write(toFile: "\(path)/whoami", atomically: true, encoding: .utf8)
         try "\(epoch)\n".write(toFile: "\(path)/epoch", atomically: true, encoding: .utf8)
         let maps = "\(path)/maps"
@@ -60,14 +60,14 @@ struct StagedOSDs {
     func run(_ arguments: [String], limit: Double = 60) throws -> ProgramResult {
         let path = ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin"
         return try Program.run(
-            Tool.path, arguments, environment: ["PATH": "\(folder.path)/bin:\(path)"], limit: limit)
+            Tool.path, arguments, environment: ["PATH": "\(directory.path)/bin:\(path)"], limit: limit)
     }
 
     /// Installs a script as a stub for a program.
     func install(_ name: String, _ script: String) throws {
-        let path = "\(folder.path)/bin/\(name)"
+        let path = "\(directory.path)/bin/\(name)"
         try FileManager.default.createDirectory(
-            atPath: "\(folder.path)/bin", withIntermediateDirectories: true)
+            atPath: "\(directory.path)/bin", withIntermediateDirectories: true)
         try script.write(toFile: path, atomically: true, encoding: .utf8)
         try FileManager.default.setAttributes([.posixPermissions: 0o755], ofItemAtPath: path)
     }

@@ -8,12 +8,12 @@ import Testing
 
 /// Tests how `check` reports the files and releases that decide whether ceph-mon starts.
 @Suite(.tier(.ceph)) struct StartupCheckTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try folder.copy(of: "\(Fixtures.folder)/stores/small-reef", as: "mon")
+        directory = try TemporaryDirectory()
+        store = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "mon")
     }
 
     private func write(_ text: String, to name: String) throws {
@@ -21,7 +21,7 @@ import Testing
     }
 
     private func set(_ prefix: String, _ key: String, to value: ByteBuffer) throws {
-        let file = "\(folder.path)/value"
+        let file = "\(directory.path)/value"
         try Data(value.readableBytesView).write(to: URL(fileURLWithPath: file))
         #expect(try Tool.run(store, "set", prefix, key, "in", file, "--no-undo").status == 0)
     }

@@ -13,12 +13,12 @@ enum Tool {
 
 /// The small store that ceph-mon created, and the recorded output of Ceph's tools for it.
 enum SmallStore {
-    static let path = "\(Fixtures.folder)/stores/small"
+    static let path = "\(Fixtures.directory)/stores/small"
 
     static func expected(_ name: String) throws -> Data { try Fixtures.data("stores/small.expected/\(name)") }
 
     /// A copy that may be changed.
-    static func copy(in folder: TemporaryDirectory, as name: String = "mon") throws -> String {
-        try folder.copy(of: path, as: name)
+    static func copy(in directory: TemporaryDirectory, as name: String = "mon") throws -> String {
+        try directory.copy(of: path, as: name)
     }
 }

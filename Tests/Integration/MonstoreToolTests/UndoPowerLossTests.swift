@@ -5,8 +5,8 @@ import Testing
 @Suite(.enabled(if: LoopDisk.isPossible, "loop devices need root"))
 struct UndoPowerLossTests {
     @Test func `A change can be undone after a power loss`() throws {
-        let folder = try TemporaryDirectory()
-        let store = try SmallStore.copy(in: folder)
+        let directory = try TemporaryDirectory()
+        let store = try SmallStore.copy(in: directory)
         let disk = try LoopDisk(replacing: store)
         let before = try Tool.run(store, "list-crc").text
         try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
@@ -17,6 +17,6 @@ struct UndoPowerLossTests {
         let undo = try Tool.run(store, "replay-trace", "\(store)/undo-1.trace", "--no-undo")
         #expect(undo.status == 0, "\(undo.errorText)")
         #expect(try Tool.run(store, "list-crc").text == before)
-        withExtendedLifetime((disk, folder)) {}
+        withExtendedLifetime((disk, directory)) {}
     }
 }

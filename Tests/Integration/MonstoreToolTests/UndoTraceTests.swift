@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 @Suite struct UndoTraceTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
     }
 
     private func contents(of name: String) throws -> Data {
@@ -24,7 +24,7 @@ import Testing
     @Test func `A command that fails partway can be undone`() throws {
         try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
         let trace = try contents(of: "undo-1.trace")
-        let truncated = "\(folder.path)/truncated"
+        let truncated = "\(directory.path)/truncated"
         try (trace + trace.prefix(20)).write(to: URL(filePath: truncated))
         let before = try Tool.run(store, "list-crc").text
 
@@ -40,7 +40,7 @@ import Testing
         try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
         let trace = try contents(of: "undo-1.trace")
         let before = try Tool.run(store, "list-crc").text
-        let corrupt = "\(folder.path)/corrupt"
+        let corrupt = "\(directory.path)/corrupt"
         // The version, a value, and the checksum itself.
         for offset in [0, trace.count / 2, trace.count - 1] {
             var bytes = trace
@@ -53,7 +53,7 @@ import Testing
     }
 
     @Test func `A command that fails before its first change leaves no file`() throws {
-        #expect(try Tool.run(store, "replay-trace", "\(folder.path)/missing").status != 0)
+        #expect(try Tool.run(store, "replay-trace", "\(directory.path)/missing").status != 0)
         #expect(
             try FileManager.default.contentsOfDirectory(atPath: store).filter { $0.hasPrefix("undo") } == [])
     }
@@ -70,8 +70,8 @@ import Testing
     // MARK: Spools, which killed commands leave, oldest transaction first
 
     private func replay(_ bytes: Data, named name: String) throws -> ProgramResult {
-        try bytes.write(to: URL(filePath: "\(folder.path)/\(name)"))
-        return try Tool.run(store, "replay-trace", "\(folder.path)/\(name)", "--no-undo")
+        try bytes.write(to: URL(filePath: "\(directory.path)/\(name)"))
+        return try Tool.run(store, "replay-trace", "\(directory.path)/\(name)", "--no-undo")
     }
 
     /// Changes one key twice, and returns the two undo traces, oldest first.

@@ -3,12 +3,12 @@ import TestSupport
 import Testing
 
 @Suite struct WritingTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let store: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = try SmallStore.copy(in: folder)
+        directory = try TemporaryDirectory()
+        store = try SmallStore.copy(in: directory)
     }
 
     private func checksums(_ path: String) throws -> String { try Tool.run(path, "list-crc").text }
@@ -25,7 +25,7 @@ import Testing
     }
 
     @Test func `A copy of a data directory is a data directory with the same keys`() throws {
-        let target = "\(folder.path)/copy"
+        let target = "\(directory.path)/copy"
         let result = try Tool.run(store, "store-copy", target)
         #expect(result.status == 0, "\(result.errorText)")
         #expect(result.text.contains("summary: copied "))
@@ -38,7 +38,7 @@ import Testing
     }
 
     @Test func `A copy of a database is a database, in transactions of the given size`() throws {
-        let target = "\(folder.path)/copy.db"
+        let target = "\(directory.path)/copy.db"
         let result = try Tool.run("\(store)/store.db", "store-copy", target, "7")
         #expect(result.status == 0, "\(result.errorText)")
         #expect(result.text.contains("copied 7 keys so far"))
@@ -46,7 +46,7 @@ import Testing
     }
 
     @Test func `A copy never overwrites another store`() throws {
-        let target = try SmallStore.copy(in: folder, as: "other")
+        let target = try SmallStore.copy(in: directory, as: "other")
         let before = try FileState.all(below: target)
         let result = try Tool.run(store, "store-copy", target)
         #expect(result.status == 74)
@@ -56,7 +56,7 @@ import Testing
 
     @Test func `Every change can be undone`() throws {
         let before = try checksums(store)
-        let value = "\(folder.path)/value"
+        let value = "\(directory.path)/value"
         try "some bytes".write(toFile: value, atomically: true, encoding: .utf8)
         let set = try Tool.run(store, "set", "odd%20prefix", "k%00y", "in", value)
         #expect(set.status == 0 && set.errorText.contains("replay-trace \(store)/undo-1.trace"))
@@ -78,30 +78,30 @@ import Testing
                 "--num-keys", "20", "--size", "100", "--ntrans", "30", "--seed", "9", "--no-undo",
             ]
             let result = try Program.run(
-                Tool.path, ["\(folder.path)/\(name)", "random-gen", "--"] + arguments)
+                Tool.path, ["\(directory.path)/\(name)", "random-gen", "--"] + arguments)
             #expect(result.status == 0, "\(result.errorText)")
             #expect(result.errorText.hasSuffix("Applying trans 29\n"))
         }
-        let one = try checksums("\(folder.path)/one")
+        let one = try checksums("\(directory.path)/one")
         #expect(one.split(separator: "\n").count == 600)
-        #expect(try checksums("\(folder.path)/two") == one)
+        #expect(try checksums("\(directory.path)/two") == one)
     }
 
     @Test func `A value that cannot be read changes nothing`() throws {
         let before = try checksums(store)
-        let result = try Tool.run(store, "set", "a", "b", "in", "\(folder.path)/absent")
+        let result = try Tool.run(store, "set", "a", "b", "in", "\(directory.path)/absent")
         #expect(result.status == 74)
         #expect(try Tool.run(store, "set", "a", "b", "ver", "x").status == 64)
         #expect(try checksums(store) == before)
     }
 
     @Test func `A database outside a data directory gets its undo file next to it`() throws {
-        let bare = "\(folder.path)/bare.db"
+        let bare = "\(directory.path)/bare.db"
         #expect(try Tool.run("\(store)/store.db", "store-copy", bare).status == 0)
         let before = try checksums(bare)
         let set = try Tool.run(bare, "set", "a", "b", "ver", "7")
         #expect(set.status == 0, "\(set.errorText)")
-        let undo = "\(folder.path)/undo-1.trace"
+        let undo = "\(directory.path)/undo-1.trace"
         #expect(FileManager.default.fileExists(atPath: undo))
         #expect(try Tool.run(bare, "replay-trace", undo, "--no-undo").status == 0)
         #expect(try checksums(bare) == before)

@@ -33,7 +33,7 @@ struct ReplacementStory {
     }
 
     func run() throws {
-        try step("start writing to the cluster in \(cluster.folder.path)") {
+        try step("start writing to the cluster in \(cluster.directory.path)") {
             try clients.write(to: DataCluster.pool, pause: 0.1)
         }
         try switchAll(to: .swift)

@@ -11,7 +11,7 @@ package enum SmallStore: String, CaseIterable, Sendable {
     case reef = "small-reef"
     case tentacle = "small-tentacle"
 
-    package var path: String { "\(Fixtures.folder)/stores/\(rawValue)" }
+    package var path: String { "\(Fixtures.directory)/stores/\(rawValue)" }
 
     var lastPaxos: UInt64 {
         switch self {

@@ -14,7 +14,7 @@ public final class CephMonitor {
     public let configuration: String
     let fsid: String
     let address: String
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let process: Process
     private let name: String
     private let root: CephRoot?
@@ -29,12 +29,12 @@ public final class CephMonitor {
         root: CephRoot? = nil
     ) throws {
         (self.root, self.name) = (root, name)
-        folder = try TemporaryDirectory()
-        configuration = "\(folder.path)/ceph.conf"
+        directory = try TemporaryDirectory()
+        configuration = "\(directory.path)/ceph.conf"
         address = try known?.address ?? "[v2:127.0.0.1:\(Self.freePort()),v1:127.0.0.1:\(Self.freePort())]"
-        fsid = try known?.fsid ?? Self.fsid(of: dataDirectory, in: folder)
+        fsid = try known?.fsid ?? Self.fsid(of: dataDirectory, in: directory)
         let harness = try ClusterHarness(
-            in: folder, fsid: fsid, addresses: [address], store: dataDirectory,
+            in: directory, fsid: fsid, addresses: [address], store: dataDirectory,
             options: "paxos_propose_interval = 0.05\npaxos_min_wait = 0.02")
         if known == nil {
             try harness.makeMonMap([(name, address)])
@@ -52,7 +52,7 @@ public final class CephMonitor {
 
     public var processID: Int32 { process.processIdentifier }
     public var log: String {
-        (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
+        (try? String(contentsOfFile: "\(directory.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
     /// Runs the `ceph` command against this monitor, with the monitors' own key.
@@ -82,8 +82,8 @@ public final class CephMonitor {
         process.end()
     }
 
-    private static func fsid(of dataDirectory: String, in folder: TemporaryDirectory) throws -> String {
-        let monmap = "\(folder.path)/old-monmap"
+    private static func fsid(of dataDirectory: String, in directory: TemporaryDirectory) throws -> String {
+        let monmap = "\(directory.path)/old-monmap"
         try ClusterHarness.run([
             Program.built("monstore-tool"), dataDirectory, "get", "monmap", "--out", monmap,
         ])

@@ -26,8 +26,8 @@ public struct CephRoot: Sendable {
         let temporary = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
         let script = """
             root=$0 shared=$1; shift
-            for folder in /proc /dev "$shared"; do
-                mkdir -p "$root$folder" && mount --bind "$folder" "$root$folder" || exit 1
+            for directory in /proc /dev "$shared"; do
+                mkdir -p "$root$directory" && mount --bind "$directory" "$root$directory" || exit 1
             done
             exec chroot "$root" "$@"
             """

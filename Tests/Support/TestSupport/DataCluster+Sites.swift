@@ -92,7 +92,7 @@ extension DataCluster {
     /// Adds the stretch rule by editing the CRUSH map, because no command creates a rule with two choose
     /// steps.
     private func addSiteRule() throws {
-        let (map, text) = ("\(folder.path)/crush", "\(folder.path)/crush.txt")
+        let (map, text) = ("\(directory.path)/crush", "\(directory.path)/crush.txt")
         try ceph("osd", "getcrushmap", "-o", map)
         func compile(_ arguments: String...) throws {
             let done = try root?.run(["crushtool"] + arguments) ?? Program.run("crushtool", arguments)

@@ -17,7 +17,7 @@ public final class DataCluster {
     private var daemons: [String: Process] = [:]
 
     public var osds: [Int] { hosts.flatMap(\.self) }
-    public var folder: TemporaryDirectory { monitors.folder }
+    public var directory: TemporaryDirectory { monitors.directory }
 
     /// - Parameters:
     ///   - names: the names of the monitors.
@@ -44,7 +44,7 @@ public final class DataCluster {
         monitors = try OwnCluster(
             names, originals: originals, root: root, engine: "\(engine)",
             options: lines.joined(separator: "\n"), setup: setup)
-        clients = try ObjectClients(monitors.configuration, in: monitors.folder, root: root)
+        clients = try ObjectClients(monitors.configuration, in: monitors.directory, root: root)
         try make("mgr", "x", ["mon", "allow profile mgr", "osd", "allow *", "mds", "allow *"])
         try start("mgr.x")
         try makeOSDs()
@@ -101,7 +101,7 @@ public final class DataCluster {
     // MARK: Daemons
 
     func make(_ kind: String, _ id: String, _ caps: [String]) throws {
-        let data = "\(folder.path)/\(kind).\(id)"
+        let data = "\(directory.path)/\(kind).\(id)"
         try FileManager.default.createDirectory(atPath: data, withIntermediateDirectories: true)
         let key = try clients.run(
             "auth get-or-create", ["entity": "\(kind).\(id)", "caps": caps, "format": "plain"])
@@ -131,7 +131,7 @@ public final class DataCluster {
     }
 
     private func errors(_ name: String) -> String {
-        let text = (try? String(contentsOfFile: "\(folder.path)/\(name).err", encoding: .utf8)) ?? ""
+        let text = (try? String(contentsOfFile: "\(directory.path)/\(name).err", encoding: .utf8)) ?? ""
         return "\(name): \(text.suffix(2000))"
     }
 
@@ -240,7 +240,7 @@ public final class DataCluster {
         let lost = try lostOSDs().map { "osd.\($0) is marked lost" }
         return lost
             + osds.flatMap { osd in
-                LogReader(path: "\(folder.path)/osd.\(osd).log").lines(with: "with expected crc")
+                LogReader(path: "\(directory.path)/osd.\(osd).log").lines(with: "with expected crc")
                     .map { "osd.\(osd): \($0)" }
             }
     }

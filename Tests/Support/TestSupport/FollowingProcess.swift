@@ -10,7 +10,7 @@ public final class FollowingProcess {
 
     public init(_ cluster: OwnCluster, options: [String] = []) throws {
         (self.cluster, self.options) = (cluster, options)
-        archive = "\(cluster.folder.path)/archive"
+        archive = "\(cluster.directory.path)/archive"
         try start()
     }
 
@@ -22,7 +22,7 @@ public final class FollowingProcess {
         process.arguments = ["-c", cluster.configuration, "follow", archive] + options
         process.standardInput = FileHandle.nullDevice
         process.standardOutput = FileHandle.nullDevice
-        process.standardError = try cluster.folder.file("follow-\(UUID().uuidString).err")
+        process.standardError = try cluster.directory.file("follow-\(UUID().uuidString).err")
         try process.start()
         self.process = process
     }
@@ -36,9 +36,9 @@ public final class FollowingProcess {
 
     /// The standard error of all runs so far.
     public var messages: String {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: cluster.folder.path)) ?? []
+        let names = (try? FileManager.default.contentsOfDirectory(atPath: cluster.directory.path)) ?? []
         return names.filter { $0.hasPrefix("follow-") }.map {
-            (try? String(contentsOfFile: "\(cluster.folder.path)/\($0)", encoding: .utf8)) ?? ""
+            (try? String(contentsOfFile: "\(cluster.directory.path)/\($0)", encoding: .utf8)) ?? ""
         }.joined()
     }
 }

@@ -21,7 +21,7 @@ public enum LibradosClient {
         try (commands.joined(separator: "\n") + "\n").write(
             toFile: "\(files.path)/commands", atomically: true, encoding: .utf8)
         // Redirect the input from a file, because a pipe would have to be fed while the replies are read.
-        let script = "\(Fixtures.folder)/interop/ask.py"
+        let script = "\(Fixtures.directory)/interop/ask.py"
         let arguments = ["-c", "exec \"$@\" < \(files.path)/commands", "sh", python, script, configuration]
         let result = try Program.run("/bin/sh", arguments + options, limit: limit)
         let lines = result.text.split(separator: "\n").map(String.init)
@@ -31,7 +31,7 @@ public enum LibradosClient {
 
     /// The commands of `Fixtures/interop/NAME.jsonl`.
     public static func commands(_ name: String) throws -> [String] {
-        try String(contentsOfFile: "\(Fixtures.folder)/interop/\(name).jsonl", encoding: .utf8)
+        try String(contentsOfFile: "\(Fixtures.directory)/interop/\(name).jsonl", encoding: .utf8)
             .split(separator: "\n").map(String.init)
     }
 }

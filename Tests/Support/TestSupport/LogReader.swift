@@ -27,10 +27,12 @@ public struct LogReader {
 }
 
 extension OwnCluster {
-    public func logReader(_ name: String) -> LogReader { LogReader(path: "\(folder.path)/mon.\(name).log") }
+    public func logReader(_ name: String) -> LogReader {
+        LogReader(path: "\(directory.path)/mon.\(name).log")
+    }
 
     /// A monitor's copy of the cluster log.
     public func clusterLogReader(_ name: String) -> LogReader {
-        LogReader(path: "\(folder.path)/mon.\(name).cluster.log")
+        LogReader(path: "\(directory.path)/mon.\(name).cluster.log")
     }
 }

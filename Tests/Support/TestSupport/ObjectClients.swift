@@ -32,18 +32,18 @@ public final class ObjectClients {
     private var received = Data()
     private let errors: String
 
-    /// - Parameter folder: a directory that has the same path inside `root`.
-    public init(_ configuration: String, in folder: TemporaryDirectory, root: CephRoot?) throws {
-        let script = "\(folder.path)/objects.py"
-        try FileManager.default.copyItem(atPath: "\(Fixtures.folder)/interop/objects.py", toPath: script)
-        errors = "\(folder.path)/clients.err"
+    /// - Parameter directory: a directory that has the same path inside `root`.
+    public init(_ configuration: String, in directory: TemporaryDirectory, root: CephRoot?) throws {
+        let script = "\(directory.path)/objects.py"
+        try FileManager.default.copyItem(atPath: "\(Fixtures.directory)/interop/objects.py", toPath: script)
+        errors = "\(directory.path)/clients.err"
         var words = [LibradosClient.python, script, configuration]
         if let root { words = root.command(words) }
         process.executableURL = URL(fileURLWithPath: words[0])
         process.arguments = Array(words.dropFirst())
         process.standardInput = requests
         process.standardOutput = answers
-        process.standardError = try folder.file("clients.err")
+        process.standardError = try directory.file("clients.err")
         try process.start()
         _ = try answer(to: "connecting", limit: 330)
     }

@@ -35,7 +35,7 @@ extension OwnCluster {
     public func startDaemon(_ name: String) throws {
         let parts = name.split(separator: ".").map(String.init)
         guard parts.count == 2 else { throw Failure(description: "\(name) is no daemon's name") }
-        let data = "\(folder.path)/\(name)"
+        let data = "\(directory.path)/\(name)"
         if !FileManager.default.fileExists(atPath: data) { try makeDaemon(parts[0], parts[1], in: data) }
         daemons[name] = try harness.start(["ceph-\(parts[0])"], id: parts[1], label: name)
     }

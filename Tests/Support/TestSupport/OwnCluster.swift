@@ -15,7 +15,7 @@ public final class OwnCluster {
     public private(set) var names: [String]
     /// Each monitor's addresses, as `[v2:…,v1:…]`.
     public private(set) var addresses: [String]
-    public let folder: TemporaryDirectory
+    public let directory: TemporaryDirectory
     /// The monitors that run `ceph-mon`. A change takes effect at a monitor's next start.
     public var originals: Set<String>
     private var processes: [String: Process] = [:]
@@ -38,7 +38,7 @@ public final class OwnCluster {
         environment: [String: String] = [:], network: NetworkLab? = nil,
         fsid: String = UUID().uuidString.lowercased(), setup: ClusterSetup? = nil
     ) throws {
-        folder = try TemporaryDirectory()
+        directory = try TemporaryDirectory()
         self.names = names
         self.originals = originals
         self.root = root
@@ -46,7 +46,7 @@ public final class OwnCluster {
         self.environment = environment
         self.network = network
         self.setup = setup
-        configuration = "\(folder.path)/ceph.conf"
+        configuration = "\(directory.path)/ceph.conf"
         // Ranks are ordered by address.
         var ports: Set<UInt16> = []
         while ports.count < names.count * 2 { ports.insert(try CephMonitor.freePort()) }
@@ -58,7 +58,7 @@ public final class OwnCluster {
         }
         let authentication = setup?.authentication == .noAuth ? "none" : "cephx"
         harness = try ClusterHarness(
-            in: folder, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
+            in: directory, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
             options: "mon_initial_members = \(names.joined(separator: ","))\n\(options)", root: root)
         try harness.makeKeyring(setup?.authtoolArguments ?? [])
         try harness.makeMonMap(zip(names, addresses).map { ($0, $1) }, setup?.monmaptoolArguments ?? [])
@@ -100,15 +100,15 @@ public final class OwnCluster {
         try makeStore(name)
     }
 
-    public func dataDirectory(_ name: String = "a") -> String { "\(folder.path)/mon.\(name)" }
-    public func socket(_ name: String = "a") -> String { "\(folder.path)/mon.\(name).asok" }
+    public func dataDirectory(_ name: String = "a") -> String { "\(directory.path)/mon.\(name)" }
+    public func socket(_ name: String = "a") -> String { "\(directory.path)/mon.\(name).asok" }
     public func log(_ name: String = "a") -> String {
-        (try? String(contentsOfFile: "\(folder.path)/mon.\(name).log", encoding: .utf8)) ?? ""
+        (try? String(contentsOfFile: "\(directory.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
     /// The standard error output of a monitor's latest run.
     public func errorOutput(_ name: String) throws -> String {
-        try String(contentsOfFile: "\(folder.path)/\(name).err", encoding: .utf8)
+        try String(contentsOfFile: "\(directory.path)/\(name).err", encoding: .utf8)
     }
 
     /// Starts a new monitor, which joins the cluster at the last rank.

@@ -5,12 +5,12 @@ public final class OwnMonitor {
     private let process: Process
     public let configuration: String
 
-    public static func start(on store: String, in folder: TemporaryDirectory) throws -> OwnMonitor? {
+    public static func start(on store: String, in directory: TemporaryDirectory) throws -> OwnMonitor? {
         // `CephMonitor` changes the monmap's addresses. It is stopped before swift-ceph-mon starts.
         let original = try CephMonitor(dataDirectory: store)
         original.stop()
         return try OwnMonitor(
-            ClusterHarness(in: folder, fsid: original.fsid, addresses: [original.address], store: store))
+            ClusterHarness(in: directory, fsid: original.fsid, addresses: [original.address], store: store))
     }
 
     /// Starts mon.a.

@@ -19,19 +19,20 @@ public enum Program {
     /// The path of one of this package's executables, which are built next to the test program.
     public static func built(_ name: String) -> String {
         let tests = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
-        var folder = tests.deletingLastPathComponent()
-        while folder.path != "/" {
-            let candidate = folder.appendingPathComponent(name).path
+        var directory = tests.deletingLastPathComponent()
+        while directory.path != "/" {
+            let candidate = directory.appendingPathComponent(name).path
             if FileManager.default.isExecutableFile(atPath: candidate) { return candidate }
-            folder.deleteLastPathComponent()
+            directory.deleteLastPathComponent()
         }
         return name
     }
 
     /// The path of an installed program, or nil.
     public static func installed(_ name: String) -> String? {
-        let folders = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin").split(separator: ":")
-        return folders.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
+        let directories = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin").split(
+            separator: ":")
+        return directories.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
     }
 
     /// Runs a program to completion.
@@ -98,10 +99,10 @@ public final class TemporaryDirectory: Sendable {
 
 /// The repository's fixtures.
 public enum Fixtures {
-    public static let folder = Repository.tests.appendingPathComponent("Fixtures").path
+    public static let directory = Repository.tests.appendingPathComponent("Fixtures").path
 
     public static func data(_ name: String) throws -> Data {
-        try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(name)"))
+        try Data(contentsOf: URL(fileURLWithPath: "\(directory)/\(name)"))
     }
 }
 

@@ -3,7 +3,7 @@ import Foundation
 /// The store of a real cluster's monitor and the monitor's recorded replies in that state, unpacked from
 /// `Fixtures/stores/NAME.tar.gz`.
 public struct RecordedCluster: Sendable {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let name: String
 
     /// The monitor's data directory.
@@ -17,19 +17,19 @@ public struct RecordedCluster: Sendable {
     /// - Parameter name: `pacific-rich`, `reef-rich` or `tentacle-rich`.
     public init(_ name: String = "pacific-rich") throws {
         self.name = name
-        folder = try TemporaryDirectory()
-        let archive = "\(Fixtures.folder)/stores/\(name).tar.gz"
-        let result = try Program.run("tar", ["-xzf", archive, "-C", folder.path])
+        directory = try TemporaryDirectory()
+        let archive = "\(Fixtures.directory)/stores/\(name).tar.gz"
+        let result = try Program.run("tar", ["-xzf", archive, "-C", directory.path])
         guard result.status == 0 else { throw OwnCluster.Failure(description: result.errorText) }
-        store = "\(folder.path)/\(name)/mon.a"
-        commands = try String(contentsOfFile: "\(folder.path)/\(name)/commands.txt", encoding: .utf8)
+        store = "\(directory.path)/\(name)/mon.a"
+        commands = try String(contentsOfFile: "\(directory.path)/\(name)/commands.txt", encoding: .utf8)
             .split(separator: "\n").map(String.init)
     }
 
     /// The recorded output of `ceph COMMAND`, as JSON or plain text; nil if it was not recorded.
     public func answer(_ command: String, asJSON: Bool) -> String? {
         let name = command.replacingOccurrences(of: " ", with: "-") + (asJSON ? ".json" : ".txt")
-        let data = FileManager.default.contents(atPath: "\(folder.path)/\(self.name)/answers/\(name)")
+        let data = FileManager.default.contents(atPath: "\(directory.path)/\(self.name)/answers/\(name)")
         return data.map { String(decoding: $0, as: UTF8.self) }
     }
 }

@@ -81,8 +81,8 @@ struct KeyServerTests {
     }
 
     @Test func `The stored keys determine each entity's capabilities`() throws {
-        let folder = "auth/values/auth"
-        let data = try storedKeys(folder)
+        let directory = "auth/values/auth"
+        let data = try storedKeys(directory)
         let server = KeyServer(data: data)
         let admin = AuthEntityName(.client, "admin")
         #expect(server.secret(of: admin)?.isUsable == true)

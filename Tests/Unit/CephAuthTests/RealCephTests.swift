@@ -132,7 +132,7 @@ struct RealCephTests {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: Program.installed("ceph") ?? "/usr/bin/ceph")
         process.arguments = [
-            "-m", "v2:127.0.0.1:\(listener.port)", "-k", "\(cluster.folder.path)/keyring", "-n",
+            "-m", "v2:127.0.0.1:\(listener.port)", "-k", "\(cluster.directory.path)/keyring", "-n",
             "client.admin",
             "--connect-timeout", "20", "-c", "/dev/null", "-s",
         ]

@@ -8,7 +8,7 @@ import Testing
 
 /// A new ceph-mon cluster, and its initial keys.
 final class RealCluster {
-    let folder: TemporaryDirectory
+    let directory: TemporaryDirectory
     let store: String
     let keyring: KeyRing
     let port: UInt16
@@ -16,8 +16,8 @@ final class RealCluster {
     static let now: @Sendable () -> UTime = { UTime(seconds: UInt32(Date().timeIntervalSince1970)) }
 
     init() throws {
-        folder = try TemporaryDirectory()
-        store = "\(folder.path)/mon.a"
+        directory = try TemporaryDirectory()
+        store = "\(directory.path)/mon.a"
         port = try CephMonitor.freePort()
         var random = SystemRandomNumberGenerator()
         let created = Self.now()
@@ -30,7 +30,7 @@ final class RealCluster {
                     let caps = name == powerless ? [("osd", "allow r")] : all
                     return (name, EntityAuth(key: .generate(now: created, using: &random), capTexts: caps))
                 }))
-        try keyring.plain.write(toFile: "\(folder.path)/keyring", atomically: true, encoding: .utf8)
+        try keyring.plain.write(toFile: "\(directory.path)/keyring", atomically: true, encoding: .utf8)
     }
 
     /// Creates a monitor's store.
@@ -38,7 +38,7 @@ final class RealCluster {
     @discardableResult
     func makeStore(others: [(String, UInt16)] = []) throws -> ClusterHarness {
         let members = ([("a", port)] + others).map { (name: $0.0, address: "[v2:127.0.0.1:\($0.1)]") }
-        let harness = try ClusterHarness(in: folder, fsid: fsid, addresses: members.map(\.address))
+        let harness = try ClusterHarness(in: directory, fsid: fsid, addresses: members.map(\.address))
         try harness.makeMonMap(members)
         try harness.makeStore("a")
         return harness
@@ -52,7 +52,7 @@ final class RealCluster {
     /// The keys in the store of a stopped monitor.
     func keysInStore() throws -> KeyServer {
         func value(_ key: String) throws -> ByteBuffer {
-            let file = "\(folder.path)/value"
+            let file = "\(directory.path)/value"
             let result = try Program.run(
                 "ceph-kvstore-tool", ["leveldb", "\(store)/store.db", "get", "auth", key, "out", file])
             try #require(result.status == 0, "auth/\(key): \(result.errorText)")

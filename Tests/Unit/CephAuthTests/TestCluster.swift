@@ -176,9 +176,9 @@ func refusal(_ body: () throws -> some Any) -> Int32? {
 }
 
 /// The keys as of the newest version, from a directory with the values of a store's `auth` prefix.
-func storedKeys(_ folder: String) throws -> KeyServerData {
+func storedKeys(_ directory: String) throws -> KeyServerData {
     func value(_ key: String) throws -> ByteBuffer {
-        ByteBuffer(bytes: try Fixtures.data("\(folder)/\(key)"))
+        ByteBuffer(bytes: try Fixtures.data("\(directory)/\(key)"))
     }
     func number(_ key: String) throws -> UInt64 { try CephDecoder.decode(from: value(key)) }
     let fullVersion = try number("full_latest")

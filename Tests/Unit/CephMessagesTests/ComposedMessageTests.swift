@@ -10,7 +10,7 @@ import Testing
 /// (`composed/NUMBER-KIND`), and with its printed output (`composed.txt`). `COMPOSED_MESSAGES` names a
 /// directory to write the messages to, for regenerating those fixtures.
 @Suite struct ComposedMessageTests {
-    static let folder = "\(Fixtures.folder)/messages"
+    static let directory = "\(Fixtures.directory)/messages"
 
     static var named: [(name: String, message: any CephMessage)] {
         ComposedMessages.all.enumerated().map { ("\($0)-\(type(of: $1))", $1) }
@@ -24,13 +24,13 @@ import Testing
                 try Data(encoder.buffer.byteArray).write(to: URL(fileURLWithPath: "\(out)/\(name)"))
                 continue
             }
-            let expected = try ByteBuffer(file: "\(Self.folder)/composed/\(name)")
+            let expected = try ByteBuffer(file: "\(Self.directory)/composed/\(name)")
             #expect(encoder.buffer == expected, "\(name)")
         }
     }
 
     @Test func `Constructed messages are printed as Ceph prints them`() throws {
-        let printed = try PrintedTexts("\(Self.folder)/composed.txt")
+        let printed = try PrintedTexts("\(Self.directory)/composed.txt")
         for (name, message) in Self.named {
             #expect("\(EmbeddedMessage(MessageEnvelope(message, tid: 7)))" == printed[name], "\(name)")
         }
@@ -38,7 +38,7 @@ import Testing
 
     @Test func `Every message type is recorded or constructed`() throws {
         var seen = Set(ComposedMessages.all.map { "\(type(of: $0))" })
-        seen.formUnion(try files(in: "\(Self.folder)/recorded"))
+        seen.formUnion(try files(in: "\(Self.directory)/recorded"))
         // Only peons of 17.2 and later send this, directly to their leader, so no recording has it.
         seen.insert("MMonUsedPendingKeys")
         let missing = MessageCatalog.all.map { "\($0)" }.filter { !seen.contains($0) }

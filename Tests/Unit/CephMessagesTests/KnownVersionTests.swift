@@ -48,8 +48,10 @@ import Testing
 
     /// Messages that daemons and clients of 20.2.4 sent to a monitor.
     private static func recorded() throws -> [(kind: String, message: FramedMessage)] {
-        let folder = "\(Fixtures.folder)/messages/tentacle"
-        return try files(in: folder).map { ($0, try FramedMessage(ByteBuffer(file: "\(folder)/\($0)"))) }
+        let directory = "\(Fixtures.directory)/messages/tentacle"
+        return try files(in: directory).map {
+            ($0, try FramedMessage(ByteBuffer(file: "\(directory)/\($0)")))
+        }
     }
 
     @Test func `messages of 20_2 decode completely, and re-encode to the same bytes`() throws {

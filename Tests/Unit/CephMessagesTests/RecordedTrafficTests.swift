@@ -11,7 +11,7 @@ import Testing
 /// `MESSAGE_RECORDINGS` names a directory with more recordings.
 @Suite struct RecordedTrafficTests {
     static let root =
-        ProcessInfo.processInfo.environment["MESSAGE_RECORDINGS"] ?? "\(Fixtures.folder)/messages"
+        ProcessInfo.processInfo.environment["MESSAGE_RECORDINGS"] ?? "\(Fixtures.directory)/messages"
 
     /// The feature bits of older programs.
     static let releases: [String: CephFeatures] = [
@@ -24,10 +24,14 @@ import Testing
     ]
 
     /// Every message in the directory, with its relative path.
-    static func messages(in folder: String = "recorded") throws -> [(path: String, message: FramedMessage)] {
-        try files(in: "\(root)/\(folder)").flatMap { type in
-            try files(in: "\(root)/\(folder)/\(type)").map { file in
-                ("\(type)/\(file)", try FramedMessage(ByteBuffer(file: "\(root)/\(folder)/\(type)/\(file)")))
+    static func messages(in directory: String = "recorded") throws -> [(path: String, message: FramedMessage)]
+    {
+        try files(in: "\(root)/\(directory)").flatMap { type in
+            try files(in: "\(root)/\(directory)/\(type)").map { file in
+                (
+                    "\(type)/\(file)",
+                    try FramedMessage(ByteBuffer(file: "\(root)/\(directory)/\(type)/\(file)"))
+                )
             }
         }
     }

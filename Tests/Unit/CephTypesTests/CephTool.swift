@@ -36,11 +36,11 @@ struct CephTool: Sendable, CustomStringConvertible {
     /// Runs the program in a directory.
     /// - Returns: its standard output and exit status.
     @discardableResult
-    func run(_ arguments: [String], in folder: URL? = nil) throws -> (output: String, status: Int32) {
+    func run(_ arguments: [String], in directory: URL? = nil) throws -> (output: String, status: Int32) {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: command[0])
         process.arguments = command.dropFirst() + arguments
-        process.currentDirectoryURL = folder ?? FileManager.default.temporaryDirectory
+        process.currentDirectoryURL = directory ?? FileManager.default.temporaryDirectory
         let output = Pipe()
         process.standardOutput = output
         process.standardError = FileHandle.nullDevice
@@ -54,31 +54,31 @@ struct CephTool: Sendable, CustomStringConvertible {
 /// A temporary directory in which a test runs a program.
 struct ToolDirectory {
     let tool: CephTool
-    let folder: URL
+    let directory: URL
 
     init(_ tool: CephTool) throws {
         self.tool = tool
-        folder = FileManager.default.temporaryDirectory.appendingPathComponent("ceph-\(UUID().uuidString)")
-        try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
+        directory = FileManager.default.temporaryDirectory.appendingPathComponent("ceph-\(UUID().uuidString)")
+        try FileManager.default.createDirectory(at: directory, withIntermediateDirectories: true)
     }
 
-    func remove() { try? FileManager.default.removeItem(at: folder) }
+    func remove() { try? FileManager.default.removeItem(at: directory) }
 
     func write(_ bytes: ByteBuffer, to name: String) throws {
-        try Data(bytes.readableBytesView).write(to: folder.appendingPathComponent(name))
+        try Data(bytes.readableBytesView).write(to: directory.appendingPathComponent(name))
     }
 
     func write(_ text: String, to name: String) throws {
-        try Data(text.utf8).write(to: folder.appendingPathComponent(name))
+        try Data(text.utf8).write(to: directory.appendingPathComponent(name))
     }
 
     func read(_ name: String) throws -> ByteBuffer {
-        ByteBuffer(bytes: try Data(contentsOf: folder.appendingPathComponent(name)))
+        ByteBuffer(bytes: try Data(contentsOf: directory.appendingPathComponent(name)))
     }
 
     @discardableResult
     func run(_ arguments: [String]) throws -> (output: String, status: Int32) {
-        try tool.run(arguments, in: folder)
+        try tool.run(arguments, in: directory)
     }
 }
 

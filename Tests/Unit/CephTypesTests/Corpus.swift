@@ -37,11 +37,11 @@ struct Corpus {
         let files = FileManager.default
         var objects: [Object] = []
         for version in try files.contentsOfDirectory(atPath: "\(root)/archive").sorted(by: numerically) {
-            let folder = "\(root)/archive/\(version)/objects/\(type)"
-            for name in (try? files.contentsOfDirectory(atPath: folder))?.sorted() ?? [] {
+            let directory = "\(root)/archive/\(version)/objects/\(type)"
+            for name in (try? files.contentsOfDirectory(atPath: directory))?.sorted() ?? [] {
                 objects.append(
                     Object(
-                        version: version, type: type, name: name, path: "\(folder)/\(name)",
+                        version: version, type: type, name: name, path: "\(directory)/\(name)",
                         dumpPath: "\(dumps)/\(version)/\(type)/\(name).json"))
             }
         }

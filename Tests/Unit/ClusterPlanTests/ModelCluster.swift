@@ -169,7 +169,7 @@ extension MonitorSandbox {
 }
 
 func planFixture(_ name: String) throws -> String {
-    try String(contentsOfFile: "\(Fixtures.folder)/plan/\(name)", encoding: .utf8)
+    try String(contentsOfFile: "\(Fixtures.directory)/plan/\(name)", encoding: .utf8)
 }
 
 extension PlanReport {

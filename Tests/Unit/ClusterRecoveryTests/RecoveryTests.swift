@@ -25,7 +25,7 @@ import Testing
         try FileManager.default.createDirectory(
             at: URL(fileURLWithPath: "\(host.path)/var/lib/\(path)").deletingLastPathComponent(),
             withIntermediateDirectories: true)
-        let copy = try host.copy(of: "\(Fixtures.folder)/stores/small", as: "var/lib/\(path)")
+        let copy = try host.copy(of: "\(Fixtures.directory)/stores/small", as: "var/lib/\(path)")
         if let lastCommitted { try setLastCommitted(lastCommitted, in: copy) }
         return copy
     }

@@ -12,17 +12,17 @@ import TestSupport
 final class FollowedCluster {
     let monitor: Monitor
     let environment: SteppedEnvironment
-    let folder: TemporaryDirectory
+    let directory: TemporaryDirectory
     let writer: ArchiveWriter
 
-    var path: String { folder.path }
+    var path: String { directory.path }
     var now: UTime { environment.now }
 
     /// - Parameter shared: the writer of another cluster, whose archive this one continues with `copyAll`.
     init(writer shared: ArchiveWriter? = nil) throws {
         (monitor, environment) = try SteppedEnvironment.newCluster()
-        folder = try TemporaryDirectory()
-        writer = try shared ?? ArchiveWriter(path: folder.path)
+        directory = try TemporaryDirectory()
+        writer = try shared ?? ArchiveWriter(path: directory.path)
         try environment.advance(by: .seconds(5))
         if shared == nil { try copyAll() }
     }

@@ -8,102 +8,102 @@ import Testing
 struct DamageTests {
     /// A store with a few small tables in two levels, and a log.
     private static func makeStore() throws -> TemporaryDirectory {
-        let folder = TemporaryDirectory()
+        let directory = TemporaryDirectory()
         var random = SeededRandom(seed: 9)
         do {
-            let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
+            let database = try TestDatabase(directory.path, writeBuffer: 64 << 10)
             try churn(database, &random, keys: 200, changes: 600, largestValue: 300)
             database.compact()
             try churn(database, &random, keys: 200, changes: 600, largestValue: 300)
         }
         do {
-            let database = try TestDatabase(folder.path)
+            let database = try TestDatabase(directory.path)
             try churn(database, &random, keys: 200, changes: 100, largestValue: 300)
         }
-        return folder
+        return directory
     }
 
-    private static func manifest(_ folder: TemporaryDirectory) throws -> String {
-        try #require(folder.names().first { $0.hasPrefix("MANIFEST-") })
+    private static func manifest(_ directory: TemporaryDirectory) throws -> String {
+        try #require(directory.names().first { $0.hasPrefix("MANIFEST-") })
     }
 
-    private func failure(_ folder: TemporaryDirectory) throws -> DatabaseReaderError {
+    private func failure(_ directory: TemporaryDirectory) throws -> DatabaseReaderError {
         try #require(throws: DatabaseReaderError.self) {
-            _ = try DatabaseSnapshot(path: folder.path).entries()
+            _ = try DatabaseSnapshot(path: directory.path).entries()
         }
     }
 
     private func damage(
-        _ name: String, in folder: TemporaryDirectory, _ change: (inout [UInt8]) -> Void
+        _ name: String, in directory: TemporaryDirectory, _ change: (inout [UInt8]) -> Void
     ) throws -> DatabaseReaderError {
-        let bytes = folder.read(name)
+        let bytes = directory.read(name)
         var changed = bytes
         change(&changed)
-        folder.write(changed, to: name)
-        defer { folder.write(bytes, to: name) }
-        return try failure(folder)
+        directory.write(changed, to: name)
+        defer { directory.write(bytes, to: name) }
+        return try failure(directory)
     }
 
     @Test("Directories that are not stores are distinguished from corrupt stores")
     func noStore() throws {
-        let folder = TemporaryDirectory()
-        #expect(try failure(folder).kind == .notADatabase)
+        let directory = TemporaryDirectory()
+        #expect(try failure(directory).kind == .notADatabase)
         let absent = #expect(throws: DatabaseReaderError.self) {
-            try DatabaseSnapshot(path: folder.path + "/absent")
+            try DatabaseSnapshot(path: directory.path + "/absent")
         }
         #expect(absent?.kind == .notADatabase)
-        folder.write([], to: "file")
+        directory.write([], to: "file")
         let file = #expect(throws: DatabaseReaderError.self) {
-            try DatabaseSnapshot(path: folder.path + "/file")
+            try DatabaseSnapshot(path: directory.path + "/file")
         }
         #expect(file?.kind == .notADatabase)
     }
 
     @Test("A CURRENT file that names no MANIFEST is reported")
     func badCurrent() throws {
-        let folder = try Self.makeStore()
+        let directory = try Self.makeStore()
         for text in ["", "MANIFEST-000002", "../../etc/passwd\n", "MANIFEST-\0\n", "MANIFEST-../x\n"] {
-            let error = try damage("CURRENT", in: folder) { $0 = Array(text.utf8) }
+            let error = try damage("CURRENT", in: directory) { $0 = Array(text.utf8) }
             #expect(error.kind == .corruption)
             #expect(error.file.hasSuffix("/CURRENT"))
         }
-        let error = try damage("CURRENT", in: folder) { $0 = Array("MANIFEST-999999\n".utf8) }
+        let error = try damage("CURRENT", in: directory) { $0 = Array("MANIFEST-999999\n".utf8) }
         #expect(error.kind == .missingFile)
         #expect(error.file.hasSuffix("/MANIFEST-999999"))
     }
 
     @Test("A missing table is reported by name")
     func missingTable() throws {
-        let folder = try Self.makeStore()
-        let name = try #require(try DatabaseSnapshot(path: folder.path).tableFiles.last?.name)
-        try #require(rename(folder, name, "elsewhere"))
-        let error = try failure(folder)
+        let directory = try Self.makeStore()
+        let name = try #require(try DatabaseSnapshot(path: directory.path).tableFiles.last?.name)
+        try #require(rename(directory, name, "elsewhere"))
+        let error = try failure(directory)
         #expect(error.kind == .missingFile)
         #expect(error.file.hasSuffix("/" + name))
     }
 
     @Test("A table with the suffix of old stores is found")
     func oldSuffix() throws {
-        let folder = try Self.makeStore()
-        let expected = try DatabaseSnapshot(path: folder.path).entries()
-        for name in folder.names(ending: ".ldb") {
-            try #require(rename(folder, name, name.dropLast(4) + ".sst"))
+        let directory = try Self.makeStore()
+        let expected = try DatabaseSnapshot(path: directory.path).entries()
+        for name in directory.names(ending: ".ldb") {
+            try #require(rename(directory, name, name.dropLast(4) + ".sst"))
         }
-        #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
+        #expect(try DatabaseSnapshot(path: directory.path).entries() == expected)
     }
 
-    private func rename(_ folder: TemporaryDirectory, _ old: String, _ new: String) -> Bool {
-        let bytes = folder.read(old)
-        folder.remove(old)
-        folder.write(bytes, to: new)
+    private func rename(_ directory: TemporaryDirectory, _ old: String, _ new: String) -> Bool {
+        let bytes = directory.read(old)
+        directory.remove(old)
+        directory.write(bytes, to: new)
         return !bytes.isEmpty
     }
 
     @Test("A flipped bit in a block is a checksum mismatch at the block's offset")
     func flippedBlock() throws {
-        let folder = try Self.makeStore()
-        let name = try #require(try DatabaseSnapshot(path: folder.path).tableFiles.last?.name)
-        let error = try damage(name, in: folder) { $0[10] ^= 4 }
+        let directory = try Self.makeStore()
+        let name = try #require(try DatabaseSnapshot(path: directory.path).tableFiles.last?.name)
+        let error = try damage(name, in: directory) { $0[10] ^= 4 }
         #expect(error.kind == .corruption)
         #expect(error.offset == 0)
         #expect(error.description.contains("/\(name): at byte 0: block checksum mismatch (stored 0x"))
@@ -111,21 +111,21 @@ struct DamageTests {
 
     @Test("A truncated table is reported with both sizes")
     func truncatedTable() throws {
-        let folder = try Self.makeStore()
-        let table = try #require(try DatabaseSnapshot(path: folder.path).tableFiles.last)
+        let directory = try Self.makeStore()
+        let table = try #require(try DatabaseSnapshot(path: directory.path).tableFiles.last)
         for size in [0, 10, 47, Int(table.size) - 1] {
-            let error = try damage(table.name, in: folder) { $0 = Array($0.prefix(size)) }
+            let error = try damage(table.name, in: directory) { $0 = Array($0.prefix(size)) }
             #expect(error.kind == .corruption)
             #expect(error.reason.contains("\(size) bytes"))
         }
-        let error = try damage(table.name, in: folder) { $0[$0.count - 1] ^= 1 }
+        let error = try damage(table.name, in: directory) { $0[$0.count - 1] ^= 1 }
         #expect(error.reason.contains("magic"))
     }
 
     @Test("A flipped bit in the MANIFEST is reported with its record's offset")
     func flippedManifest() throws {
-        let folder = try Self.makeStore()
-        let error = try damage(Self.manifest(folder), in: folder) { $0[9] ^= 1 }
+        let directory = try Self.makeStore()
+        let error = try damage(Self.manifest(directory), in: directory) { $0[9] ^= 1 }
         #expect(error.kind == .corruption)
         #expect(error.offset == 0)
         #expect(error.reason.contains("checksum"))
@@ -133,55 +133,55 @@ struct DamageTests {
 
     @Test("A truncated MANIFEST yields the records before the cut, or is rejected as incomplete")
     func truncatedManifest() throws {
-        let folder = try Self.makeStore()
-        let name = try Self.manifest(folder)
-        let bytes = folder.read(name)
-        let expected = try DatabaseSnapshot(path: folder.path).entries()
+        let directory = try Self.makeStore()
+        let name = try Self.manifest(directory)
+        let bytes = directory.read(name)
+        let expected = try DatabaseSnapshot(path: directory.path).entries()
         for size in 0..<bytes.count {
-            folder.write(Array(bytes.prefix(size)), to: name)
+            directory.write(Array(bytes.prefix(size)), to: name)
             do {
-                _ = try DatabaseSnapshot(path: folder.path)
+                _ = try DatabaseSnapshot(path: directory.path)
             } catch let error as DatabaseReaderError {
                 #expect(error.kind == .corruption || error.kind == .missingFile)
             }
             // Append the start of one more record, as a writer briefly leaves it.
-            folder.write(bytes + bytes.prefix(size % 20), to: name)
-            #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
+            directory.write(bytes + bytes.prefix(size % 20), to: name)
+            #expect(try DatabaseSnapshot(path: directory.path).entries() == expected)
         }
-        folder.write([], to: name)
-        #expect(try failure(folder).reason.contains("next file number is missing"))
+        directory.write([], to: name)
+        #expect(try failure(directory).reason.contains("next file number is missing"))
     }
 
     @Test("Any corruption ends in an error or a clean scan", .tier(.ceph), arguments: [true, false])
     func randomDamage(verifyChecksums: Bool) throws {
-        let folder = try Self.makeStore()
-        let names = folder.names().filter { !["LOCK", "LOG", "LOG.old"].contains($0) }
-        let originals = names.map { folder.read($0) }
-        let expected = try DatabaseSnapshot(path: folder.path).entries()
+        let directory = try Self.makeStore()
+        let names = directory.names().filter { !["LOCK", "LOG", "LOG.old"].contains($0) }
+        let originals = names.map { directory.read($0) }
+        let expected = try DatabaseSnapshot(path: directory.path).entries()
         var random = SeededRandom(seed: verifyChecksums ? 10 : 11)
         var errors = 0
         var unnoticed = 0
         for _ in 0..<1500 {
             let victim = Int.random(in: 0..<names.count, using: &random)
-            folder.write(Self.damaged(originals[victim], &random), to: names[victim])
+            directory.write(Self.damaged(originals[victim], &random), to: names[victim])
             do {
-                let found = try Self.readAll(folder, verifyChecksums, &random)
+                let found = try Self.readAll(directory, verifyChecksums, &random)
                 if found != expected { unnoticed += 1 }
             } catch is DatabaseReaderError {
                 errors += 1
             }
-            folder.write(originals[victim], to: names[victim])
+            directory.write(originals[victim], to: names[victim])
         }
         #expect(errors > 500)
         // With checksums, only a truncated log or MANIFEST can appear intact.
         if verifyChecksums { #expect(unnoticed < 400) }
-        #expect(try DatabaseSnapshot(path: folder.path).entries() == expected)
+        #expect(try DatabaseSnapshot(path: directory.path).entries() == expected)
     }
 
     static func readAll(
-        _ folder: TemporaryDirectory, _ verifyChecksums: Bool, _ random: inout SeededRandom
+        _ directory: TemporaryDirectory, _ verifyChecksums: Bool, _ random: inout SeededRandom
     ) throws -> [Entry] {
-        let snapshot = try DatabaseSnapshot(path: folder.path, verifyChecksums: verifyChecksums)
+        let snapshot = try DatabaseSnapshot(path: directory.path, verifyChecksums: verifyChecksums)
         let key = Array("osdmap\0\(Int.random(in: 0..<200, using: &random))".utf8)
         _ = snapshot.approximateSize(from: [], to: key)
         _ = try snapshot.get(key)

@@ -55,15 +55,15 @@ struct LiveWriterTests {
         .timeLimit(.minutes(5)),
         arguments: Writer.allCases)
     func consistentPrefixes(kind: Writer) throws {
-        let folder = TemporaryDirectory()
-        _ = try kind.open(folder.path)
+        let directory = TemporaryDirectory()
+        _ = try kind.open(directory.path)
         let stop = StopFlag()
         let writer = StopFlag()
         // Use a dedicated thread, because other tests may occupy the task pool.
         Thread.detachNewThread {
             defer { writer.isSet.store(true, ordering: .releasing) }
             do {
-                try Self.write(until: stop, to: kind.open(folder.path))
+                try Self.write(until: stop, to: kind.open(directory.path))
             } catch {
                 Issue.record(error)
             }
@@ -77,14 +77,14 @@ struct LiveWriterTests {
         var last = 0
         var views = 0
         while views < 100 || last < 3000 {
-            last = try Self.check(folder, atLeast: last)
+            last = try Self.check(directory, atLeast: last)
             views += 1
         }
     }
 
     /// Checks a snapshot, and returns its counter.
-    private static func check(_ folder: TemporaryDirectory, atLeast last: Int) throws -> Int {
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+    private static func check(_ directory: TemporaryDirectory, atLeast last: Int) throws -> Int {
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         let counter = try snapshot.get(Array("counter".utf8)).flatMap(number) ?? 0
         #expect(counter >= last)
         #expect(snapshot.lastSequence == UInt64(counter * 4))

@@ -18,9 +18,9 @@ struct LogFileTests {
     }
 
     static func read(_ bytes: [UInt8], number: UInt64? = nil) throws -> [Record] {
-        let folder = TemporaryDirectory()
-        folder.write(bytes, to: "log")
-        let file = try #require(try OpenDirectory(path: folder.path).openIfPresent("log"))
+        let directory = TemporaryDirectory()
+        directory.write(bytes, to: "log")
+        let file = try #require(try OpenDirectory(path: directory.path).openIfPresent("log"))
         var records: [Record] = []
         try LogFile(file, number: number, limit: bytes.count).forEachRecord {
             records.append(Record(bytes: Array($0), offset: $1))

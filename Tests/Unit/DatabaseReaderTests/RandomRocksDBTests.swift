@@ -14,22 +14,23 @@ struct RandomRocksDBTests {
     func randomStore(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed))
         let form = RocksDBForm(using: &random)
-        let folder = TemporaryDirectory()
-        var writer = RandomWriter(folder: folder, random: random)
+        let directory = TemporaryDirectory()
+        var writer = RandomWriter(directory: directory, random: random)
         for _ in 0..<Int.random(in: 1...3, using: &random) {
-            let database = try TestRocksDB(folder.path, form)
+            let database = try TestRocksDB(directory.path, form)
             for _ in 0..<Int.random(in: 1...4, using: &random) {
                 try writer.change(database)
-                try Self.compare(folder, database, &random, "seed \(seed): \(form)")
+                try Self.compare(directory, database, &random, "seed \(seed): \(form)")
             }
         }
-        try Self.compareCut(folder, form, &random, "seed \(seed): \(form)")
+        try Self.compareCut(directory, form, &random, "seed \(seed): \(form)")
     }
 
     private static func compare(
-        _ folder: TemporaryDirectory, _ database: TestRocksDB, _ random: inout SeededRandom, _ context: String
+        _ directory: TemporaryDirectory, _ database: TestRocksDB, _ random: inout SeededRandom,
+        _ context: String
     ) throws {
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         #expect(snapshot.engine == .rocksDB)
         let expected = database.entries()
         let found = try snapshot.entries()
@@ -46,11 +47,11 @@ struct RandomRocksDBTests {
 
     /// Truncates the last log at a random offset. RocksDB must read the same entries from it.
     private static func compareCut(
-        _ folder: TemporaryDirectory, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
+        _ directory: TemporaryDirectory, _ form: RocksDBForm, _ random: inout SeededRandom, _ context: String
     ) throws {
-        let name = try #require(folder.names(ending: ".log").last, "\(context)")
-        let log = folder.read(name)
-        let copy = folder.copy()
+        let name = try #require(directory.names(ending: ".log").last, "\(context)")
+        let log = directory.read(name)
+        let copy = directory.copy()
         copy.write(Array(log.prefix(Int.random(in: 0...log.count, using: &random))), to: name)
         let found = try DatabaseSnapshot(path: copy.path).entries()
         #expect(try found == TestRocksDB(copy.path, form).entries(), "\(context)")
@@ -59,12 +60,12 @@ struct RandomRocksDBTests {
 
 /// Applies every kind of write to a store.
 struct RandomWriter {
-    let folder: TemporaryDirectory
+    let directory: TemporaryDirectory
     var random: SeededRandom
     private var onlyOnce = 0
 
-    init(folder: TemporaryDirectory, random: SeededRandom) {
-        self.folder = folder
+    init(directory: TemporaryDirectory, random: SeededRandom) {
+        self.directory = directory
         self.random = random
     }
 
@@ -110,6 +111,6 @@ struct RandomWriter {
     private mutating func ingest(into database: TestRocksDB) throws {
         let keys = Set((0..<30).map { _ in Self.key(&random) }).sorted { $0.lexicographicallyPrecedes($1) }
         let entries = keys.map { Entry(key: $0, value: random.bytes(50)) }
-        try database.ingest(entries, by: "\(folder.path)/ingested")
+        try database.ingest(entries, by: "\(directory.path)/ingested")
     }
 }

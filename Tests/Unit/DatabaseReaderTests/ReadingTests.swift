@@ -9,9 +9,9 @@ import Testing
 struct ReadingTests {
     @Test("An empty store has no entries")
     func emptyStore() throws {
-        let folder = TemporaryDirectory()
-        _ = try TestDatabase(folder.path)
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let directory = TemporaryDirectory()
+        _ = try TestDatabase(directory.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         #expect(try snapshot.entries().isEmpty)
         #expect(try snapshot.get([1]) == nil)
         #expect(snapshot.levels.count == 7)
@@ -21,14 +21,14 @@ struct ReadingTests {
 
     @Test("Entries that are only in the log are read")
     func onlyLog() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestDatabase(folder.path)
+        let directory = TemporaryDirectory()
+        let database = try TestDatabase(directory.path)
         try database.put([], [7])
         try database.put([1], [])
         try database.put([2], [1])
         try database.put([2], [2])
         try database.write([.delete([1]), .put([3], [3]), .put([255], [9])])
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         #expect(snapshot.logs.count == 1)
         #expect(try snapshot.entries() == database.entries())
         #expect(try snapshot.get([]) == [7])
@@ -39,23 +39,23 @@ struct ReadingTests {
 
     @Test("Cursor, look-ups and sizes agree with LevelDB", .tier(.ceph), arguments: [true, false])
     func manyLevels(snappy: Bool) throws {
-        let folder = TemporaryDirectory()
-        let database = try TestDatabase(folder.path, snappy: snappy, writeBuffer: 64 << 10)
+        let directory = TemporaryDirectory()
+        let database = try TestDatabase(directory.path, snappy: snappy, writeBuffer: 64 << 10)
         var random = SeededRandom(seed: snappy ? 1 : 2)
         for round in 0..<4 {
             try churn(database, &random, keys: 12_000, changes: 6000)
-            try compare(folder, database, &random)
+            try compare(directory, database, &random)
             if round == 1 { database.compact() }
         }
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         #expect(snapshot.tableFiles.count >= 2)
         #expect(snapshot.totalBytes > snapshot.tableFiles.reduce(0) { $0 + $1.size })
     }
 
     private func compare(
-        _ folder: TemporaryDirectory, _ database: TestDatabase, _ random: inout SeededRandom
+        _ directory: TemporaryDirectory, _ database: TestDatabase, _ random: inout SeededRandom
     ) throws {
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         let expected = database.entries()
         #expect(try snapshot.entries() == expected)
         for _ in 0..<300 {
@@ -74,16 +74,16 @@ struct ReadingTests {
 
     @Test("Approximate sizes equal LevelDB's")
     func approximateSizes() throws {
-        let folder = TemporaryDirectory()
+        let directory = TemporaryDirectory()
         var random = SeededRandom(seed: 3)
         do {
-            let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
+            let database = try TestDatabase(directory.path, writeBuffer: 64 << 10)
             try churn(database, &random, keys: 3000, changes: 6000)
             database.compact()
         }
         // Reopen with an empty log, so that nothing is left to compact.
-        let database = try TestDatabase(folder.path)
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let database = try TestDatabase(directory.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         let keys = [[], [255]] + database.entries().map(\.key)
         for _ in 0..<500 {
             let from = keys.randomElement(using: &random) ?? []
@@ -97,48 +97,48 @@ struct ReadingTests {
 
     @Test("Large values cross the blocks of the log and fill blocks of their own in tables")
     func largeValues() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestDatabase(folder.path)
+        let directory = TemporaryDirectory()
+        let database = try TestDatabase(directory.path)
         var random = SeededRandom(seed: 4)
         // Sizes from 32740 to 32775 make records end at every offset near the end of a block.
         for size in [0, 1, 100_000, 3_000_000] + Array(32_740...32_775) {
             try database.put(Array("size\(size)".utf8), random.bytes(size))
         }
-        #expect(try DatabaseSnapshot(path: folder.path).entries() == database.entries())
+        #expect(try DatabaseSnapshot(path: directory.path).entries() == database.entries())
         database.compact()
-        #expect(try DatabaseSnapshot(path: folder.path).entries() == database.entries())
+        #expect(try DatabaseSnapshot(path: directory.path).entries() == database.entries())
     }
 
     @Test("A snapshot stays readable after its tables were deleted")
     func deletedTables() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
+        let directory = TemporaryDirectory()
+        let database = try TestDatabase(directory.path, writeBuffer: 64 << 10)
         var random = SeededRandom(seed: 5)
         try churn(database, &random, keys: 500, changes: 2000)
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         let before = try snapshot.entries()
         for entry in before { try database.write([.delete(entry.key)]) }
         database.compact()
-        #expect(try DatabaseSnapshot(path: folder.path).entries().isEmpty)
+        #expect(try DatabaseSnapshot(path: directory.path).entries().isEmpty)
         #expect(try snapshot.entries() == before)
         for entry in before { #expect(try snapshot.get(entry.key) == entry.value) }
     }
 
     @Test("Look-ups and cursor agree after LevelDB's repair")
     func repairedStore() throws {
-        let folder = TemporaryDirectory()
+        let directory = TemporaryDirectory()
         var random = SeededRandom(seed: 6)
         do {
-            let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
+            let database = try TestDatabase(directory.path, writeBuffer: 64 << 10)
             try churn(database, &random, keys: 400, changes: 4000)
         }
-        let before = try DatabaseSnapshot(path: folder.path).entries()
+        let before = try DatabaseSnapshot(path: directory.path).entries()
         let options = leveldb_options_create()
         var message: UnsafeMutablePointer<CChar>?
-        leveldb_repair_db(options, folder.path, &message)
+        leveldb_repair_db(options, directory.path, &message)
         #expect(message == nil)
         leveldb_options_destroy(options)
-        let snapshot = try DatabaseSnapshot(path: folder.path)
+        let snapshot = try DatabaseSnapshot(path: directory.path)
         #expect(snapshot.levels[0].count == snapshot.tableFiles.count)
         #expect(try snapshot.entries() == before)
         for entry in before { #expect(try snapshot.get(entry.key) == entry.value) }
@@ -146,11 +146,11 @@ struct ReadingTests {
 
     @Test("A cursor moves back and forth, and stays put after the end")
     func seeking() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestDatabase(folder.path)
+        let directory = TemporaryDirectory()
+        let database = try TestDatabase(directory.path)
         for number in UInt8(0)..<100 { try database.put([number, 0], [number]) }
         database.compact()
-        let cursor = try DatabaseSnapshot(path: folder.path).makeCursor()
+        let cursor = try DatabaseSnapshot(path: directory.path).makeCursor()
         #expect(!cursor.isValid)
         try cursor.next()
         #expect(cursor.withKey(\.count) == 0)
@@ -168,25 +168,25 @@ struct ReadingTests {
 
     @Test("An unused store can be read with fewer descriptors than tables")
     func fewDescriptors() throws {
-        let folder = TemporaryDirectory()
+        let directory = TemporaryDirectory()
         var random = SeededRandom(seed: 7)
         do {
-            let database = try TestDatabase(folder.path, writeBuffer: 64 << 10)
+            let database = try TestDatabase(directory.path, writeBuffer: 64 << 10)
             try churn(database, &random, keys: 3000, changes: 5000)
         }
-        let expected = try DatabaseSnapshot(path: folder.path).entries()
+        let expected = try DatabaseSnapshot(path: directory.path).entries()
         let snapshot = try DatabaseSnapshot(
-            path: folder.path, verifyChecksums: true, maximumTables: 0)
+            path: directory.path, verifyChecksums: true, maximumTables: 0)
         #expect(try snapshot.entries() == expected)
 
-        let database = try TestDatabase(folder.path)
+        let database = try TestDatabase(directory.path)
         let error = #expect(throws: DatabaseReaderError.self) {
-            try DatabaseSnapshot(path: folder.path, verifyChecksums: true, maximumTables: 0)
+            try DatabaseSnapshot(path: directory.path, verifyChecksums: true, maximumTables: 0)
         }
         #expect(error?.description.contains("ulimit -n") == true)
         // The check must not have released the lock of the database that is open in this process.
         #expect(throws: DatabaseReaderError.self) {
-            try DatabaseSnapshot(path: folder.path, verifyChecksums: true, maximumTables: 0)
+            try DatabaseSnapshot(path: directory.path, verifyChecksums: true, maximumTables: 0)
         }
         withExtendedLifetime(database) {}
     }

@@ -12,51 +12,51 @@ struct RocksDBDamageTests {
         arguments: 0..<max(8, randomStores / 4))
     func randomDamage(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed) + 1 << 32)
-        let folder = TemporaryDirectory()
-        var writer = RandomWriter(folder: folder, random: random)
+        let directory = TemporaryDirectory()
+        var writer = RandomWriter(directory: directory, random: random)
         let form = RocksDBForm(using: &random)
         for _ in 0..<2 {
-            let database = try TestRocksDB(folder.path, form)
+            let database = try TestRocksDB(directory.path, form)
             for _ in 0..<2 { try writer.change(database) }
         }
-        let names = folder.names().filter { name in
+        let names = directory.names().filter { name in
             ["MANIFEST", "CURRENT", ".sst", ".log"].contains { name.contains($0) }
         }
         for _ in 0..<150 {
             let name = try #require(names.randomElement(using: &random))
-            let original = folder.read(name)
-            folder.write(DamageTests.damaged(original, &random), to: name)
+            let original = directory.read(name)
+            directory.write(DamageTests.damaged(original, &random), to: name)
             do {
                 // Without checksums, more of the corruption reaches the block parser.
-                _ = try DamageTests.readAll(folder, Int.random(in: 0..<4, using: &random) == 0, &random)
+                _ = try DamageTests.readAll(directory, Int.random(in: 0..<4, using: &random) == 0, &random)
             } catch let error as DatabaseReaderError {
                 #expect(!error.file.isEmpty && !error.reason.isEmpty)
             }
-            folder.write(original, to: name)
+            directory.write(original, to: name)
         }
     }
 
-    private static func failure(_ folder: TemporaryDirectory) -> DatabaseReaderError? {
-        #expect(throws: DatabaseReaderError.self) { _ = try DatabaseSnapshot(path: folder.path).entries() }
+    private static func failure(_ directory: TemporaryDirectory) -> DatabaseReaderError? {
+        #expect(throws: DatabaseReaderError.self) { _ = try DatabaseSnapshot(path: directory.path).entries() }
     }
 
     @Test(
         "A flipped bit in a block is a checksum mismatch at the block's offset, with every kind of checksum")
     func flippedBlock() throws {
         for checksum in Int8(1)...4 {
-            let folder = TemporaryDirectory()
+            let directory = TemporaryDirectory()
             var form = RocksDBForm()
             form.checksum = checksum
             do {
-                let database = try TestRocksDB(folder.path, form)
+                let database = try TestRocksDB(directory.path, form)
                 try database.put([1], [UInt8](repeating: 7, count: 100))
                 try database.flush()
             }
-            let name = try #require(folder.names(ending: ".sst").first)
-            var bytes = folder.read(name)
+            let name = try #require(directory.names(ending: ".sst").first)
+            var bytes = directory.read(name)
             bytes[30] ^= 1
-            folder.write(bytes, to: name)
-            let error = Self.failure(folder)
+            directory.write(bytes, to: name)
+            let error = Self.failure(directory)
             #expect(error?.kind == .corruption && error?.offset == 0)
             #expect(error?.reason.contains("checksum mismatch") == true)
         }
@@ -64,8 +64,8 @@ struct RocksDBDamageTests {
 
     @Test("A merge operand is refused with its key, in the log and in a table")
     func merge() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestRocksDB(folder.path) { options in
+        let directory = TemporaryDirectory()
+        let database = try TestRocksDB(directory.path) { options in
             rocksdb_options_set_uint64add_merge_operator(options)
         }
         let (key, value) = (Array("paxos\0sum".utf8), [UInt8](repeating: 1, count: 8))
@@ -79,7 +79,7 @@ struct RocksDBDamageTests {
             }
         }
         for _ in 0..<2 {
-            let error = Self.failure(folder)
+            let error = Self.failure(directory)
             #expect(error?.kind == .unsupported)
             #expect(error?.reason.contains("key paxos\\x00sum has a merge operand") == true)
             try database.flush()
@@ -88,8 +88,8 @@ struct RocksDBDamageTests {
 
     @Test("Further column families are refused by name, and forgotten when they are dropped")
     func columnFamilies() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestRocksDB(folder.path)
+        let directory = TemporaryDirectory()
+        let database = try TestRocksDB(directory.path)
         try database.put([1], [2])
         let options = rocksdb_options_create()
         defer { rocksdb_options_destroy(options) }
@@ -97,49 +97,49 @@ struct RocksDBDamageTests {
             rocksdb_create_column_family(database.handle, options, "extra", &$0)
         }
         defer { rocksdb_column_family_handle_destroy(family) }
-        let error = Self.failure(folder)
+        let error = Self.failure(directory)
         #expect(error?.kind == .unsupported)
         #expect(error?.reason.contains("column families (extra)") == true)
         try TestRocksDB.checked { rocksdb_drop_column_family(database.handle, family, &$0) }
-        #expect(try DatabaseSnapshot(path: folder.path).entries() == [Entry(key: [1], value: [2])])
+        #expect(try DatabaseSnapshot(path: directory.path).entries() == [Entry(key: [1], value: [2])])
     }
 
     @Test("Values in blob files are refused by name")
     func blobFiles() throws {
-        let folder = TemporaryDirectory()
-        let database = try TestRocksDB(folder.path) { rocksdb_options_set_enable_blob_files($0, 1) }
+        let directory = TemporaryDirectory()
+        let database = try TestRocksDB(directory.path) { rocksdb_options_set_enable_blob_files($0, 1) }
         try database.put([1], [2])
         try database.flush()
-        #expect(Self.failure(folder)?.reason.contains("blob files") == true)
+        #expect(Self.failure(directory)?.reason.contains("blob files") == true)
     }
 
     @Test("Logs that are kept in another directory are reported as missing")
     func foreignLogs() throws {
-        let (folder, logs) = (TemporaryDirectory(), TemporaryDirectory())
-        let database = try TestRocksDB(folder.path) { rocksdb_options_set_wal_dir($0, logs.path) }
+        let (directory, logs) = (TemporaryDirectory(), TemporaryDirectory())
+        let database = try TestRocksDB(directory.path) { rocksdb_options_set_wal_dir($0, logs.path) }
         try database.put([1], [2])
-        let error = Self.failure(folder)
+        let error = Self.failure(directory)
         #expect(error?.kind == .unsupported)
         #expect(error?.reason.contains("wal_dir=\(logs.path)") == true)
     }
 
     @Test("A truncated log is corruption only if the next log continues with later changes")
     func gapBetweenLogs() throws {
-        let folder = TemporaryDirectory()
+        let directory = TemporaryDirectory()
         var form = RocksDBForm()
         form.keepsLogs = true
         for round in UInt8(0)..<2 {
-            let database = try TestRocksDB(folder.path, form)
+            let database = try TestRocksDB(directory.path, form)
             for number in UInt8(0)..<10 { try database.put([round, number], [number]) }
         }
-        let names = folder.names(ending: ".log")
-        #expect(try DatabaseSnapshot(path: folder.path).logs.count == 2)
-        let log = folder.read(names[0])
+        let names = directory.names(ending: ".log")
+        #expect(try DatabaseSnapshot(path: directory.path).logs.count == 2)
+        let log = directory.read(names[0])
         // A partly written record that was never acknowledged.
-        folder.write(log + log.prefix(20), to: names[0])
-        #expect(try DatabaseSnapshot(path: folder.path).entries().count == 20)
-        folder.write(Array(log.dropLast(3)), to: names[0])
-        let error = Self.failure(folder)
+        directory.write(log + log.prefix(20), to: names[0])
+        #expect(try DatabaseSnapshot(path: directory.path).entries().count == 20)
+        directory.write(Array(log.dropLast(3)), to: names[0])
+        let error = Self.failure(directory)
         #expect(error?.kind == .corruption && error?.file.hasSuffix(names[0]) == true)
         #expect(error?.offset == log.count / 10 * 9)
         #expect(error?.reason.contains("1 between them are missing") == true)
@@ -147,10 +147,10 @@ struct RocksDBDamageTests {
 
     @Test("A store that RocksDB encrypts is refused by name")
     func encryption() throws {
-        let folder = TemporaryDirectory()
-        _ = try TestRocksDB(folder.path)
-        folder.write([UInt8](repeating: 0xa5, count: 4096 + 16), to: "CURRENT")
-        let error = Self.failure(folder)
+        let directory = TemporaryDirectory()
+        _ = try TestRocksDB(directory.path)
+        directory.write([UInt8](repeating: 0xa5, count: 4096 + 16), to: "CURRENT")
+        let error = Self.failure(directory)
         #expect(error?.kind == .unsupported && error?.reason.contains("encrypts") == true)
     }
 
@@ -161,7 +161,7 @@ struct RocksDBDamageTests {
             let text = String(repeating: "value \(number) ", count: number % 9)
             expected[Array("osdmap\0\(number)".utf8)] = Array((number % 5 == 0 ? "new \(number)" : text).utf8)
         }
-        let snapshot = try DatabaseSnapshot(path: "\(Fixtures.folder)/rocksdb/format-\(format)")
+        let snapshot = try DatabaseSnapshot(path: "\(Fixtures.directory)/rocksdb/format-\(format)")
         #expect(!snapshot.tableFiles.isEmpty)
         let entries = try snapshot.entries()
         #expect(entries.count == expected.count)

@@ -8,35 +8,35 @@ import Testing
 
 /// Interrupts a rewrite at each of its file operations.
 @Suite(.tier(.ceph)) struct CrashTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let original: String
     private let model: Model
     private let expected: [Entry]
 
     init() throws {
-        folder = try TemporaryDirectory()
-        original = "\(folder.path)/original"
+        directory = try TemporaryDirectory()
+        original = "\(directory.path)/original"
         var random = SeededRandom(seed: 30)
         model = try random.makeStore(at: original, changes: 1600, largest: 400)
         expected = model.sorted
     }
 
     @discardableResult
-    private func rewrite(_ folder: DurableDirectory) throws -> DatabaseRewrite.Outcome {
+    private func rewrite(_ directory: DurableDirectory) throws -> DatabaseRewrite.Outcome {
         // Small tables produce many operations.
-        try DatabaseRewrite.run(folder, blockSize: 4096, compresses: true, tableSize: 24 << 10)
+        try DatabaseRewrite.run(directory, blockSize: 4096, compresses: true, tableSize: 24 << 10)
     }
 
     @Test(arguments: Fault.Kind.allCases)
     func `The old or the new store is intact, wherever the rewrite stops`(kind: Fault.Kind) throws {
-        let path = "\(folder.path)/store.db"
+        let path = "\(directory.path)/store.db"
         let before = try contents(of: original)
         var number = 1
         while true {
             try FileManager.default.copyItem(atPath: original, toPath: path)
             defer { try? FileManager.default.removeItem(atPath: path) }
             let fault = Fault(kind, at: number, in: path)
-            let result = Result { try rewrite(fault.folder) }
+            let result = Result { try rewrite(fault.directory) }
             guard fault.wasMet else {
                 _ = try result.get()
                 break
@@ -79,7 +79,7 @@ import Testing
             var disk = Disk(before)
             for operation in operations.prefix(count) where !isIgnored(operation) { disk.apply(operation) }
             for variant in 0..<3 {
-                let path = "\(folder.path)/disk-\(count)-\(variant)"
+                let path = "\(directory.path)/disk-\(count)-\(variant)"
                 try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: false)
                 defer { try? FileManager.default.removeItem(atPath: path) }
                 for (name, bytes) in disk.files(&random) {
@@ -91,11 +91,11 @@ import Testing
     }
 
     private func journal() throws -> [FileOperation] {
-        let path = "\(folder.path)/journal"
+        let path = "\(directory.path)/journal"
         try FileManager.default.copyItem(atPath: original, toPath: path)
         defer { try? FileManager.default.removeItem(atPath: path) }
         let journal = Journal()
-        try rewrite(journal.folder(path))
+        try rewrite(journal.directory(path))
         return journal.operations
     }
 

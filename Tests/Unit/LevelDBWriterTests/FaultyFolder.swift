@@ -30,7 +30,7 @@ final class Fault: Sendable {
         self.path = path
     }
 
-    var folder: DurableDirectory { DurableDirectory(path: path) { try self.meet($0) } }
+    var directory: DurableDirectory { DurableDirectory(path: path) { try self.meet($0) } }
     /// The number of operations so far.
     var operations: Int { count.withLock { $0 } }
     var wasMet: Bool { operations >= number }
@@ -123,7 +123,7 @@ struct Disk {
 final class Journal: Sendable {
     private let noted = Mutex<[FileOperation]>([])
 
-    func folder(_ path: String) -> DurableDirectory {
+    func directory(_ path: String) -> DurableDirectory {
         DurableDirectory(path: path) { operation in self.noted.withLock { $0.append(operation) } }
     }
 

@@ -10,12 +10,12 @@ final class SmallDisk: Sendable {
 
     struct NotPermitted: Error {}
 
-    let folder: TemporaryDirectory
-    var path: String { folder.path }
+    let directory: TemporaryDirectory
+    var path: String { directory.path }
 
     init(megabytes: Int) throws {
-        folder = try TemporaryDirectory()
-        let options = ["-t", "tmpfs", "-o", "size=\(megabytes)m", "none", folder.path]
+        directory = try TemporaryDirectory()
+        let options = ["-t", "tmpfs", "-o", "size=\(megabytes)m", "none", directory.path]
         guard try Program.run("mount", options).status == 0 else { throw NotPermitted() }
     }
 
@@ -38,16 +38,16 @@ final class SmallDisk: Sendable {
 
 /// Tests the tool when writes fail.
 @Suite(.tier(.ceph)) struct FullDiskTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { directory = try TemporaryDirectory() }
 
-    private func makeStore(in folder: String, compressible: Bool) throws -> String {
-        let store = "\(folder)/mon"
+    private func makeStore(in directory: String, compressible: Bool) throws -> String {
+        let store = "\(directory)/mon"
         let arguments = ["-k", "100", "-s", "2000", "-n", "26", "--seed", "3", "--no-undo"]
         try Tool.succeed([store, "random-gen", "--"] + arguments)
         guard compressible else { return store }
-        let value = "\(self.folder.path)/value"
+        let value = "\(self.directory.path)/value"
         try Data(count: 40 << 20).write(to: URL(fileURLWithPath: value))
         try Tool.succeed([store, "set", "zeros", "many", "in", value, "--no-undo"])
         try Tool.succeed([store, "compact"])
@@ -83,7 +83,7 @@ final class SmallDisk: Sendable {
     @Test(.enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"))
     func `A disk that fills up sooner than estimated leaves the store unchanged`() throws {
         let disk = try SmallDisk(megabytes: 60)
-        let store = try makeStore(in: folder.path, compressible: true)
+        let store = try makeStore(in: directory.path, compressible: true)
         let copy = "\(disk.path)/mon"
         try FileManager.default.copyItem(atPath: store, toPath: copy)
         let expected = try Tool.checksums(copy)
@@ -104,7 +104,7 @@ final class SmallDisk: Sendable {
         .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"),
         arguments: [0, 4096, 100_000, 2_000_000], ["", "/store.db"])
     func `A copy that runs out of space leaves nothing behind`(free: Int, part: String) throws {
-        let store = try makeStore(in: folder.path, compressible: false)
+        let store = try makeStore(in: directory.path, compressible: false)
         let disk = try SmallDisk(megabytes: 8)
         try disk.fill(leaving: free)
         for options in [[], ["--leveldb_bloom_size=10"]] {
@@ -121,7 +121,7 @@ final class SmallDisk: Sendable {
     }
 
     @Test func `If standard error cannot be written, the exit status still reports the failure`() throws {
-        let store = try makeStore(in: folder.path, compressible: false)
+        let store = try makeStore(in: directory.path, compressible: false)
         let before = try contents(of: "\(store)/store.db")
         // The limit also applies to the file that receives standard error.
         #expect(try run(limit: 0, [store, "compact"]).status == 74)
@@ -132,13 +132,13 @@ final class SmallDisk: Sendable {
 
     @Test(arguments: [1, 100, 1000])
     func `A write that fails changes nothing`(limit: Int) throws {
-        let store = try makeStore(in: folder.path, compressible: false)
+        let store = try makeStore(in: directory.path, compressible: false)
         // The rewritten tables are larger than the limit.
         let database = "\(store)/store.db"
         let before = try contents(of: database)
         expectOneLine(try run(limit: limit, [store, "compact"]), "File too large")
         #expect(try contents(of: database) == before)
-        let target = "\(folder.path)/copy"
+        let target = "\(directory.path)/copy"
         for source in [store, database] {
             expectOneLine(try run(limit: limit, [source, "store-copy", target]), "File too large")
             #expect(!FileManager.default.fileExists(atPath: target))

@@ -6,13 +6,13 @@ import Testing
 
 /// Kills the tool's process at arbitrary moments.
 @Suite(.tier(.ceph)) struct KillTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let original: String
     private let expected: Data
 
     init() throws {
-        folder = try TemporaryDirectory()
-        original = "\(folder.path)/original"
+        directory = try TemporaryDirectory()
+        original = "\(directory.path)/original"
         // The second half of the values is overwritten.
         for (seed, transactions) in [("1", "26"), ("2", "13")] {
             let arguments = ["-k", "200", "-s", "2000", "-n", transactions, "--seed", seed, "--no-undo"]
@@ -44,8 +44,8 @@ import Testing
     func `A compaction may be killed at any moment`() throws {
         #expect(expected.count > 50_000)
         var random = SeededRandom(seed: 50)
-        let store = "\(folder.path)/store"
-        _ = try folder.copy(of: original, as: "store")
+        let store = "\(directory.path)/store"
+        _ = try directory.copy(of: original, as: "store")
         let usual = try duration { try Tool.succeed([store, "compact"]) }
         var killed = 0
         var withLeftovers = 0
@@ -55,7 +55,7 @@ import Testing
             // Test both fresh stores and stores left by several kills.
             if round % 5 == 0 {
                 try FileManager.default.removeItem(atPath: store)
-                _ = try folder.copy(of: original, as: "store")
+                _ = try directory.copy(of: original, as: "store")
             }
             let delay = Double.random(in: 0...usual, using: &random)
             if try kill([store, "compact"], after: delay) { killed += 1 }
@@ -75,7 +75,7 @@ import Testing
     @Test(.timeLimit(.minutes(3)))
     func `A killed copy is either intact or not recognized as a store`() throws {
         var random = SeededRandom(seed: 51)
-        let target = "\(folder.path)/copy"
+        let target = "\(directory.path)/copy"
         let usual = try duration { try Tool.succeed([original, "store-copy", target]) }
         #expect(try Tool.checksums(target) == expected)
         var unfinished = 0

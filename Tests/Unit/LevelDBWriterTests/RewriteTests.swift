@@ -8,12 +8,12 @@ import Testing
 
 /// Tests rewrites of stores that LevelDB created.
 @Suite(.tier(.ceph)) struct RewriteTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        path = "\(folder.path)/store.db"
+        directory = try TemporaryDirectory()
+        path = "\(directory.path)/store.db"
     }
 
     private func rewrite(blockSize: Int = 4096, compresses: Bool = true, tableSize: Int = 256 << 10) throws {

@@ -9,20 +9,20 @@ import Testing
 
 /// Tests the creation of new databases.
 @Suite struct StoreBuilderTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        path = "\(folder.path)/store.db"
+        directory = try TemporaryDirectory()
+        path = "\(directory.path)/store.db"
     }
 
     private func put(_ key: Data, _ value: Data, to builder: StoreBuilder) throws {
         try key.withUnsafeBytes { key in try value.withUnsafeBytes { try builder.put(key, $0) } }
     }
 
-    private func build(_ entries: [Entry], _ folder: DurableDirectory) throws {
-        let builder = try StoreBuilder(folder)
+    private func build(_ entries: [Entry], _ directory: DurableDirectory) throws {
+        let builder = try StoreBuilder(directory)
         for entry in entries { try put(entry.key, entry.value, to: builder) }
         try builder.finish()
     }
@@ -95,7 +95,7 @@ import Testing
         var number = 1
         while true {
             let fault = Fault(kind, at: number, in: path)
-            let result = Result { try build(expected, fault.folder) }
+            let result = Result { try build(expected, fault.directory) }
             guard fault.wasMet else {
                 _ = try result.get()
                 break

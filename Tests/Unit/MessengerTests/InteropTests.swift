@@ -14,27 +14,27 @@ import Testing
 @Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 final class CephMonitorInteropTests {
     static func freshMonitor() throws -> (
-        CephMonitor, folder: TemporaryDirectory, keyring: KeyRing, address: String
+        CephMonitor, directory: TemporaryDirectory, keyring: KeyRing, address: String
     ) {
-        let folder = try TemporaryDirectory()
-        let data = "\(folder.path)/mon.a"
+        let directory = try TemporaryDirectory()
+        let data = "\(directory.path)/mon.a"
         let fsid = "3b6f1f3a-6c4c-4f7d-9e53-7b0f5f0f9a11"
         let address =
             "[v2:127.0.0.1:\(try CephMonitor.freePort()),v1:127.0.0.1:\(try CephMonitor.freePort())]"
-        let harness = try ClusterHarness(in: folder, fsid: fsid, addresses: [address])
+        let harness = try ClusterHarness(in: directory, fsid: fsid, addresses: [address])
         try harness.makeKeyring()
         try harness.makeMonMap([("a", address)])
         try harness.makeStore("a")
         let monitor = try CephMonitor(dataDirectory: data, known: (fsid, address))
         let text = try String(contentsOfFile: harness.keyring, encoding: .utf8)
-        return (monitor, folder, try KeyRing(text: text), address)
+        return (monitor, directory, try KeyRing(text: text), address)
     }
 
     @Test func `commands go to a ceph-mon over v2 secure, v2 crc and v1`() async throws {
-        let (monitor, folder, keyring, address) = try Self.freshMonitor()
+        let (monitor, directory, keyring, address) = try Self.freshMonitor()
         defer {
             monitor.stop()
-            withExtendedLifetime(folder) {}
+            withExtendedLifetime(directory) {}
         }
         for (kind, mode) in [
             (EntityAddress.Kind.msgr2, ConnectionMode.secure), (.msgr2, .crc), (.legacy, .crc),
@@ -102,15 +102,15 @@ struct CephClientInteropTests {
         let addresses = TestAddress.only(kind == .legacy, of: monitor.ownAddresses)
         script.serve(at: addresses)
 
-        let folder = try TemporaryDirectory()
+        let directory = try TemporaryDirectory()
         let key = try #require(network.keys.keys.data.secrets[TestKeys.admin]?.key)
         try "[client.admin]\n\tkey = \(key)\n".write(
-            toFile: "\(folder.path)/keyring", atomically: true, encoding: .utf8)
-        let conf = "\(folder.path)/ceph.conf"
+            toFile: "\(directory.path)/keyring", atomically: true, encoding: .utf8)
+        let conf = "\(directory.path)/ceph.conf"
         try """
         [global]
         mon_host = [\(addresses.front.description.prefix { $0 != "/" })]
-        keyring = \(folder.path)/keyring
+        keyring = \(directory.path)/keyring
         ms_mon_client_mode = \(mode.name ?? "")
 
         """.write(toFile: conf, atomically: true, encoding: .utf8)
@@ -150,8 +150,8 @@ struct CephClientInteropTests {
 struct CephPeerInteropTests {
     @Test(arguments: [false, true])
     func `monitors of both kinds probe each other, over sockets that break`(isV1: Bool) async throws {
-        let folder = try TemporaryDirectory()
-        let keyringPath = "\(folder.path)/keyring"
+        let directory = try TemporaryDirectory()
+        let keyringPath = "\(directory.path)/keyring"
         let made = try Program.run(
             "ceph-authtool",
             ["--create-keyring", keyringPath, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *"])
@@ -167,7 +167,7 @@ struct CephPeerInteropTests {
         let port = try CephMonitor.freePort()
         let theirs = EntityAddressVector([isV1 ? TestAddress.v1(port) : TestAddress.v2(port)])
         let process = try RawMonitor(
-            folder: folder, keyring: keyringPath, monitors: [("a", theirs), ("b", own.ownAddresses)])
+            directory: directory, keyring: keyringPath, monitors: [("a", theirs), ("b", own.ownAddresses)])
         defer { process.stop() }
 
         try await prober.wait { $0.probes >= 1 }
@@ -237,15 +237,15 @@ struct CephPeerInteropTests {
     /// A ceph-mon that need not form a quorum.
     final class RawMonitor {
         private var process = Process()
-        private let folder: TemporaryDirectory
+        private let directory: TemporaryDirectory
         private let arguments: [String]
         private let fsid = "3b6f1f3a-6c4c-4f7d-9e53-7b0f5f0f9a11"
 
         init(
-            folder: TemporaryDirectory, keyring: String,
+            directory: TemporaryDirectory, keyring: String,
             monitors: [(name: String, addresses: EntityAddressVector)]
         ) throws {
-            let map = "\(folder.path)/monmap"
+            let map = "\(directory.path)/monmap"
             var options = ["--create", "--clobber", "--fsid", fsid, "--set-min-mon-release", "16"]
             for (name, addresses) in monitors {
                 let text = addresses.addresses.map { String($0.description.prefix { $0 != "/" }) }
@@ -253,22 +253,22 @@ struct CephPeerInteropTests {
             }
             let made = try Program.run("monmaptool", options + ["--enable-all-features", map])
             try #require(made.status == 0, "\(made.errorText)")
-            let conf = "\(folder.path)/ceph.conf"
+            let conf = "\(directory.path)/ceph.conf"
             try """
             [global]
             fsid = \(fsid)
             mon_keyvaluedb = leveldb
-            log_file = \(folder.path)/log
-            run_dir = \(folder.path)
+            log_file = \(directory.path)/log
+            run_dir = \(directory.path)
             keyring = \(keyring)
             debug_ms = 1
 
             """.write(toFile: conf, atomically: true, encoding: .utf8)
-            let common = ["-c", conf, "-i", "a", "--mon-data", "\(folder.path)/mon"]
+            let common = ["-c", conf, "-i", "a", "--mon-data", "\(directory.path)/mon"]
             let store = try Program.run(
                 "ceph-mon", common + ["--mkfs", "--monmap", map, "--keyring", keyring])
             try #require(store.status == 0, "\(store.errorText)")
-            self.folder = folder
+            self.directory = directory
             self.arguments = common + ["-f"]
             try start()
         }
@@ -277,8 +277,8 @@ struct CephPeerInteropTests {
             process = Process()
             process.executableURL = URL(fileURLWithPath: Program.installed("ceph-mon") ?? "")
             process.arguments = arguments
-            process.standardOutput = try folder.file("out")
-            process.standardError = try folder.file("err")
+            process.standardOutput = try directory.file("out")
+            process.standardError = try directory.file("err")
             try process.start()
         }
 

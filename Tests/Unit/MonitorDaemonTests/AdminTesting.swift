@@ -26,10 +26,10 @@ enum AdminTesting {
     static func withCommands(
         _ body: @escaping @Sendable (AdminCommands, StandaloneMonitor) throws -> Void
     ) throws {
-        let folder = try TemporaryDirectory()
+        let directory = try TemporaryDirectory()
         let group = MultiThreadedEventLoopGroup.singleton
         let standalone = try StandaloneMonitor.create(
-            in: "\(folder.path)/mon", on: group.next(), synced: false)
+            in: "\(directory.path)/mon", on: group.next(), synced: false)
         try standalone.loop.submit {
             var configuration = MessengerConfiguration(name: EntityName(.mon, 0), policies: .monitor)
             configuration.dispatchThrottle = MessageThrottle(
@@ -41,7 +41,7 @@ enum AdminTesting {
                 monitor: standalone.monitor, store: standalone.environment.database.counters,
                 messenger: Messenger(
                     group: group, configuration: configuration, dispatcher: NoDispatcher()))
-            let log = FileLog(settings(logFile: "\(folder.path)/log"))
+            let log = FileLog(settings(logFile: "\(directory.path)/log"))
             try body(
                 AdminCommands(monitor: standalone.monitor, log: log, counters: counters), standalone)
         }.wait()

@@ -88,8 +88,8 @@ import Testing
     }
 
     @Test func `a renamed log file is reopened under its original name`() throws {
-        let folder = try TemporaryDirectory()
-        let path = "\(folder.path)/log"
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/log"
         let file = try TextLogFile(path)
         #expect(!file.isRenamed)
         try FileManager.default.moveItem(atPath: path, toPath: "\(path).1")

@@ -24,8 +24,8 @@ import Testing
     }
 
     /// Creates a monitor's store in which 50,000 keys were overwritten repeatedly.
-    private func overwrittenStore(in folder: TemporaryDirectory, on loop: any EventLoop) throws -> String {
-        let path = "\(folder.path)/mon"
+    private func overwrittenStore(in directory: TemporaryDirectory, on loop: any EventLoop) throws -> String {
+        let path = "\(directory.path)/mon"
         try StandaloneMonitor.create(in: path, on: loop, synced: false).stop()
         let store = try onceFree { try LevelDBStore(path: "\(path)/store.db") }
         for round in 0..<3 {
@@ -56,22 +56,22 @@ import Testing
         return try body()
     }
 
-    private func size(_ folder: String) throws -> Int {
+    private func size(_ directory: String) throws -> Int {
         let files = FileManager.default
-        return try files.contentsOfDirectory(atPath: "\(folder)/store.db").reduce(0) {
-            $0 + ((try files.attributesOfItem(atPath: "\(folder)/store.db/\($1)")[.size] as? Int) ?? 0)
+        return try files.contentsOfDirectory(atPath: "\(directory)/store.db").reduce(0) {
+            $0 + ((try files.attributesOfItem(atPath: "\(directory)/store.db/\($1)")[.size] as? Int) ?? 0)
         }
     }
 
     /// Starts the store's monitor, waits until it leads, stops it, and returns its log lines about
     /// compactions.
-    private func run(_ folder: String, on loop: any EventLoop, _ settings: [String: String]) throws
+    private func run(_ directory: String, on loop: any EventLoop, _ settings: [String: String]) throws
         -> [String]
     {
         let log = Lines()
         let monitor = try onceFree {
             try StandaloneMonitor.open(
-                folder, on: loop, synced: false, log: log, options: MonitorOptions(settings))
+                directory, on: loop, synced: false, log: log, options: MonitorOptions(settings))
         }
         try waitUntil("the monitor leads") { try loop.submit { monitor.monitor.isLeader }.wait() }
         try monitor.stop()
@@ -81,8 +81,8 @@ import Testing
     @Test func `a store with overwritten keys shrinks on bootstrap, if the option says so`() throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         defer { try? group.syncShutdownGracefully() }
-        let folder = try TemporaryDirectory()
-        let path = try overwrittenStore(in: folder, on: group.next())
+        let directory = try TemporaryDirectory()
+        let path = try overwrittenStore(in: directory, on: group.next())
         // Opening the store turns LevelDB's log into a table, which is not a compaction.
         #expect(try run(path, on: group.next(), [:]) == [])
         let before = try size(path)

@@ -17,7 +17,7 @@ import Testing
     @Test func `every counter has the name, type, unit and priority that it has in Ceph, in its order`()
         throws
     {
-        let path = "\(Fixtures.folder)/commands/perf-schema.json"
+        let path = "\(Fixtures.directory)/commands/perf-schema.json"
         let text = try String(contentsOfFile: path, encoding: .utf8)
         try AdminTesting.withCommands { commands, _ in
             let original = try #require(

@@ -5,17 +5,17 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct DiskWatchTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let reserve: DiskReserve
 
     init() throws {
-        folder = try TemporaryDirectory()
-        reserve = DiskReserve(directory: folder.path)
+        directory = try TemporaryDirectory()
+        reserve = DiskReserve(directory: directory.path)
     }
 
     /// The outcome of a check with this many MiB free on a 1000 MiB disk.
     private func check(_ mebibytes: UInt64, size: UInt64 = 10 << 20) -> DiskWatch.Outcome {
-        let watch = DiskWatch(directory: folder.path) { .init(total: 1000 << 20, free: mebibytes << 20) }
+        let watch = DiskWatch(directory: directory.path) { .init(total: 1000 << 20, free: mebibytes << 20) }
         return watch.check(size: size, warning: 30)
     }
 

@@ -58,8 +58,8 @@ import Testing
     }
 
     @Test func `output goes to a new file, and never overwrites one`() throws {
-        let folder = try TemporaryDirectory()
-        let path = "\(folder.path)/answer"
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/answer"
         try AdminTesting.withCommands { commands, _ in
             let ask = #"{"prefix":"version","format":"json","output-file":"\#(path)"}"#
             let answer = try AdminTesting.answer(ask, commands)

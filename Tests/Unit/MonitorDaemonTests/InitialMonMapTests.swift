@@ -49,8 +49,8 @@ import Testing
     }
 
     private func members(_ words: [String], file: String = "") throws -> [String] {
-        let folder = try TemporaryDirectory()
-        let path = "\(folder.path)/ceph.conf"
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/ceph.conf"
         try file.write(toFile: path, atomically: true, encoding: .utf8)
         let line = try MonitorCommandLine(
             ["-i", "a", "--mkfs", "--fsid=6f1ea28c-5a0c-4d5e-9d4e-2f1f1b1c9e11"] + words)

@@ -10,14 +10,14 @@ import Testing
 
 /// Tests the destinations of the daemon log and the cluster log.
 @Suite struct LogDestinationTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private var options: MonitorOptions
 
     init() throws {
-        folder = try TemporaryDirectory()
+        directory = try TemporaryDirectory()
         options = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "a")))
-        try set("log_file", "\(folder.path)/own")
-        try set("mon_cluster_log_file", "\(folder.path)/$channel")
+        try set("log_file", "\(directory.path)/own")
+        try set("mon_cluster_log_file", "\(directory.path)/$channel")
     }
 
     private mutating func set(_ name: String, _ value: String) throws {
@@ -25,7 +25,7 @@ import Testing
     }
 
     private func text(_ name: String) -> String {
-        (try? String(contentsOfFile: "\(folder.path)/\(name)", encoding: .utf8)) ?? ""
+        (try? String(contentsOfFile: "\(directory.path)/\(name)", encoding: .utf8)) ?? ""
     }
 
     private func entry(_ priority: ClogType, _ text: String) -> LogEntry {
@@ -58,16 +58,16 @@ import Testing
     @Test func `log files are readable by log collectors`() throws {
         let old = umask(0o077)
         defer { umask(old) }
-        _ = try TextLogFile("\(folder.path)/log")
-        try Files.write("7\n", toPublic: "\(folder.path)/pid")
+        _ = try TextLogFile("\(directory.path)/log")
+        try Files.write("7\n", toPublic: "\(directory.path)/pid")
         for name in ["log", "pid"] {
-            let attributes = try FileManager.default.attributesOfItem(atPath: "\(folder.path)/\(name)")
+            let attributes = try FileManager.default.attributesOfItem(atPath: "\(directory.path)/\(name)")
             #expect((attributes[.posixPermissions] as? NSNumber)?.intValue == 0o644, "\(name)")
         }
     }
 
     @Test mutating func `lines go to syslog if the options say so`() throws {
-        let path = "\(folder.path)/dev-log"
+        let path = "\(directory.path)/dev-log"
         let socket = Glibc.socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue), 0)
         defer { close(socket) }
         var address = sockaddr_un()

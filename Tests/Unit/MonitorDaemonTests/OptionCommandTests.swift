@@ -80,19 +80,19 @@ import Testing
 }
 
 @Suite struct RecentLinesTests {
-    private func log(in folder: TemporaryDirectory, limit: Int = 10) -> FileLog {
-        var settings = AdminTesting.settings(logFile: "\(folder.path)/log")
+    private func log(in directory: TemporaryDirectory, limit: Int = 10) -> FileLog {
+        var settings = AdminTesting.settings(logFile: "\(directory.path)/log")
         settings.recentLimit = limit
         return FileLog(settings)
     }
 
     @Test func `lines at the memory level are kept, and written on request`() throws {
-        let folder = try TemporaryDirectory()
-        let log = log(in: folder)
+        let directory = try TemporaryDirectory()
+        let log = log(in: directory)
         #expect(log.isWanted(5, .mon) && !log.isWanted(6, .mon))
         log.write(1, .mon, "written", at: .zero)
         log.write(5, .mon, "kept", at: .zero)
-        func text() throws -> String { try String(contentsOfFile: "\(folder.path)/log", encoding: .utf8) }
+        func text() throws -> String { try String(contentsOfFile: "\(directory.path)/log", encoding: .utf8) }
         #expect(try text().hasSuffix(" 1 written\n"))
         #expect(try !text().contains("kept"))
         log.dumpRecent()
@@ -104,17 +104,17 @@ import Testing
     }
 
     @Test func `no more lines are kept than the option says`() throws {
-        let folder = try TemporaryDirectory()
-        let log = log(in: folder, limit: 3)
+        let directory = try TemporaryDirectory()
+        let log = log(in: directory, limit: 3)
         for number in 1...10 { log.write(4, .mon, "line \(number)", at: .zero) }
         log.dumpRecent()
-        let text = try String(contentsOfFile: "\(folder.path)/log", encoding: .utf8)
+        let text = try String(contentsOfFile: "\(directory.path)/log", encoding: .utf8)
         #expect(!text.contains("line 7") && text.contains("-2> ") && text.contains("line 8"))
         var options = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "a")))
         try options.set("log_max_recent", to: "1", at: .override)
         log.adopt(options)
         log.dumpRecent()
-        let again = try String(contentsOfFile: "\(folder.path)/log", encoding: .utf8)
+        let again = try String(contentsOfFile: "\(directory.path)/log", encoding: .utf8)
         #expect(again.split(separator: "begin dump").last?.contains("line 9") == false)
     }
 

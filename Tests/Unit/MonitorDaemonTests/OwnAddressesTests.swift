@@ -8,19 +8,19 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct OwnAddressesTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
 
     /// Ignore this host's configuration files.
     init() throws {
-        folder = try TemporaryDirectory()
-        try "".write(toFile: "\(folder.path)/ceph.conf", atomically: true, encoding: .utf8)
+        directory = try TemporaryDirectory()
+        try "".write(toFile: "\(directory.path)/ceph.conf", atomically: true, encoding: .utf8)
     }
 
     private func configuration(_ words: String...) throws -> DaemonConfiguration { try configuration(words) }
 
     private func configuration(_ words: [String]) throws -> DaemonConfiguration {
         let line = try MonitorCommandLine(["-i", "d", "-f"] + words)
-        return try DaemonConfiguration(line, environment: ["CEPH_CONF": "\(folder.path)/ceph.conf"])
+        return try DaemonConfiguration(line, environment: ["CEPH_CONF": "\(directory.path)/ceph.conf"])
     }
 
     private func announced(_ words: String...) throws -> String {

@@ -13,8 +13,8 @@ import WebPort
 /// Tests the data that a monitor exposes on disk and in its log.
 @Suite struct PrivacyTests {
     @Test func `mkfs keeps the monitors' key outside the store, and all other keys in it`() throws {
-        let folder = try TemporaryDirectory()
-        let path = "\(folder.path)/deep/mon"
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/deep/mon"
         let admin =
             "[client.admin]\n\tkey = AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA==\n\tcaps mon = \"allow *\"\n"
         let keyring = ByteBuffer(string: MonitorKeyring.generate() + admin)
@@ -55,10 +55,10 @@ import WebPort
         let long = LogText.line(String(repeating: "y", count: 1_000_000))
         #expect(long.utf8.count < 10_000 && long.hasSuffix("(1000000 bytes)"))
 
-        let folder = try TemporaryDirectory()
-        let log = FileLog(AdminTesting.settings(logFile: "\(folder.path)/log"))
+        let directory = try TemporaryDirectory()
+        let log = FileLog(AdminTesting.settings(logFile: "\(directory.path)/log"))
         log.write(0, .mon, "couldn't find entity name: client.x\n2026 0 all is well", at: .zero)
-        let text = try String(contentsOfFile: "\(folder.path)/log", encoding: .utf8)
+        let text = try String(contentsOfFile: "\(directory.path)/log", encoding: .utf8)
         #expect(text.split(separator: "\n").count == 1)
     }
 

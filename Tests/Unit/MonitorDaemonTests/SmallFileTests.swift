@@ -9,8 +9,8 @@ import Testing
 @Suite struct SmallFileTests {
     @Test func `Closing the environment waits until the newest text of a small file is written`() async throws
     {
-        let folder = try TemporaryDirectory()
-        let path = folder.path
+        let directory = try TemporaryDirectory()
+        let path = directory.path
         let loop = MultiThreadedEventLoopGroup.singleton.next()
         let written = try await loop.submit {
             var options = StoreOptions()
@@ -23,7 +23,7 @@ import Testing
             return try String(contentsOfFile: "\(path)/external_log_to", encoding: .utf8)
         }.get()
         #expect(written == "5\n")
-        let names = try FileManager.default.contentsOfDirectory(atPath: folder.path)
+        let names = try FileManager.default.contentsOfDirectory(atPath: directory.path)
         #expect(names.sorted() == ["external_log_to", "store.db"])
     }
 }

@@ -7,17 +7,17 @@ import Testing
 @testable import MonitorDaemon
 
 @Suite struct SyncWitnessTests {
-    private let folder: TemporaryDirectory
-    private var database: String { "\(folder.path)/store.db" }
+    private let directory: TemporaryDirectory
+    private var database: String { "\(directory.path)/store.db" }
 
     /// Creates a store with four synced writes, as a daemon leaves it.
     init() throws {
-        folder = try TemporaryDirectory()
+        directory = try TemporaryDirectory()
         var options = StoreOptions()
         options.createIfMissing = true
         let opened = try StoreEngine.leveldb.open(database, options: options)
         let store = GuardedStore(
-            opened, witness: SyncWitness(in: folder.path, database: database, sequence: 0))
+            opened, witness: SyncWitness(in: directory.path, database: database, sequence: 0))
         for number in 0..<4 {
             var batch = WriteBatch()
             batch.put(StoreKey("test", "\(number)"), ByteBuffer(repeating: 1, count: 100))
@@ -31,7 +31,7 @@ import Testing
     }
 
     private func verify() throws -> UInt64? {
-        try StoreVerification.run(on: MonitorDirectory(path: folder.path), in: folder.path)
+        try StoreVerification.run(on: MonitorDirectory(path: directory.path), in: directory.path)
     }
 
     /// Appends the edit "last sequence 4" to the MANIFEST, as a compaction that ends after the writes does.
@@ -61,7 +61,7 @@ import Testing
         options.createIfMissing = true
         let store = GuardedStore(
             try engine.open(database, options: options),
-            witness: SyncWitness(in: folder.path, database: database, sequence: 0))
+            witness: SyncWitness(in: directory.path, database: database, sequence: 0))
         for number in 1...3 as ClosedRange<UInt64> {
             var batch = WriteBatch()
             batch.put(StoreKey("test", "\(number)"), ByteBuffer(repeating: 1, count: 100))

@@ -7,10 +7,10 @@ import Testing
 
 /// Tests how the storage engines handle corrupt files when a store is open for writing.
 @Suite struct CorruptFileTests {
-    private let folder: TemporaryDirectory
-    private var path: String { "\(folder.path)/store.db" }
+    private let directory: TemporaryDirectory
+    private var path: String { "\(directory.path)/store.db" }
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { directory = try TemporaryDirectory() }
 
     private func key(_ number: Int) -> StoreKey { StoreKey("test", "\(1000 + number)") }
 
@@ -121,7 +121,7 @@ import Testing
         let log = try file(endingIn: ".log")
         let size = try Data(contentsOf: log).count
         for tear in stride(from: 4096, to: size, by: 4096) {
-            let copy = try folder.copy(of: path, as: "torn-\(tear)")
+            let copy = try directory.copy(of: path, as: "torn-\(tear)")
             try change(URL(filePath: "\(copy)/\(log.lastPathComponent)")) { $0.resetBytes(in: tear..<size) }
             let count = try engine.open(copy).keys(of: "test").count
             #expect(count == tear / (size / 100), "zeros from \(tear)")

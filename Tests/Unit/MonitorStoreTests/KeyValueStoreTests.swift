@@ -10,11 +10,11 @@ import Testing
 @Suite struct KeyValueStoreTests {
     private func withAllBackends(_ body: (any KeyValueStore) throws -> Void) throws {
         try body(MemoryStore())
-        let folder = try TemporaryDirectory()
+        let directory = try TemporaryDirectory()
         var options = StoreOptions()
         options.createIfMissing = true
         for engine in StoreEngine.allCases {
-            try body(try engine.open("\(folder.path)/\(engine.rawValue)", options: options))
+            try body(try engine.open("\(directory.path)/\(engine.rawValue)", options: options))
         }
     }
 
@@ -107,10 +107,10 @@ import Testing
 }
 
 @Suite struct LevelDBStoreTests {
-    private let folder: TemporaryDirectory
-    private var path: String { "\(folder.path)/store.db" }
+    private let directory: TemporaryDirectory
+    private var path: String { "\(directory.path)/store.db" }
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { directory = try TemporaryDirectory() }
 
     private func open(_ change: (inout LevelDBOptions) -> Void = { _ in }) throws -> LevelDBStore {
         var options = LevelDBOptions()
@@ -198,8 +198,8 @@ import Testing
 
 @Suite struct MonitorDirectoryTests {
     @Test func `A path that is not a store's directory is rejected with the reason`() throws {
-        let folder = try TemporaryDirectory()
-        for path in ["\(folder.path)/absent", folder.path, "/etc/hostname"] {
+        let directory = try TemporaryDirectory()
+        for path in ["\(directory.path)/absent", directory.path, "/etc/hostname"] {
             let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: path) }
             #expect(error?.kind == .notAStore)
             #expect(error?.description.contains(path) == true)
@@ -207,22 +207,22 @@ import Testing
     }
 
     @Test func `A store with an unsupported backend is rejected with the backend's name`() throws {
-        let folder = try TemporaryDirectory()
-        _ = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
-        try "memdb\n".write(toFile: "\(folder.path)/mon.a/kv_backend", atomically: false, encoding: .utf8)
-        let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: "\(folder.path)/mon.a") }
+        let directory = try TemporaryDirectory()
+        _ = try MonitorDirectory.create(path: "\(directory.path)/mon.a")
+        try "memdb\n".write(toFile: "\(directory.path)/mon.a/kv_backend", atomically: false, encoding: .utf8)
+        let error = #expect(throws: StoreError.self) { try MonitorDirectory(path: "\(directory.path)/mon.a") }
         #expect(error?.kind == .unsupported)
         #expect(error?.description.contains("unsupported backend memdb") == true)
     }
 
     @Test func `A new directory records its backend, and never overwrites an old one`() throws {
-        let folder = try TemporaryDirectory()
-        let made = try MonitorDirectory.create(path: "\(folder.path)/mon.a")
+        let directory = try TemporaryDirectory()
+        let made = try MonitorDirectory.create(path: "\(directory.path)/mon.a")
         #expect(made.backend == "leveldb")
         var options = LevelDBOptions()
         options.createIfMissing = true
         do { _ = try LevelDBStore(path: made.database, options: options) }
-        #expect(throws: StoreError.self) { try MonitorDirectory.create(path: "\(folder.path)/mon.a") }
+        #expect(throws: StoreError.self) { try MonitorDirectory.create(path: "\(directory.path)/mon.a") }
         #expect(try MonitorDirectory(path: made.database).path == made.path)
     }
 }

@@ -7,10 +7,10 @@ import TestSupport
 import Testing
 
 @Suite struct RocksDBStoreTests {
-    private let folder: TemporaryDirectory
-    private var path: String { "\(folder.path)/store.db" }
+    private let directory: TemporaryDirectory
+    private var path: String { "\(directory.path)/store.db" }
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { directory = try TemporaryDirectory() }
 
     private func open(_ change: (inout RocksDBOptions) -> Void = { _ in }) throws -> RocksDBStore {
         var options = RocksDBOptions()
@@ -95,7 +95,7 @@ import Testing
     }
 
     @Test func `A store that is absent, locked or corrupt is rejected with the reason`() throws {
-        let absent = #expect(throws: StoreError.self) { try RocksDBStore(path: "\(folder.path)/absent") }
+        let absent = #expect(throws: StoreError.self) { try RocksDBStore(path: "\(directory.path)/absent") }
         #expect(absent?.kind == .notAStore)
         do {
             let store = try open()
@@ -141,7 +141,7 @@ import Testing
             let builder = try RocksDBBuilder(path: path)
             try Array("a\0b".utf8).withUnsafeBytes { try builder.put($0, $0) }
         }
-        #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == [])
         do { _ = try open() }
         let error = #expect(throws: StoreError.self) { try RocksDBBuilder(path: path) }
         #expect(error?.description.contains("already contains a store") == true)

@@ -6,12 +6,12 @@ import TestSupport
 import Testing
 
 @Suite struct SalvagedStoreTests {
-    private let folder: TemporaryDirectory
+    private let directory: TemporaryDirectory
     private let path: String
 
     init() throws {
-        folder = try TemporaryDirectory()
-        path = "\(folder.path)/store.db"
+        directory = try TemporaryDirectory()
+        path = "\(directory.path)/store.db"
     }
 
     /// Writes keys to tables, and then more keys to a log.

@@ -7,10 +7,10 @@ import Testing
 @testable import MonitorStore
 
 @Suite struct StoreExchangeTests {
-    private let folder: TemporaryDirectory
-    private var path: String { "\(folder.path)/mon.a" }
+    private let scratch: TemporaryDirectory
+    private var path: String { "\(scratch.path)/mon.a" }
 
-    init() throws { folder = try TemporaryDirectory() }
+    init() throws { scratch = try TemporaryDirectory() }
 
     private func makeStore(_ engine: StoreEngine) throws {
         let directory = try MonitorDirectory.create(path: path, engine: engine)
@@ -53,7 +53,7 @@ import Testing
             try build(new, at: exchange.newDatabase)
             // A killed process leaves the files as they are at that moment.
             exchange.willStep = {
-                left.append(try folder.copy(of: path, as: "killed-\(left.count)"))
+                left.append(try scratch.copy(of: path, as: "killed-\(left.count)"))
             }
             try exchange.run()
         }

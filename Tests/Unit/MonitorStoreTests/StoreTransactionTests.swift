@@ -74,10 +74,10 @@ struct StoreTransactionCorpusTests {
         let root = try #require(ProcessInfo.processInfo.environment["CEPH_OBJECT_CORPUS"])
         var count = 0
         for version in try FileManager.default.contentsOfDirectory(atPath: "\(root)/archive") {
-            let folder = "\(root)/archive/\(version)/objects/\(type.cephTypeName)"
-            for name in (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? [] {
+            let directory = "\(root)/archive/\(version)/objects/\(type.cephTypeName)"
+            for name in (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? [] {
                 let bytes = ByteBuffer(
-                    bytes: try #require(FileManager.default.contents(atPath: "\(folder)/\(name)")))
+                    bytes: try #require(FileManager.default.contents(atPath: "\(directory)/\(name)")))
                 let record = try type.decode(from: bytes)
                 if version.hasPrefix("16.2") { #expect(record.encoded() == bytes, "\(version)/\(name)") }
                 count += 1

@@ -7,8 +7,8 @@ import TestSupport
 import Testing
 
 /// The fixture store, and the data directories below `MONITOR_STORES` that have a `store.db`.
-private let storeFolders: [String] = {
-    let fixture = "\(Fixtures.folder)/stores/small"
+private let storeDirectories: [String] = {
+    let fixture = "\(Fixtures.directory)/stores/small"
     guard let root = ProcessInfo.processInfo.environment["MONITOR_STORES"] else { return [fixture] }
     let found = (FileManager.default.subpaths(atPath: root) ?? []).sorted()
         .filter { $0.hasSuffix("/store.db") || $0 == "store.db" }
@@ -18,9 +18,9 @@ private let storeFolders: [String] = {
 
 /// Every value of real monitors' stores decodes, and encodes to its bytes with the features of its writer.
 @Suite struct StoredValueBytesTests {
-    @Test("Every value of a store re-encodes to the same bytes", arguments: storeFolders)
-    func stores(_ folder: String) throws {
-        let directory = try MonitorDirectory(path: folder)
+    @Test("Every value of a store re-encodes to the same bytes", arguments: storeDirectories)
+    func stores(_ path: String) throws {
+        let directory = try MonitorDirectory(path: path)
         let store = try SnapshotStore(path: directory.database)
         // The file has the release's name or, before release 15, its number.
         let release = directory.minMonRelease.flatMap { name in
@@ -37,7 +37,7 @@ private let storeFolders: [String] = {
 
     @Test("14.2's values re-encode to the same bytes")
     func nautilus() throws {
-        let root = "\(Fixtures.folder)/nautilus"
+        let root = "\(Fixtures.directory)/nautilus"
         var check = ValueCheck(level: .nautilus)
         for name in try FileManager.default.subpathsOfDirectory(atPath: root).sorted() {
             let parts = name.split(separator: "/").map(String.init)

@@ -20,7 +20,7 @@ import Testing
     /// Rescues a store from keyrings and the OSD maps of a 20.2 cluster.
     private func rescue(osdKey: String, also rings: [KeyRing] = []) throws -> Rescue {
         var maps = StoreTransaction()
-        try SnapshotStore(path: "\(Fixtures.folder)/stores/small-tentacle/store.db").forEach {
+        try SnapshotStore(path: "\(Fixtures.directory)/stores/small-tentacle/store.db").forEach {
             prefix, key, value in
             if String(cephBytes: prefix) == "osdmap" {
                 maps.put("osdmap", String(cephBytes: key), ByteBuffer(bytes: value))

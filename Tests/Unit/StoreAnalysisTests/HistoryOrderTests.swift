@@ -54,7 +54,7 @@ import Testing
     }
 
     @Test func `A real store's history is in order, complete and without keys`() throws {
-        let store = try SnapshotStore(path: "\(Fixtures.folder)/stores/small/store.db")
+        let store = try SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db")
         var events: [HistoryEvent] = []
         try StoreHistory(reader: store).forEach { events.append($0) }
         #expect(events.allSatisfy { $0.time != nil })
@@ -78,7 +78,7 @@ import Testing
     func `A store with corrupt values still has a history`(_ seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         let damaged = MemoryStore()
-        try SnapshotStore(path: "\(Fixtures.folder)/stores/small/store.db").forEach { prefix, key, value in
+        try SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db").forEach { prefix, key, value in
             var bytes = Array(value)
             if random.next() % 4 == 0 { bytes = random.damage(bytes) }
             var batch = WriteBatch()

@@ -6,7 +6,7 @@ import TestSupport
 /// Reconstructs earlier states of a recorded store, whose Paxos log reaches back to the cluster's creation.
 enum RecordedMoments {
     static func newest(_ name: String = "small") throws -> any KeyValueReader {
-        try SnapshotStore(path: "\(Fixtures.folder)/stores/\(name)/store.db")
+        try SnapshotStore(path: "\(Fixtures.directory)/stores/\(name)/store.db")
     }
 
     /// The state right before a key was written.

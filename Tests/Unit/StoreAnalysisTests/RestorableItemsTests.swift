@@ -90,13 +90,13 @@ struct RestorableItemsTests {
         for text in texts {
             var script = RestoreScript()
             script.ceph("set", "k", input: .bytes(.init(name: "f", bytes: ByteBuffer(string: text))))
-            let folder = try TemporaryDirectory()
+            let directory = try TemporaryDirectory()
             let commands = try script.text(
                 freePath: { $0 },
                 write: { file in
                     let text = try #require(String(validating: file.bytes.readableBytesView, as: UTF8.self))
-                    try text.write(toFile: "\(folder.path)/f", atomically: true, encoding: .utf8)
-                    return "\(folder.path)/f"
+                    try text.write(toFile: "\(directory.path)/f", atomically: true, encoding: .utf8)
+                    return "\(directory.path)/f"
                 })
             // A stub that prints the input that `ceph -i` would read.
             let ceph = #"ceph() { if [ "$4" = - ]; then cat; else cat "$4"; fi; }"#

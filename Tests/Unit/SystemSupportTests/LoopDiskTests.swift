@@ -6,8 +6,8 @@ import Testing
 @Suite(.enabled(if: LoopDisk.isPossible, "loop devices need root"))
 struct LoopDiskTests {
     @Test func `only synced data survives, even if another mount namespace holds the file system`() throws {
-        let folder = try TemporaryDirectory()
-        let directory = "\(folder.path)/disk"
+        let scratch = try TemporaryDirectory()
+        let directory = "\(scratch.path)/disk"
         try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: false)
         let disk = try LoopDisk(replacing: directory)
         let holder = try startMountNamespace()
@@ -18,7 +18,7 @@ struct LoopDiskTests {
         try disk.restorePower()
         #expect(try String(contentsOfFile: "\(directory)/file", encoding: .utf8) == "old\n")
         #expect((try? String(contentsOfFile: "\(directory)/file.new", encoding: .utf8)) != "new\n")
-        withExtendedLifetime((disk, folder)) {}
+        withExtendedLifetime((disk, scratch)) {}
     }
 
     /// Returns once the process has its own copy of all mounts.

@@ -97,7 +97,7 @@ enum Rules {
 }
 
 extension SourceTree {
-    func without(_ folder: String) -> SourceTree {
-        SourceTree(files: files.filter { !$0.path.hasPrefix(folder) }, manifest: manifest)
+    func without(_ directory: String) -> SourceTree {
+        SourceTree(files: files.filter { !$0.path.hasPrefix(directory) }, manifest: manifest)
     }
 }

@@ -11,7 +11,7 @@ struct SourceFile {
         var strings = ""
     }
 
-    /// From the package's folder: `Sources/Monitor/Monitor/Monitor.swift`.
+    /// From the package's directory: `Sources/Monitor/Monitor/Monitor.swift`.
     let path: String
     private(set) var lines: [Line] = []
 
@@ -80,19 +80,20 @@ struct SourceTree {
     var files: [SourceFile]
     var manifest: String
 
-    /// Reads the folder that this test lies in.
+    /// Reads the directory that this test lies in.
     static func ofPackage() throws -> SourceTree {
-        let folder = Repository.root
+        let directory = Repository.root
         var files: [SourceFile] = []
         for part in ["Sources", "Tests", "tools"] {
-            let paths = try FileManager.default.subpathsOfDirectory(atPath: folder.appending(path: part).path)
+            let paths = try FileManager.default.subpathsOfDirectory(
+                atPath: directory.appending(path: part).path)
             for path in paths.sorted() where path.hasSuffix(".swift") {
                 let name = "\(part)/\(path)"
-                let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
+                let text = try String(contentsOf: directory.appending(path: name), encoding: .utf8)
                 files.append(SourceFile(path: name, text: text))
             }
         }
-        let manifest = try String(contentsOf: folder.appending(path: "Package.swift"), encoding: .utf8)
+        let manifest = try String(contentsOf: directory.appending(path: "Package.swift"), encoding: .utf8)
         return SourceTree(files: files, manifest: manifest)
     }
 }

@@ -45,7 +45,7 @@ struct MonFaults: ParsableCommand {
     private func root() throws -> CephRoot? {
         guard release != "pacific" else { return nil }
         if let root = CephRoot.all.first(where: { $0.release == release }) { return root }
-        let tool = "\(Fixtures.folder)/../../tools/dev/ceph-root"
+        let tool = "\(Fixtures.directory)/../../tools/dev/ceph-root"
         let made = try Program.run(tool, [release], limit: 1800)
         guard made.status == 0 else { throw ValidationError(made.errorText) }
         return CephRoot(path: made.text.trimmingCharacters(in: .whitespacesAndNewlines), release: release)

@@ -6,11 +6,11 @@ import TestSupport
 /// Values of monitor stores, in files named PREFIX/KEY. Bytes that a file name cannot contain are
 /// percent-encoded.
 struct StoredValues {
-    let folder: String
+    let directory: String
 
     /// A directory of `Tests/Fixtures` with values from a real 16.2 cluster.
     static func fixture(_ name: String) -> StoredValues {
-        StoredValues(folder: fixturePath("\(name)/values"))
+        StoredValues(directory: fixturePath("\(name)/values"))
     }
 
     static func fixturePath(_ name: String) -> String {
@@ -30,9 +30,9 @@ struct StoredValues {
     /// All values of a prefix, in key order.
     func values(_ prefix: String) -> CephMap<String, ByteBuffer> {
         var values: CephMap<String, ByteBuffer> = [:]
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(folder)/\(prefix)")) ?? [] {
+        for name in (try? FileManager.default.contentsOfDirectory(atPath: "\(directory)/\(prefix)")) ?? [] {
             guard let key = name.removingPercentEncoding,
-                let bytes = FileManager.default.contents(atPath: "\(folder)/\(prefix)/\(name)")
+                let bytes = FileManager.default.contents(atPath: "\(directory)/\(prefix)/\(name)")
             else { continue }
             values[key] = ByteBuffer(bytes: bytes)
         }

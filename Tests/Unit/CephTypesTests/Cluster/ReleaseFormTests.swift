@@ -20,23 +20,24 @@ import Testing
             ("reef", "1", "mon-dump", CephRelease.reef), ("tentacle", "1", "mon-dump", .tentacle),
             ("tentacle", "5", "mon-dump-5", .tentacle),
         ])
-    func monMaps(_ folder: String, _ version: String, _ name: String, _ level: CephRelease) throws {
-        let path = "\(folder)/monmap/\(version)"
+    func monMaps(_ directory: String, _ version: String, _ name: String, _ level: CephRelease) throws {
+        let path = "\(directory)/monmap/\(version)"
         let text = try dump(MonMap.self, path, level)
-        #expect(try text.dropLast() + #","quorum":[0]}"# == answer("\(folder)/answers/\(name).json"))
+        #expect(try text.dropLast() + #","quorum":[0]}"# == answer("\(directory)/answers/\(name).json"))
         let map: MonMap = try ClusterFixtures.record("../\(path)")
-        #expect(try trimmed(map.text(at: level)) == answer("\(folder)/answers/\(name).txt"))
+        #expect(try trimmed(map.text(at: level)) == answer("\(directory)/answers/\(name).txt"))
     }
 
     @Test(
         "File systems are printed as ceph fs dump prints them",
         arguments: [("reef", CephRelease.reef), ("tentacle", .tentacle)])
-    func fileSystems(_ folder: String, _ level: CephRelease) throws {
+    func fileSystems(_ directory: String, _ level: CephRelease) throws {
         #expect(
-            try dump(FSMap.self, "\(folder)/mdsmap/17", level) == answer("\(folder)/answers/fs-dump.json"))
-        let map: FSMap = try ClusterFixtures.record("../\(folder)/mdsmap/17")
+            try dump(FSMap.self, "\(directory)/mdsmap/17", level)
+                == answer("\(directory)/answers/fs-dump.json"))
+        let map: FSMap = try ClusterFixtures.record("../\(directory)/mdsmap/17")
         let text = String(cephBytes: CephFormatter.streamed(map.text(at: level).cephBytes))
-        #expect(try trimmed(text) == answer("\(folder)/answers/fs-dump.txt"))
+        #expect(try trimmed(text) == answer("\(directory)/answers/fs-dump.txt"))
     }
 
     @Test("Managers are printed as ceph mgr dump prints them")
@@ -61,13 +62,13 @@ import Testing
     @Test(
         "Every value of a release's store re-encodes to the same bytes",
         arguments: [("reef", CephRelease.reef), ("tentacle", .tentacle)])
-    func values(_ folder: String, _ level: CephRelease) throws {
-        let root = "\(ClusterFixtures.root)/../\(folder)"
+    func values(_ directory: String, _ level: CephRelease) throws {
+        let root = "\(ClusterFixtures.root)/../\(directory)"
         var prefixes: Set<String> = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: root).sorted() {
             let parts = path.split(separator: "/").map(String.init)
             guard parts.count == 2, parts[0] != "answers" else { continue }
-            let bytes = try ClusterFixtures.bytes("../\(folder)/\(path)")
+            let bytes = try ClusterFixtures.bytes("../\(directory)/\(path)")
             let key = try #require(parts[1].removingPercentEncoding)
             let record = try CephTypes.StoredValues.decode(bytes, prefix: parts[0], key: key)
             #expect(record?.encoded(level: level) == bytes, "\(path)")

@@ -15,11 +15,11 @@ import Testing
         let bytes: ByteBuffer
     }
 
-    private func values(in folder: String) throws -> [Value] {
+    private func values(in directory: String) throws -> [Value] {
         let files = FileManager.default
-        return try files.contentsOfDirectory(atPath: folder).sorted().flatMap { prefix in
-            try files.contentsOfDirectory(atPath: "\(folder)/\(prefix)").sorted().map { key in
-                let data = try #require(files.contents(atPath: "\(folder)/\(prefix)/\(key)"))
+        return try files.contentsOfDirectory(atPath: directory).sorted().flatMap { prefix in
+            try files.contentsOfDirectory(atPath: "\(directory)/\(prefix)").sorted().map { key in
+                let data = try #require(files.contents(atPath: "\(directory)/\(prefix)/\(key)"))
                 return Value(
                     prefix: prefix, key: key == "_empty_" ? "" : key.removingPercentEncoding ?? key,
                     bytes: ByteBuffer(bytes: data))
@@ -28,8 +28,8 @@ import Testing
     }
 
     /// - Returns: the keys that have no known record type.
-    private func check(_ folder: String) throws -> [String] {
-        let all = try values(in: folder)
+    private func check(_ directory: String) throws -> [String] {
+        let all = try values(in: directory)
         var unknown: [String] = []
         for value in all {
             if let type = ClusterStoreValues.type(prefix: value.prefix, key: value.key) {

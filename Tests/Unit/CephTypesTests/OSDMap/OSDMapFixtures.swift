@@ -38,13 +38,14 @@ struct MapStore: CustomStringConvertible, Sendable {
     }
 
     private static var unpacked: [MapStore] {
-        guard let folder = ProcessInfo.processInfo.environment["OSDMAP_VALUES"] else { return [] }
+        guard let directory = ProcessInfo.processInfo.environment["OSDMAP_VALUES"] else { return [] }
         let files = FileManager.default
-        return ((try? files.contentsOfDirectory(atPath: folder)) ?? []).sorted().map { name in
+        return ((try? files.contentsOfDirectory(atPath: directory)) ?? []).sorted().map { name in
             var values: [String: ByteBuffer] = [:]
-            for file in (try? files.contentsOfDirectory(atPath: "\(folder)/\(name)")) ?? [] {
+            for file in (try? files.contentsOfDirectory(atPath: "\(directory)/\(name)")) ?? [] {
                 let key = file.split(separator: ".", maxSplits: 1).joined(separator: "/")
-                values[key] = ByteBuffer(bytes: files.contents(atPath: "\(folder)/\(name)/\(file)") ?? Data())
+                values[key] = ByteBuffer(
+                    bytes: files.contents(atPath: "\(directory)/\(name)/\(file)") ?? Data())
             }
             return MapStore(name: "OSDMAP_VALUES/\(name)", values: values)
         }

@@ -7,15 +7,15 @@ import TestSupport
 /// The files of Tests/Fixtures/PGMap: the state of a real 16.2.15 cluster's manager (`pgmap-*`, from
 /// `ceph pg getmap`) and monitors (`mgrstat-*`, from their stores), and Ceph's replies in that state.
 enum PGMapFixture {
-    private static let folder = Repository.tests
+    private static let directory = Repository.tests
         .appendingPathComponent("Fixtures/PGMap")
 
     static func bytes(_ name: String) throws -> ByteBuffer {
-        ByteBuffer(bytes: try Data(contentsOf: folder.appendingPathComponent(name)))
+        ByteBuffer(bytes: try Data(contentsOf: directory.appendingPathComponent(name)))
     }
 
     static func text(_ name: String) throws -> String {
-        String(decoding: try Data(contentsOf: folder.appendingPathComponent(name)), as: UTF8.self)
+        String(decoding: try Data(contentsOf: directory.appendingPathComponent(name)), as: UTF8.self)
     }
 
     static func map(_ version: Int) throws -> PGMap { try PGMap.decode(from: bytes("pgmap-\(version).bin")) }

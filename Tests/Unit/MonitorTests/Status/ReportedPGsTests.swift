@@ -85,9 +85,10 @@ private enum PGReportCorpus {
         let files = FileManager.default
         let archive = "\(root ?? "")/archive"
         return try files.contentsOfDirectory(atPath: archive).sorted().flatMap { version in
-            let folder = "\(archive)/\(version)/objects/MPGStats"
-            return try ((try? files.contentsOfDirectory(atPath: folder)) ?? []).sorted().compactMap { name in
-                let data = try Data(contentsOf: URL(fileURLWithPath: "\(folder)/\(name)"))
+            let directory = "\(archive)/\(version)/objects/MPGStats"
+            return try ((try? files.contentsOfDirectory(atPath: directory)) ?? []).sorted().compactMap {
+                name in
+                let data = try Data(contentsOf: URL(fileURLWithPath: "\(directory)/\(name)"))
                 return try message(ByteBuffer(bytes: data)).map { ("\(version)/\(name)", $0) }
             }
         }

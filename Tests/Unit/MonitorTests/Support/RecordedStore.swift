@@ -13,7 +13,7 @@ import TestSupport
 /// The store of a real 16.2.15 monitor (Tests/Fixtures/monitor) without old map versions, and that monitor's
 /// replies in the same state.
 enum RecordedStore {
-    private static let folder = Repository.tests
+    private static let directory = Repository.tests
         .appendingPathComponent("Fixtures/monitor")
 
     /// The time at which the replies were recorded.
@@ -21,7 +21,7 @@ enum RecordedStore {
 
     /// A leader on a copy of the store, with the same quorum age as the real monitor.
     static func monitor() throws -> Monitor {
-        let data = try Data(contentsOf: folder.appendingPathComponent("pacific-rich.transaction"))
+        let data = try Data(contentsOf: directory.appendingPathComponent("pacific-rich.transaction"))
         let environment = TestEnvironment()
         environment.now = recorded
         try environment.memory.apply(try StoreTransaction.decode(from: ByteBuffer(bytes: data)))
@@ -40,7 +40,7 @@ enum RecordedStore {
 
     /// The recorded output of `ceph`, in which JSON starts with an empty line; nil if it was not recorded.
     static func answer(_ name: String) throws -> String? {
-        let file = folder.appendingPathComponent("answers/\(name)")
+        let file = directory.appendingPathComponent("answers/\(name)")
         guard FileManager.default.fileExists(atPath: file.path) else { return nil }
         let data = try Data(contentsOf: file)
         let text = String(decoding: data, as: UTF8.self)
