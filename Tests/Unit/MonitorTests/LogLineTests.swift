@@ -30,6 +30,17 @@ import Testing
             monitor.logPrefix(for: .mon) == "mon.\(name)@\(monitor.rank)(probing) e\(monitor.monmap.epoch) ")
     }
 
+    @Test func `audit lines follow a change of the session's identity`() throws {
+        let session = Session(connection: ConnectionID(0), name: EntityName(.client, 1))
+        #expect(session.auditPrefix.hasPrefix("from='client.1 "))
+        session.name = EntityName(.client, 2)
+        #expect(session.auditPrefix.hasPrefix("from='client.2 "))
+        session.authName = AuthEntityName(.client, "rbd")
+        #expect(session.auditPrefix.hasSuffix("' entity='client.rbd' "))
+        session.addresses = try #require(EntityAddressVector("[v2:127.0.0.2:3301/0]"))
+        #expect(session.auditPrefix.contains("127.0.0.2:3301"))
+    }
+
     /// Operators search for the same words as in ceph-mon's log.
     @Test func `a request is logged with its command, but without secrets`() {
         var message = MMonCommand()

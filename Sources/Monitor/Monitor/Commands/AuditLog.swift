@@ -12,7 +12,7 @@ struct AuditLog: MonitorComponent {
         let changes = !command.needs.isDisjoint(with: [.write, .execute])
         monitor.clusterLog(
             changes ? .info : .debug, channel: LogChannel.audit,
-            request.auditLine("cmd=\(given.bracketed): \(what)"))
+            "\(request.session.auditPrefix)cmd=\(given.bracketed): \(what)")
     }
 
     /// Writes the audit line for a command whose change is committed. For a command that may hold secrets, the line
@@ -21,8 +21,9 @@ struct AuditLog: MonitorComponent {
         guard let isSecret = request.command?.command.mayHoldSecrets, let given = request.givenCommand else {
             return
         }
-        let what = isSecret ? "" : "cmd='\(given.bracketed)': finished"
-        monitor.clusterLog(.info, channel: LogChannel.audit, request.auditLine(what))
+        let sender = request.session.auditPrefix
+        let line = isSecret ? sender : "\(sender)cmd='\(given.bracketed)': finished"
+        monitor.clusterLog(.info, channel: LogChannel.audit, line)
     }
 
     /// Writes an audit line for an admin socket or `tell` command (`Monitor::do_admin_command`).
@@ -55,21 +56,6 @@ extension Monitor {
 public enum TellCommandStage: Sendable { case dispatch, finished, aborted }
 
 extension Request {
-    /// `from='client.4123 10.0.0.1:0/17' entity='client.admin' ` and `rest`.
-    fileprivate func auditLine(_ rest: String) -> String {
-        var text: [UInt8] = []
-        text.reserveCapacity(128 + rest.utf8.count)
-        text.append(text: "from='")
-        session.name.write(to: &text)
-        text.append(UInt8(ascii: " "))
-        session.addresses.write(to: &text)
-        text.append(text: "' entity='")
-        session.authName.write(to: &text)
-        text.append(text: "' ")
-        text.append(text: rest)
-        return String(cephBytes: text)
-    }
-
     /// The command message as received; nil for a request that this process made itself.
     fileprivate var givenCommand: MMonCommand? { isLocal ? nil : message.body.as(MMonCommand.self) }
 }

@@ -7,10 +7,10 @@ import NIOCore
 public final class Session {
     public let connection: ConnectionID
     /// The peer's name on the wire, such as `client.4123` or `osd.0`, as far as authentication confirms it.
-    public var name: EntityName
+    public var name: EntityName { didSet { cachedAuditPrefix = nil } }
     /// The entity whose key the peer has.
-    public var authName: AuthEntityName
-    public var addresses: EntityAddressVector
+    public var authName: AuthEntityName { didSet { cachedAuditPrefix = nil } }
+    public var addresses: EntityAddressVector { didSet { cachedAuditPrefix = nil } }
     /// The address that the peer's packets come from, because capabilities may name networks.
     public var socketAddress: EntityAddress
     public var features: CephFeatures
@@ -49,6 +49,25 @@ public final class Session {
     public var proxyName: String?
     /// When the session began.
     public let created: UTime
+    private var cachedAuditPrefix: String?
+
+    /// The start of the peer's audit lines: `from='client.4123 10.0.0.1:0/17' entity='client.admin' `. Every command
+    /// needs it, so it is cached.
+    package var auditPrefix: String {
+        if let cachedAuditPrefix { return cachedAuditPrefix }
+        var text: [UInt8] = []
+        text.reserveCapacity(128)
+        text.append(text: "from='")
+        name.write(to: &text)
+        text.append(UInt8(ascii: " "))
+        addresses.write(to: &text)
+        text.append(text: "' entity='")
+        authName.write(to: &text)
+        text.append(text: "' ")
+        let prefix = String(cephBytes: text)
+        cachedAuditPrefix = prefix
+        return prefix
+    }
 
     public struct Proxy: Hashable, Sendable {
         public var connection: ConnectionID
