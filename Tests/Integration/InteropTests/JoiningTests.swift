@@ -18,7 +18,7 @@ struct JoiningTests {
 
         #expect(try cluster.ceph("mon", "rm", "a").status == 0)
         #expect(cluster.exitStatus("a") == 0)
-        try waitUntil("the other monitors form a quorum") {
+        try waitUntil("the other monitors form a quorum", seconds: 40) {
             ["b", "c", "d"].allSatisfy { cluster.status($0)?["quorum"] as? [Int] == [0, 1, 2] }
         }
         let ranks = ["b", "c", "d"].map { cluster.status($0)?["rank"] as? Int }

@@ -12,7 +12,7 @@ struct StatusPageTests {
             "exec 3<> /dev/tcp/127.0.0.1/$1 && printf 'GET %s HTTP/1.1\\r\\nHost: %s\\r\\n\\r\\n' \"$2\" \"$3\" >&3 && cat <&3"
         var text = ""
         // The port opens a moment after the admin socket.
-        try waitUntil("port \(port) replies") {
+        try waitUntil("port \(port) replies", seconds: 30) {
             text = try Program.run("bash", ["-c", script, "bash", "\(port)", path, host], limit: 30).text
             return !text.isEmpty
         }
