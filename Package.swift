@@ -70,8 +70,12 @@ let package = Package(
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
-        .target(name: "SystemSupport", dependencies: [system], path: "Sources/System/SystemSupport"),
-        .target(name: "CephEncoding", dependencies: ["CCRC32C", nio], path: "Sources/Ceph/CephEncoding"),
+        .target(name: "ByteText", path: "Sources/System/ByteText"),
+        .target(
+            name: "SystemSupport", dependencies: ["ByteText", system], path: "Sources/System/SystemSupport"),
+        .target(
+            name: "CephEncoding", dependencies: ["ByteText", "CCRC32C", nio],
+            path: "Sources/Ceph/CephEncoding"),
         .target(name: "CephCommon", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephCommon"),
         .target(
             name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", nio],
@@ -202,7 +206,8 @@ let package = Package(
                 "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
-            name: "swift-ceph-mon", dependencies: ["MonitorDaemon"], path: "tools/swift-ceph-mon"),
+            name: "swift-ceph-mon", dependencies: ["MonitorDaemon", "SystemSupport"],
+            path: "tools/swift-ceph-mon"),
         .executableTarget(
             name: "monbench",
             dependencies: [
@@ -228,7 +233,7 @@ let package = Package(
             dependencies: [
                 "CLinux", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
                 "ClusterWatch",
-                "DatabaseReader", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
+                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio,
             ],
             path: "tools/monstore-tool"),
@@ -261,6 +266,9 @@ let package = Package(
             dependencies: [
                 "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport", nio,
             ], path: "Tests/Support/DamagedStores"),
+        .testTarget(
+            name: "ByteTextTests", dependencies: ["ByteText", "SeededRandom", "TestSupport"],
+            path: "Tests/Unit/ByteTextTests"),
         .testTarget(
             name: "SystemSupportTests", dependencies: ["SystemSupport", "TestSupport"],
             path: "Tests/Unit/SystemSupportTests"),
@@ -314,7 +322,7 @@ let package = Package(
             name: "MonstoreToolTests",
             dependencies: [
                 "monstore-tool", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
-                "SystemSupport", "TestSupport", nio,
+                "SeededRandom", "SystemSupport", "TestSupport", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",

@@ -2,6 +2,7 @@ import ArgumentParser
 import FoundationEssentials
 import Messenger
 import NIOCore
+import SystemSupport
 
 /// The cephx identity of the benchmark's clients.
 struct Credentials: ParsableArguments {
@@ -16,7 +17,7 @@ struct Credentials: ParsableArguments {
         _ file: String, within seconds: Int = 30, _ group: any EventLoopGroup
     ) async throws -> MonClientConfiguration {
         // Paths in ceph.conf are relative to that file, but --keyring is relative to the working directory.
-        let overrides = keyring.map { [(name: "keyring", value: URL(fileURLWithPath: $0).path)] } ?? []
+        let overrides = keyring.map { [(name: "keyring", value: FileSystem.absolute($0))] } ?? []
         let target = try MonClientConfiguration(file: file, name: name, overrides: overrides)
         let client = MonClient(group: group, configuration: target)
         let limit = Task {

@@ -25,7 +25,7 @@ struct StoreBench: ParsableCommand {
     @Option(
         name: [.customLong("directory"), .long],
         help: ArgumentHelp("Directory in which to create the temporary store.", valueName: "directory"))
-    var folder: String = FileManager.default.temporaryDirectory.path
+    var folder: String = Invocation.environment["TMPDIR"] ?? "/tmp"
 
     @Option(help: "Numbers of proposers, 1 to 64, with one run for each.")
     var proposers: String = "1,32"
@@ -74,8 +74,8 @@ struct StoreBench: ParsableCommand {
 
     func run() throws {
         let scratch = "\(folder)/monbench-\(UUID().uuidString)"
-        try FileManager.default.createDirectory(atPath: scratch, withIntermediateDirectories: true)
-        defer { try? FileManager.default.removeItem(atPath: scratch) }
+        try FileSystem.makeDirectories(scratch)
+        defer { try? FileSystem.removeTree(scratch) }
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         defer { try? group.syncShutdownGracefully() }
 

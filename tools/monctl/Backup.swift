@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephTypes
 import ClusterClient
+import SystemSupport
 
 /// `monctl backup`
 struct Backup: AsyncParsableCommand {
@@ -25,9 +26,10 @@ struct Backup: AsyncParsableCommand {
         switch try await StoreBackup(path: to, of: cluster, callbacks: .standard).run() {
         case .copied(let version, let bytes, let previous):
             let kept = previous.map { "; the previous backup is \($0)" } ?? ""
-            print("\(to): full copy at Paxos version \(version), \(CephUnits.bytes(UInt64(bytes)))\(kept)")
+            Terminal.print(
+                "\(to): full copy at Paxos version \(version), \(CephUnits.bytes(UInt64(bytes)))\(kept)")
         case .appended(let commits, let version):
-            print("\(to): \(commits) commits added, now at Paxos version \(version)")
+            Terminal.print("\(to): \(commits) commits added, now at Paxos version \(version)")
         }
     }
 }

@@ -4,6 +4,7 @@ import ClusterClient
 import Messenger
 import Monitor
 import NIOCore
+import SystemSupport
 
 /// Matches a command line against the commands that its recipients offer, sends it, and prints the replies.
 struct CommandRunner {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterClient
-import FoundationEssentials
 import Messenger
+import SystemSupport
 
 /// The options that select the cluster, the key and the timeouts.
 struct ConnectionOptions: ParsableArguments {
@@ -43,7 +43,7 @@ struct ConnectionOptions: ParsableArguments {
     /// The path of `ceph.conf`, or nil if none is given and the default file does not exist.
     var configurationPath: String? {
         let path = conf ?? environmentVariable("CEPH_CONF")
-        return path ?? (FileManager.default.fileExists(atPath: defaultPath) ? defaultPath : nil)
+        return path ?? (FileSystem.exists(defaultPath) ? defaultPath : nil)
     }
 
     private var defaultPath: String { "/etc/ceph/\(cluster).conf" }
@@ -63,12 +63,13 @@ struct ConnectionOptions: ParsableArguments {
         }
         // The paths are made absolute, because relative paths in the configuration start at the directory of ceph.conf.
         if let keyring = keyring ?? environmentVariable("CEPH_KEYRING") {
-            let files = keyring.split(separator: ",").map { URL(fileURLWithPath: String($0)).path }
+            let files = keyring.split(separator: ",").map { FileSystem.absolute(String($0)) }
             overrides.append(("keyring", files.joined(separator: ",")))
         }
         if let monHost { overrides.append(("mon_host", monHost)) }
         var configuration = try MonClientConfiguration(
             file: path, name: entity ?? name, cluster: cluster, overrides: overrides)
+        if let warning = configuration.keyringWarning { Terminal.note(warning) }
         configuration.services.append(.mds)
         return configuration
     }
@@ -76,5 +77,5 @@ struct ConnectionOptions: ParsableArguments {
 
 /// Returns the value of an environment variable, or nil if it is unset or empty.
 func environmentVariable(_ name: String) -> String? {
-    ProcessInfo.processInfo.environment[name].flatMap { $0.isEmpty ? nil : $0 }
+    Invocation.environment[name].flatMap { $0.isEmpty ? nil : $0 }
 }

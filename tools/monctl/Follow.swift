@@ -10,6 +10,7 @@ import Messenger
 import MonitorStore
 import NIOPosix
 import StoreAnalysis
+import SystemSupport
 import WebPort
 
 /// `monctl follow`
@@ -82,10 +83,10 @@ struct Follow: AsyncParsableCommand {
         } catch {
             throw ValidationError("--webhook \(error)")
         }
-        let watch = ArchiveWatch(settings, log: ReplyPrinter.note)
+        let watch = ArchiveWatch(settings, log: Terminal.note)
         do {
             if let port = try await watch.start() {
-                ReplyPrinter.note("serving the web page on port \(port)")
+                Terminal.note("serving the web page on port \(port)")
             }
         } catch {
             throw ValidationError("cannot listen on \(listen ?? ""): \(error)")

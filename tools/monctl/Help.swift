@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephTypes
 import Monitor
+import SystemSupport
 
 /// `monctl help`. It replaces ArgumentParser's command of that name, which does not know the monitor commands.
 struct Help: ParsableCommand {
@@ -23,7 +24,7 @@ struct Help: ParsableCommand {
         }
         let commands = CommandLineMatcher(CommandTable.all[.newest])
         let text = commands.help(on: topic)
-        guard text.isEmpty else { return print(text, terminator: "") }
+        guard text.isEmpty else { return Terminal.print(text, terminator: "") }
         // Matching throws an error that suggests similar commands.
         _ = try commands.match(topic)
     }

@@ -38,7 +38,7 @@ struct InputOutputOptions: ParsableArguments {
         do throws(SystemError) {
             return ByteBuffer(bytes: try FileSystem.contents(ofArgument: input))
         } catch {
-            throw ValidationError("cannot read --in-file \(input): \(error.code)")
+            throw ValidationError("--in-file: \(error)")
         }
     }
 }

@@ -3,6 +3,7 @@ import CephTypes
 import ClusterClient
 import Glibc
 import Monitor
+import SystemSupport
 
 /// A replacement for the `ceph` CLI that also backs up, archives and moves monitors.
 @main
@@ -45,6 +46,7 @@ struct Monctl: AsyncParsableCommand {
     /// Not `async`, because that would exit the main thread, for which a static program first sorts all its unwind
     /// tables. That takes as long as a whole command.
     static func main() {
+        StandardStream.occupyClosed()
         Task.detached(priority: .medium) {
             await runCommandLine()
             exit()
@@ -55,7 +57,7 @@ struct Monctl: AsyncParsableCommand {
     private static func runCommandLine() async {
         do {
             let arguments = try OptionOrder.sorted(
-                Array(CommandLine.arguments.dropFirst()), after: environmentVariable("CEPH_ARGS"))
+                Array(Invocation.arguments.dropFirst()), after: environmentVariable("CEPH_ARGS"))
             var command = try parseCommand(arguments)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
@@ -98,5 +100,5 @@ struct Monctl: AsyncParsableCommand {
 
 extension ClientCallbacks {
     /// Prints messages on stderr, and defers stop signals during a full copy.
-    static let standard = ClientCallbacks(report: { ReplyPrinter.note($0) }, deferStop: { DeferredStop() })
+    static let standard = ClientCallbacks(report: { Terminal.note($0) }, deferStop: { DeferredStop() })
 }

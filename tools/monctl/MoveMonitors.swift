@@ -1,9 +1,9 @@
 import ArgumentParser
 import CephTypes
 import ClusterClient
-import Glibc
 import Monitor
 import StoreAnalysis
+import SystemSupport
 
 /// `monctl move-monitors`
 struct MoveMonitors: AsyncParsableCommand {
@@ -46,21 +46,19 @@ struct MoveMonitors: AsyncParsableCommand {
         }
         let move = try await MonitorMove(
             to: destinations, in: cluster, timeout: monctl.connection.effectiveTimeout, callbacks: .standard)
-        print(move.plan.text(keepingOldFor: grace > 0 ? keepOld : nil))
+        Terminal.print(move.plan.text(keepingOldFor: grace > 0 ? keepOld : nil))
         guard !move.plan.steps.isEmpty, !dryRun else { return }
         try confirm()
         let map = try await move.run(grace: grace, rejoinTimeout: wait, progress: show)
-        print("All monitors have moved. Set this in the [global] section of every ceph.conf:")
-        print("\tmon_host = \(map.hostsText)")
+        Terminal.print("All monitors have moved. Set this in the [global] section of every ceph.conf:")
+        Terminal.print("\tmon_host = \(map.hostsText)")
         guard move.plan.canKeepOldAddresses, grace > 0 else { return }
-        print("'ceph health detail' lists the clients that still use an old address.")
+        Terminal.print("'ceph health detail' lists the clients that still use an old address.")
     }
 
     private func confirm() throws {
         guard !yes else { return }
-        print("Continue? (yes/no) ", terminator: "")
-        fflush(nil)
-        guard readLine() == "yes" else {
+        guard Confirmation.ask("Continue?", acceptsPipedYes: true) == .given else {
             throw ValidationError("not confirmed, so nothing was changed; type 'yes', or pass --yes")
         }
     }
@@ -68,10 +66,10 @@ struct MoveMonitors: AsyncParsableCommand {
     private func show(_ event: MonitorMove.Event) {
         switch event {
         case .needsRestart(let name):
-            print("mon.\(name) is exiting. Start it again on its host: systemctl start ceph-mon@\(name)")
-            fflush(nil)
+            Terminal.print(
+                "mon.\(name) is exiting. Start it again on its host: systemctl start ceph-mon@\(name)")
         case .rejoined(let name, let addresses):
-            print("mon.\(name) is in quorum at \(addresses)")
+            Terminal.print("mon.\(name) is in quorum at \(addresses)")
         }
     }
 

@@ -23,7 +23,7 @@ enum OptionOrder {
 
     /// - Parameter environment: `CEPH_ARGS`. Its options come first, so that the command line overrides them.
     static func sorted(_ arguments: [String], after environment: String?) throws -> [String] {
-        let others = (environment ?? "").split(whereSeparator: \.isWhitespace).map(String.init)
+        let others = (environment ?? "").split(whereSeparator: \.isCephSpace).map(String.init)
         let (first, last) = (try split(others), try split(arguments))
         return first.options + last.options + last.words + first.words
     }

@@ -1,19 +1,23 @@
 import ArgumentParser
 import CephTypes
-import FoundationEssentials
 import Glibc
 import Messenger
 import Monitor
 import NIOCore
-import SystemPackage
+import SystemSupport
 
 /// Prints replies: their output to stdout or a file, and status messages and errors to stderr.
 final class ReplyPrinter {
     /// The output file, or nil for stdout.
-    private let file: SystemPackage.FileDescriptor?
+    private let file: Destination?
     /// The daemon name that precedes each reply when several daemons reply.
     private let daemon: String?
     private let shared: Shared
+
+    private final class Destination {
+        let file: OpenFile
+        init(_ path: String) throws(SystemError) { file = try OpenFile(overwriting: path, mode: 0o644) }
+    }
 
     /// The state that a printer shares with its labeled copies.
     private final class Shared {
@@ -31,11 +35,9 @@ final class ReplyPrinter {
             return
         }
         do {
-            file = try .open(
-                FilePath(path), .writeOnly, options: [.create, .truncate],
-                permissions: [.ownerReadWrite, .groupRead, .otherRead])
+            file = try Destination(path)
         } catch {
-            throw ValidationError("cannot write --out-file \(path): \(error)")
+            throw ValidationError("cannot write --out-file \(path): \(error.code)")
         }
     }
 
@@ -52,38 +54,33 @@ final class ReplyPrinter {
         if reply.code != 0 {
             print(CommandError(code: reply.code, status: reply.status))
         } else if !reply.status.isEmpty {
-            Self.note((daemon.map { "\($0): " } ?? "") + reply.status)
+            Terminal.note((daemon.map { "\($0): " } ?? "") + reply.status)
         }
     }
 
-    func print(_ text: String) throws { try write(text.utf8) }
+    func print(_ text: String) throws { try write(text.cephBytes) }
 
     private func write(_ bytes: some Collection<UInt8>) throws {
         guard !bytes.isEmpty else { return }
         if let file {
-            try file.writeAll(bytes)
+            try file.file.write(bytes)
             return
         }
-        let output = SystemPackage.FileDescriptor.standardOutput
-        if let daemon { try output.writeAll("\(daemon): ".utf8) }
-        try output.writeAll(bytes)
-        if Array(bytes.suffix(1)) != [UInt8(ascii: "\n")] { try output.writeAll("\n".utf8) }
+        let output = OpenFile(.output)
+        if let daemon { try output.write("\(daemon): ".cephBytes) }
+        try output.write(bytes)
+        if Array(bytes.suffix(1)) != [UInt8(ascii: "\n")] { try output.write("\n".utf8) }
     }
 
     /// Prints an error, and makes its number the exit status.
     func print(_ error: CommandError) {
         let number = error.code == .min ? 1 : abs(error.code)
         shared.status = number > 255 ? 1 : number
-        Self.note("Error \(error.name): \(daemon.map { "\($0): " } ?? "")\(error.status)")
-    }
-
-    /// Prints a line on stderr.
-    static func note(_ text: String) {
-        _ = try? SystemPackage.FileDescriptor.standardError.writeAll("\(text)\n".utf8)
+        Terminal.note("Error \(error.name): \(daemon.map { "\($0): " } ?? "")\(error.status)")
     }
 }
 
-enum Terminal {
+extension Terminal {
     /// The width of the terminal, or 80 if stdout is not a terminal.
     static var columns: Int {
         var size = winsize()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephEncoding
 import CephMessages
 import CephTypes
 import ClusterClient
@@ -61,7 +62,8 @@ struct Watch: ParsableArguments {
                 session.client.received(subscription, upTo: log.paxos.version)
                 for entry in log.entries
                 where ["*", entry.channel].contains(watchChannel ?? LogChannel.cluster) {
-                    try printer.print("\(entry.stamp) \(entry.name) \(entry.priority) \(entry.message)")
+                    try printer.print(
+                        Escape.terminal("\(entry.stamp) \(entry.name) \(entry.priority) \(entry.message)"))
                 }
             }
         }

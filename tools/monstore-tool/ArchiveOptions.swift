@@ -6,6 +6,7 @@ import ClusterWatch
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// Opens archives according to the global options `--at` and `--archive-key`.
 enum ArchiveOptions {

@@ -2,6 +2,7 @@ import ArgumentParser
 import CephTypes
 import Monitor
 import MonitorStore
+import SystemSupport
 
 /// Normalizes the command lines of Ceph's tools to `COMMAND PATH … --option`:
 ///

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Glibc
 import Monitor
+import SystemSupport
 
 @main
 struct MonstoreTool: ParsableCommand {
@@ -61,13 +62,14 @@ struct MonstoreTool: ParsableCommand {
     }
 
     static func main() {
+        StandardStream.occupyClosed()
         // Store copies, backups and undo traces contain the cluster's keys.
         umask(0o077)
         do {
-            let arguments = try CephArguments(Array(CommandLine.arguments.dropFirst()))
+            let arguments = try CephArguments(Array(Invocation.arguments.dropFirst()))
             StoreSettings.shared = arguments.store
             try ArchiveOptions.validate()
-            if let help = Overview.text(for: arguments.normalized) { return print(help) }
+            if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
             var command = try parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
             try command.run()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephEncoding
 import CephTypes
 import FoundationEssentials
 import SystemSupport
@@ -28,13 +29,15 @@ struct Output: ~Copyable {
         buffer.reserveCapacity(Self.limit + 4096)
     }
 
+    /// Writes exactly the text's bytes, for data and for output that imitates Ceph's.
     mutating func write(_ text: String) throws {
-        buffer.append(contentsOf: text.utf8)
+        buffer.append(text: text)
         if buffer.count >= Self.limit { try flush() }
     }
 
+    /// Writes a line for people, with control characters escaped.
     mutating func line(_ text: String) throws {
-        buffer.append(contentsOf: text.utf8)
+        buffer.append(contentsOf: Escape.terminal(text).utf8)
         buffer.append(UInt8(ascii: "\n"))
         if buffer.count >= Self.limit { try flush() }
     }
@@ -79,10 +82,12 @@ struct FormatOption: ParsableArguments {
     var style: CephFormatter.Style? { format.style }
 
     /// Writes one document in the chosen format. JSON always ends with a line break.
+    /// - Parameter imitatesCeph: whether to keep Ceph's bytes even where they are not valid in the format.
     static func write(
-        _ style: CephFormatter.Style, to output: inout Output, _ body: (inout CephFormatter) throws -> Void
+        _ style: CephFormatter.Style, to output: inout Output, imitatesCeph: Bool = false,
+        _ body: (inout CephFormatter) throws -> Void
     ) throws {
-        var formatter = CephFormatter(style)
+        var formatter = imitatesCeph ? CephFormatter(style) : .strict(style)
         try body(&formatter)
         try output.write(formatter.drain())
         if style != .jsonPretty { try output.line("") }

@@ -1,6 +1,7 @@
 import CephTypes
 import MonitorStore
 import NIOCore
+import SystemSupport
 
 /// A reader that shows on the terminal how many values have been read.
 final class ProgressReader: KeyValueReader {
@@ -16,7 +17,7 @@ final class ProgressReader: KeyValueReader {
 
     /// Wraps the store if progress is shown; otherwise returns the store itself.
     static func wrapping(_ store: any KeyValueReader, work: String) -> any KeyValueReader {
-        Terminal.isInteractive && !Terminal.isQuiet ? ProgressReader(store, work: work) : store
+        Terminal.showsProgress ? ProgressReader(store, work: work) : store
     }
 
     fileprivate func tick() {

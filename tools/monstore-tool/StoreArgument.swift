@@ -32,7 +32,7 @@ struct StoreArgument: ParsableArguments {
                     status: 64,
                     description:
                         "this command needs a monitor store, but \(path) is \(isArchive ? "an archive" : "a backup"); to build a "
-                        + "store from it: monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
+                        + "store from it: monstore-tool NEW rescue --old \(Escape.shellWord(path))"
                 )
             }
             return try MonitorDirectory(path: path)
@@ -112,7 +112,7 @@ struct StoreArgument: ParsableArguments {
     }
 
     static func filesAndSizes(of directory: String) throws -> [(name: String, size: UInt64)] {
-        try FileManager.default.contentsOfDirectory(atPath: directory).sorted().compactMap { name in
+        try FileSystem.names(in: directory).sorted().compactMap { name in
             // A running monitor removes files at any time.
             guard let status = try? FileStatus(of: "\(directory)/\(name)"), status.isRegularFile else {
                 return nil

@@ -76,10 +76,10 @@ enum ToolExit {
     /// Prints an error as one line on stderr.
     static func printError(_ message: String) {
         // Library errors suggest commands with a PATH placeholder, because they do not know the path.
-        let path = StoreSettings.shared.path.map(ShellWord.quoted) ?? "PATH"
+        let path = StoreSettings.shared.path.map(Escape.shellWord) ?? "PATH"
         let line = message.replacing("monstore-tool PATH ", with: "monstore-tool \(path) ")
             .split(whereSeparator: \.isNewline).joined(separator: " ")
-        Terminal.write("monstore-tool: \(line)\n")
+        Terminal.note("monstore-tool: \(line)")
     }
 }
 

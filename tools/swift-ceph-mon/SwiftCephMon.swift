@@ -1,14 +1,15 @@
-import FoundationEssentials
 import Glibc
 import MonitorDaemon
+import SystemSupport
 
 /// The daemon, with `ceph-mon`'s command line.
 @main
 struct SwiftCephMon {
     static func main() {
-        let arguments = Array(CommandLine.arguments.dropFirst())
+        StandardStream.occupyClosed()
+        let arguments = Array(Invocation.arguments.dropFirst())
         // While there is one thread only.
-        switch Launcher.prepare(arguments, environment: ProcessInfo.processInfo.environment) {
+        switch Launcher.prepare(arguments, environment: Invocation.environment) {
         case .ended(let code): exit(code)
         case .ready(let job):
             // A higher priority, which a task of the main thread has by default, is not for a user like ceph: each thread

@@ -22,7 +22,7 @@ public struct CommandArguments: Hashable, Sendable {
     /// - Throws: ``CommandError`` with Ceph's text where the JSON is not a command.
     public init(json lines: [String], longest: Int = Self.longest) throws {
         guard !lines.isEmpty else { throw CommandError(.invalid, "No command supplied") }
-        guard lines.reduce(0, { $0 + $1.utf8.count }) <= longest else {
+        guard lines.reduce(0, { $0 + $1.cephByteCount }) <= longest else {
             throw CommandError(
                 .argumentListTooLong,
                 "the command is longer than \(longest >> 10) KiB; pass large values in a file, with -i FILE")
@@ -48,21 +48,23 @@ public struct CommandArguments: Hashable, Sendable {
     public func json() throws -> String {
         var all = values
         all["prefix"] = .string(prefix)
-        let encoder = JSONEncoder()
-        encoder.outputFormatting = [.withoutEscapingSlashes]
-        func spelled(_ value: some Encodable) throws -> String {
-            String(decoding: try encoder.encode(value), as: UTF8.self)
+        func list(_ items: [String]) -> String { "[\(items.joined(separator: ","))]" }
+        func spelled(_ number: Double) throws -> String {
+            guard number.isFinite else { throw CommandError(.invalid, "\(number) is not a JSON number") }
+            return "\(number)"
         }
         let fields = try all.sorted { $0.key < $1.key }.map { name, value in
-            // JSONEncoder would write 1.0 as 1, which Ceph rejects for a float parameter.
             let text =
                 switch value {
-                case .float(let number) where number.isFinite: "\(number)"
-                case .floats(let numbers) where numbers.allSatisfy(\.isFinite):
-                    "[\(numbers.map { "\($0)" }.joined(separator: ","))]"
-                default: try spelled(value)
+                case .string(let text): Escape.json(text)
+                case .strings(let texts): list(texts.map(Escape.json))
+                case .bool(let truth): "\(truth)"
+                case .int(let number): "\(number)"
+                case .ints(let numbers): list(numbers.map { "\($0)" })
+                case .float(let number): try spelled(number)
+                case .floats(let numbers): list(try numbers.map(spelled))
                 }
-            return "\(try spelled(name)):\(text)"
+            return "\(Escape.json(name)):\(text)"
         }
         return "{\(fields.joined(separator: ","))}"
     }

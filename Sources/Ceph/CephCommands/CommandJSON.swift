@@ -3,6 +3,9 @@ import CephEncoding
 /// Reads the JSON of a command: one object whose values are strings, numbers, booleans, or lists of strings
 /// or of numbers (src/common/cmdparse.cc, `cmdmap_from_json`). Every client's requests pass through here, so
 /// it builds no tree of values first.
+///
+/// Programs build commands by hand, so the grammar is as lenient as Ceph's: it allows extra commas, text after
+/// the object, C's spellings of numbers, any byte in a string, and unknown escapes.
 package struct CommandJSON {
     /// The input is not a JSON object of that shape. Like Ceph, the parser reports no details.
     package struct Malformed: Error {}
@@ -12,12 +15,10 @@ package struct CommandJSON {
 
     private init(_ bytes: [UInt8]) { self.bytes = bytes }
 
-    /// - Parameter bytes: UTF-8. If a name occurs twice, the last value counts.
+    /// - Parameter bytes: the JSON. If a name occurs twice, the last value counts.
     package static func values(in bytes: [UInt8]) throws(Malformed) -> [String: CommandValue] {
         var reader = CommandJSON(bytes)
-        let values = try reader.object()
-        guard reader.next == nil else { throw Malformed() }
-        return values
+        return try reader.object()
     }
 
     /// The next byte that is not white space.
@@ -25,7 +26,7 @@ package struct CommandJSON {
         mutating get {
             while index < bytes.count {
                 switch bytes[index] {
-                case 0x20, 0x09, 0x0A, 0x0D: index += 1
+                case 0x20, 0x09...0x0D: index += 1
                 default: return bytes[index]
                 }
             }
@@ -38,19 +39,21 @@ package struct CommandJSON {
         index += 1
     }
 
+    /// - Returns: whether there was any comma.
+    private mutating func skipCommas() -> Bool {
+        guard next == UInt8(ascii: ",") else { return false }
+        while next == UInt8(ascii: ",") { index += 1 }
+        return true
+    }
+
     private mutating func object() throws(Malformed) -> [String: CommandValue] {
         var values = [String: CommandValue](minimumCapacity: 6)
         try take("{")
-        if next == UInt8(ascii: "}") {
-            index += 1
-            return values
-        }
-        while true {
+        while next != UInt8(ascii: "}") {
             let name = try text()
             try take(":")
             values[name] = try value()
-            guard next == UInt8(ascii: ",") else { break }
-            index += 1
+            guard skipCommas() else { break }
         }
         try take("}")
         return values
@@ -77,14 +80,9 @@ package struct CommandJSON {
     private mutating func list() throws(Malformed) -> CommandValue {
         var items: [CommandValue] = []
         try take("[")
-        if next == UInt8(ascii: "]") {
-            index += 1
-            return .strings([])
-        }
-        while true {
+        while next != UInt8(ascii: "]") {
             items.append(next == UInt8(ascii: "\"") ? .string(try text()) : try number())
-            guard next == UInt8(ascii: ",") else { break }
-            index += 1
+            guard skipCommas() else { break }
         }
         try take("]")
         let texts = items.compactMap { if case .string(let text) = $0 { text } else { nil } }
@@ -104,36 +102,42 @@ package struct CommandJSON {
 
     // MARK: Numbers
 
-    /// An integer if the text has neither fraction nor exponent and fits into 64 bits; otherwise a double.
+    /// An integer if the text has neither a point nor an exponent; otherwise a double.
     private mutating func number() throws(Malformed) -> CommandValue {
         _ = next
         let start = index
-        if peek == UInt8(ascii: "-") { index += 1 }
-        if peek == UInt8(ascii: "0") { index += 1 } else { try digits() }
-        var isPlain = true
-        if peek == UInt8(ascii: ".") {
-            isPlain = false
-            index += 1
-            try digits()
+        skip(anyOf: "+-")
+        var hasDigits = skipDigits()
+        var isWhole = true
+        if skip(anyOf: ".") {
+            isWhole = false
+            hasDigits = skipDigits() || hasDigits
         }
-        if peek == UInt8(ascii: "e") || peek == UInt8(ascii: "E") {
-            isPlain = false
-            index += 1
-            if peek == UInt8(ascii: "+") || peek == UInt8(ascii: "-") { index += 1 }
-            try digits()
+        guard hasDigits else { throw Malformed() }
+        if skip(anyOf: "eE") {
+            isWhole = false
+            skip(anyOf: "+-")
+            guard skipDigits() else { throw Malformed() }
         }
         let spelling = String(decoding: bytes[start..<index], as: UTF8.self)
-        if isPlain, let whole = Int64(spelling) { return .int(whole) }
+        if isWhole, let whole = Int64(spelling) { return .int(whole) }
         guard let number = Double(spelling), number.isFinite else { throw Malformed() }
         return .float(number)
     }
 
     private var peek: UInt8? { index < bytes.count ? bytes[index] : nil }
 
-    private mutating func digits() throws(Malformed) {
+    @discardableResult
+    private mutating func skip(anyOf choices: StaticString) -> Bool {
+        guard let byte = peek, choices.withUTF8Buffer({ $0.contains(byte) }) else { return false }
+        index += 1
+        return true
+    }
+
+    private mutating func skipDigits() -> Bool {
         let start = index
-        while let digit = peek, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(digit) { index += 1 }
-        guard index > start else { throw Malformed() }
+        while skip(anyOf: "0123456789") {}
+        return index > start
     }
 
     // MARK: Strings
@@ -150,17 +154,10 @@ package struct CommandJSON {
         var plain = Array(bytes[start..<index])
         while let byte = peek, byte != UInt8(ascii: "\"") {
             index += 1
-            if byte == UInt8(ascii: "\\") {
-                try unescape(into: &plain)
-            } else if byte >= 0x20 {
-                plain.append(byte)
-            } else {
-                throw Malformed()
-            }
+            if byte == UInt8(ascii: "\\") { try unescape(into: &plain) } else { plain.append(byte) }
         }
         try take("\"")
-        guard let text = String(validating: plain, as: UTF8.self) else { throw Malformed() }
-        return text
+        return String(cephBytes: plain)
     }
 
     /// The offset of the next quote, backslash, control character or non-ASCII byte; the end if there is
@@ -196,37 +193,47 @@ package struct CommandJSON {
         case UInt8(ascii: "n"): text.append(0x0A)
         case UInt8(ascii: "r"): text.append(0x0D)
         case UInt8(ascii: "t"): text.append(0x09)
-        case UInt8(ascii: "u"): text.append(contentsOf: Array(String(try scalar()).utf8))
-        default: throw Malformed()
+        case UInt8(ascii: "x"):
+            guard let first = hexDigit(at: index) else { throw Malformed() }
+            // Ceph reads the digits into a signed char.
+            guard first < 8 || hexDigit(at: index + 1) == nil else { throw Malformed() }
+            if let value = hexNumber(digits: 2) { text.append(UInt8(value)) }
+        case UInt8(ascii: "u"): if let value = hexNumber(digits: 4) { append(joined(value), to: &text) }
+        // Ceph drops an unknown escape with its letter.
+        default: break
         }
     }
 
-    /// The digits after `\u`: one scalar, or a surrogate that is followed by `\u` and its partner.
-    private mutating func scalar() throws(Malformed) -> Character {
-        var value = try fourDigits()
-        if (0xD800..<0xDC00).contains(value) {
-            guard peek == UInt8(ascii: "\\") else { throw Malformed() }
-            index += 1
-            guard peek == UInt8(ascii: "u") else { throw Malformed() }
-            index += 1
-            let low = try fourDigits()
-            guard (0xDC00..<0xE000).contains(low) else { throw Malformed() }
-            value = 0x1_0000 + (value - 0xD800) << 10 + (low - 0xDC00)
-        }
-        guard let scalar = Unicode.Scalar(value) else { throw Malformed() }
-        return Character(scalar)
+    /// Joins a surrogate with the `\u` escape of its partner, if that follows.
+    private mutating func joined(_ high: UInt32) -> UInt32 {
+        guard (0xD800..<0xDC00).contains(high) else { return high }
+        var ahead = self
+        guard ahead.skip(anyOf: "\\"), ahead.skip(anyOf: "u"), let low = ahead.hexNumber(digits: 4),
+            (0xDC00..<0xE000).contains(low)
+        else { return high }
+        index = ahead.index
+        return 0x1_0000 + (high - 0xD800) << 10 + (low - 0xDC00)
     }
 
-    private mutating func fourDigits() throws(Malformed) -> UInt32 {
-        var value: UInt32 = 0
-        for _ in 0..<4 {
-            guard let byte = peek, let digit = Character(Unicode.Scalar(byte)).hexDigitValue, byte < 0x80
-            else {
-                throw Malformed()
-            }
-            value = value << 4 | UInt32(digit)
-            index += 1
+    /// Appends a code point as UTF-8. Like Ceph, it encodes a lone surrogate as if it were a character.
+    private func append(_ value: UInt32, to text: inout [UInt8]) {
+        if let scalar = Unicode.Scalar(value) { return text.append(contentsOf: String(scalar).utf8) }
+        text += [0xED, 0x80 | UInt8(value >> 6 & 0x3F), 0x80 | UInt8(value & 0x3F)]
+    }
+
+    /// Takes a number of bytes as hexadecimal digits; other bytes count as 0, as in Ceph.
+    /// - Returns: nil, with nothing taken, if a quote or a backslash is among them.
+    private mutating func hexNumber(digits count: Int) -> UInt32? {
+        let places = index..<index + count
+        guard places.upperBound <= bytes.count, !bytes[places].contains(where: #""\"#.utf8.contains) else {
+            return nil
         }
-        return value
+        index += count
+        return places.reduce(0) { $0 << 4 | (hexDigit(at: $1) ?? 0) }
+    }
+
+    private func hexDigit(at place: Int) -> UInt32? {
+        guard place < bytes.count, bytes[place] < 0x80 else { return nil }
+        return Character(Unicode.Scalar(bytes[place])).hexDigitValue.map(UInt32.init)
     }
 }

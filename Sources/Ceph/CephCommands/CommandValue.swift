@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 
 /// One argument from the command's JSON (src/common/cmdparse.h: `cmd_vartype`).
 public enum CommandValue: Hashable, Sendable {
@@ -29,19 +28,4 @@ public enum CommandValue: Hashable, Sendable {
 
     /// Six significant digits, as C++ streams print a double.
     private static func text(of value: Double) -> String { CephNumber.general(value) }
-}
-
-extension CommandValue: Encodable {
-    public func encode(to encoder: any Encoder) throws {
-        var container = encoder.singleValueContainer()
-        switch self {
-        case .string(let value): try container.encode(value)
-        case .bool(let value): try container.encode(value)
-        case .int(let value): try container.encode(value)
-        case .float(let value): try container.encode(value)
-        case .strings(let values): try container.encode(values)
-        case .ints(let values): try container.encode(values)
-        case .floats(let values): try container.encode(values)
-        }
-    }
 }

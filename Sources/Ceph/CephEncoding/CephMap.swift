@@ -23,7 +23,16 @@ extension String: CephOrdered {
     public static func precedes(_ left: String, _ right: String) -> Bool {
         // Iterating over `utf8` would locate the string's storage again for every byte.
         var (left, right) = (left, right)
-        return left.withUTF8 { left in right.withUTF8 { left.lexicographicallyPrecedes($0) } }
+        let order: Bool? = left.withUTF8 { left in
+            right.withUTF8 { right in
+                guard let (one, other) = zip(left, right).first(where: { $0 != $1 }) else {
+                    return left.count < right.count
+                }
+                // Escaped bytes sort after ASCII, as the original bytes do, but also after all other text.
+                return min(one, other) < 0x80 ? one < other : nil
+            }
+        }
+        return order ?? left.cephBytes.lexicographicallyPrecedes(right.cephBytes)
     }
 }
 
@@ -281,5 +290,13 @@ extension CephSet: CephEncodable where Element: CephEncodable {
     @inlinable public func encode(into encoder: inout CephEncoder) {
         encoder.count(count)
         for element in self { element.encode(into: &encoder) }
+    }
+}
+
+extension CephMap where Value == String {
+    /// The highest key whose name has the same bytes.
+    package func lastKey(named name: String) -> Key? {
+        let name = String(cephText: name)
+        return storage.last { $0.value == name }?.key
     }
 }

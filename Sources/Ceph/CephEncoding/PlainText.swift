@@ -10,7 +10,7 @@ extension PlainText {
         var text: [UInt8] = []
         text.reserveCapacity(64)
         write(to: &text)
-        return String(decoding: text, as: UTF8.self)
+        return String(cephBytes: text)
     }
 }
 

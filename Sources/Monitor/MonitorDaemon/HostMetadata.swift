@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Glibc
 import SystemSupport
 
@@ -8,7 +7,7 @@ import SystemSupport
 enum HostMetadata {
     /// - Parameter dataDirectory: the directory whose disks are reported.
     static func collect(
-        dataDirectory: String, environment: [String: String] = ProcessInfo.processInfo.environment
+        dataDirectory: String, environment: [String: String] = Invocation.environment
     ) -> DaemonMetadata {
         var values: [String: String] = [:]
         addSystem(to: &values)

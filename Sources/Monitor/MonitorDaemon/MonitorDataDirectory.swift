@@ -1,11 +1,9 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Monitor
 import MonitorStore
 import NIOCore
-import SystemPackage
 import SystemSupport
 
 /// Creates a monitor's data directory, as `ceph-mon --mkfs` does.
@@ -31,7 +29,7 @@ public enum MonitorDataDirectory {
             // database, and a key that is removed there must not survive in this file.
             let (own, others) = try MonitorKeyring.split(keyring)
             if !own.keys.isEmpty { try write(own.plain, to: "\(directory)/keyring") }
-            mkfs.keyring = ByteBuffer(string: others.plain)
+            mkfs.keyring = ByteBuffer(cephText: others.plain)
         }
         var options = StoreOptions()
         options.createIfMissing = true
@@ -44,7 +42,7 @@ public enum MonitorDataDirectory {
     ///
     /// The data is synced before the rename. Otherwise a power loss can leave an empty file, and ceph-mon aborts on an
     /// empty `external_log_to`.
-    static func write(_ text: String, to path: String) throws { try write(text.utf8, to: path) }
+    static func write(_ text: String, to path: String) throws { try write(text.cephBytes, to: path) }
 
     static func write(_ bytes: some Sequence<UInt8>, to path: String) throws {
         do {
@@ -56,11 +54,9 @@ public enum MonitorDataDirectory {
 
     /// Creates a directory that only its owner can access. An existing directory is left unchanged.
     private static func makeDirectory(_ path: String) throws {
-        let parent = FilePath(path).removingLastComponent().string
-        if !parent.isEmpty {
-            try FileManager.default.createDirectory(atPath: parent, withIntermediateDirectories: true)
-        }
         do {
+            try FileSystem.makeDirectories(
+                FileSystem.parent(of: String(path.reversed().drop { $0 == "/" }.reversed())))
             try FileSystem.makeDirectory(path, mode: 0o700)
         } catch {
             guard error.code == .fileExists else { throw StoreError(error) }

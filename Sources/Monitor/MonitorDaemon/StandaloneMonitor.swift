@@ -26,7 +26,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
         log: any DaemonLog = QuietLog()
     ) throws -> StandaloneMonitor {
         let mkfs = MonitorMkfs(
-            monmap: try initialMap(), keyring: ByteBuffer(string: MonitorKeyring.generate()))
+            monmap: try initialMap(), keyring: ByteBuffer(cephText: MonitorKeyring.generate()))
         try MonitorDataDirectory.mkfs(mkfs, in: directory, engine: engine)
         return try open(directory, on: loop, synced: synced, log: log)
     }

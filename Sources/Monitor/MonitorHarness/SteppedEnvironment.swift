@@ -152,7 +152,7 @@ extension SteppedEnvironment {
         map.minMonRelease = release
         _ = map.add(MonInfo(name: "a", publicAddresses: addresses))
         let keyring = "[mon.]\n\tkey = AQA2gwFrhBYdBRAA7zbzgBrGJdMSMhBgMuGtyA==\n\tcaps mon = \"allow *\"\n"
-        let mkfs = MonitorMkfs(monmap: map, keyring: ByteBuffer(string: keyring))
+        let mkfs = MonitorMkfs(monmap: map, keyring: ByteBuffer(cephText: keyring))
         try environment.memory.apply(mkfs.transaction)
         return (try start(environment, options: options), environment)
     }

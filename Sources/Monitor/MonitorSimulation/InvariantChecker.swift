@@ -187,7 +187,7 @@ final class InvariantChecker {
         for case .put(let key, let text) in change.operations where key.prefix == RegisterService.prefix {
             guard let version = UInt64(key.key) else { continue }
             var lines: [(register: String, text: String)] = []
-            for line in String(buffer: text).split(separator: "\n") {
+            for line in text.cephText.split(separator: "\n") {
                 let parts = line.split(separator: "=", maxSplits: 1).map(String.init)
                 guard parts.count == 2 else { continue }
                 lines.append((parts[0], parts[1]))
@@ -261,7 +261,7 @@ final class InvariantChecker {
         case .command: break
         case .write(let register, let text):
             writesDone += 1
-            let answer = String(buffer: ack.data)
+            let answer = ack.data.cephText
             if answer != "\(register)=\(text)" {
                 report(.sameReply, "\(request.operation) was answered with «\(answer)»")
             }
@@ -277,7 +277,7 @@ final class InvariantChecker {
             newestSeen = max(newestSeen, version)
         case .read(let register):
             readsDone += 1
-            let answer = String(buffer: ack.data).split(separator: " ", maxSplits: 1).map(String.init)
+            let answer = ack.data.cephText.split(separator: " ", maxSplits: 1).map(String.init)
             guard let version = answer.first.flatMap({ UInt64($0) }) else {
                 return report(.linearizable, "\(request.operation) was answered with nothing")
             }

@@ -24,9 +24,9 @@ final class RegisterService: ServiceState, PaxosService {
         guard !pending.isEmpty || lastCommitted == 0 else { return }
         let version = lastCommitted + 1
         let log = pending.map { "\($0.register)=\($0.text)\n" }.joined()
-        put(version, ByteBuffer(string: log), into: &transaction)
+        put(version, ByteBuffer(cephText: log), into: &transaction)
         for (register, text) in pending {
-            transaction.put(name, "register_\(register)", ByteBuffer(string: text))
+            transaction.put(name, "register_\(register)", ByteBuffer(cephText: text))
         }
         putLastCommitted(version, into: &transaction)
     }
@@ -38,7 +38,7 @@ final class RegisterService: ServiceState, PaxosService {
     fileprivate func set(_ register: String, to text: String) { pending.append((register, text)) }
 
     fileprivate func answer(_ register: String) throws -> String {
-        let text = try value("register_\(register)").map { String(buffer: $0) } ?? ""
+        let text = try value("register_\(register)").map { $0.cephText } ?? ""
         return "\(lastCommitted) \(text)"
     }
 }

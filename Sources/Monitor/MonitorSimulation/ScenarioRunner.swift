@@ -232,7 +232,7 @@ final class ScenarioRunner {
     private func damage(_ words: [String]) throws {
         guard words.count == 4 else { throw ScenarioError(description: "damage NAME PREFIX KEY VALUE") }
         var transaction = StoreTransaction()
-        transaction.put(words[1], words[2], ByteBuffer(string: words[3]))
+        transaction.put(words[1], words[2], ByteBuffer(cephText: words[3]))
         try host(words[0]).disk.apply(transaction, sync: true)
     }
 

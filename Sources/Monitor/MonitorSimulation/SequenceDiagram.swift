@@ -1,3 +1,4 @@
+import CephEncoding
 import CephMessages
 
 /// Renders a trace as text, or as a diagram with a lane for each monitor and an arrow for each message.
@@ -95,7 +96,7 @@ struct SequenceDiagram {
 
     private mutating func row(_ time: String, _ content: String, hint: String = "") {
         let stamp = "<text x=\"8\" y=\"15\" class=\"t\">\(time)</text>"
-        rows.append(Row(time: time, hint: Self.escaped(hint), content: stamp + content))
+        rows.append(Row(time: time, hint: Escape.html(hint), content: stamp + content))
     }
 
     private mutating func arrow(_ time: String, _ from: Int, _ to: Int, _ label: String, _ color: String) {
@@ -106,7 +107,7 @@ struct SequenceDiagram {
             """
             <line x1="\(start)" y1="15" x2="\(end)" y2="15" stroke="\(color)"/>\
             <path d="M\(end) 15 l\(tip) -4 v8 z" fill="\(color)"/>\
-            <text x="\((start + end) / 2)" y="11" class="m" fill="\(color)">\(Self.escaped(label))</text>
+            <text x="\((start + end) / 2)" y="11" class="m" fill="\(color)">\(Escape.html(label))</text>
             """, hint: "mon.\(names[from]) → mon.\(names[to])")
     }
 
@@ -118,12 +119,12 @@ struct SequenceDiagram {
             time,
             """
             <rect x="\(x(host) - 105)" y="2" width="210" height="18" rx="5" fill="\(color)" \
-            stroke="#999"/><text x="\(x(host))" y="15" class="m">\(Self.escaped(shown))</text>
+            stroke="#999"/><text x="\(x(host))" y="15" class="m">\(Escape.html(shown))</text>
             """, hint: "mon.\(names[host]): \(hint.isEmpty ? text : hint)")
     }
 
     private mutating func note(_ time: String, _ text: String) {
-        row(time, "<text x=\"\(left)\" y=\"15\" class=\"n\">\(Self.escaped(text))</text>")
+        row(time, "<text x=\"\(left)\" y=\"15\" class=\"n\">\(Escape.html(text))</text>")
     }
 
     // MARK: Pictures
@@ -173,24 +174,11 @@ struct SequenceDiagram {
         }
         var page = String(decoding: PackageResources.trace_html, as: UTF8.self)
         for (mark, text) in [
-            ("TITLE", Self.escaped(title)), ("LANES", Self.style + picture(height: heading, headings)),
+            ("TITLE", Escape.html(title)), ("LANES", Self.style + picture(height: heading, headings)),
             ("ROWS", drawn.joined(separator: "\n")),
         ] {
             page = page.split(separator: mark, omittingEmptySubsequences: false).joined(separator: text)
         }
         return page
-    }
-
-    static func escaped(_ text: String) -> String {
-        var result = ""
-        for character in text {
-            switch character {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            default: result.append(character)
-            }
-        }
-        return result
     }
 }

@@ -121,7 +121,7 @@ final class SimulatedClient {
     func receive(_ message: MessageEnvelope, from process: SimulatedProcess) {
         guard let ack = message.body as? MMonCommandAck, message.tid == tid, let request else { return }
         self.request = nil
-        let texts = [ack.resultString, String(buffer: ack.data)].filter { !$0.isEmpty }
+        let texts = [ack.resultString, ack.data.cephText].filter { !$0.isEmpty }
         simulation.note(
             .answered(process.host.index, number, "\(ack.result) \(texts.joined(separator: "\n"))"))
         simulation.checker.checkReply(request, ack)

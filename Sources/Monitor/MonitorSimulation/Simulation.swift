@@ -89,7 +89,7 @@ public final class Simulation {
             }
         }
         let keyring = "[mon.]\n\tkey = AQA2gwFrhBYdBRAA7zbzgBrGJdMSMhBgMuGtyA==\n\tcaps mon = \"allow *\"\n"
-        return MonitorMkfs(monmap: map, keyring: ByteBuffer(string: keyring)).transaction
+        return MonitorMkfs(monmap: map, keyring: ByteBuffer(cephText: keyring)).transaction
     }
 
     // MARK: Time

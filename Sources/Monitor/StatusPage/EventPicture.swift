@@ -32,7 +32,7 @@ package struct EventPicture {
     }
 
     private static func text(_ events: some Sequence<(time: Double, level: String, text: String)>) -> String {
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.array("") { list in
             for event in events {
                 list.object("event") {

@@ -8,7 +8,7 @@ package struct OSDPicture {
 
     package init(_ map: OSDMap) {
         epoch = map.epoch
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.object("") { Drawing(map: map).dump(to: &$0) }
         text = formatter.text
     }

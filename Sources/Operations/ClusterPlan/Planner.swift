@@ -57,12 +57,13 @@ package struct Planner {
             try assessLastStep(withPlacement: !isGrouped)
             previous = family
             let map = sandbox.osdMap
-            steps.append(hasStopped ? PlanStep(command, .notRun) : try run(command))
+            steps.append(hasStopped ? runner.notRun(command) : try run(command))
             assessment.noteStep(from: map, to: sandbox.osdMap)
         }
-        guard !request.failures.isEmpty else { return }
+        guard let first = request.failures.first else { return }
         try assessLastStep(withPlacement: true)
-        let command = PlannedCommand(request.failures.flatMap { ["--fail", $0.type, $0.name] })
+        let command = PlannedCommand(
+            .event(.fail(first)), request.failures.flatMap { ["--fail", $0.type, $0.name] })
         assessment.noteStep(from: sandbox.osdMap, to: sandbox.osdMap)
         steps.append(
             hasStopped

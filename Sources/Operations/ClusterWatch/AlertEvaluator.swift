@@ -7,6 +7,7 @@ import NIOConcurrencyHelpers
 import NIOCore
 import StatusPage
 import StoreAnalysis
+import SystemSupport
 
 /// Evaluates the alert rules after every commit of a followed cluster, and saves the alert state.
 final class AlertEvaluator {
@@ -34,7 +35,7 @@ final class AlertEvaluator {
         (self.location, self.timeline, self.alerts, self.log, self.onSkippedCommits) = (
             location, timeline, alerts, log, onSkippedCommits
         )
-        if let data = try? Data(contentsOf: URL(fileURLWithPath: file)) {
+        if let data = FileSystem.contents(ofRegularFile: file).map({ Data($0) }) {
             do {
                 saved = try JSONDecoder().decode(AlertState.self, from: data)
             } catch {
@@ -104,7 +105,7 @@ final class AlertEvaluator {
         let alerts = alerts.withLockedValue { $0 }
         guard !alerts.equalsIgnoringTime(saved) || alerts.time - saved.time > 60 else { return }
         do {
-            try JSONEncoder().encode(alerts).write(to: URL(fileURLWithPath: file), options: .atomic)
+            try FileSystem.replace(file, with: JSONEncoder().encode(alerts))
             (saved, isSaveFailing) = (alerts, false)
         } catch {
             if !isSaveFailing {

@@ -40,7 +40,7 @@ enum FollowMetrics {
         add(
             "alert", "1 for each active alert.",
             alerts.open.values.filter(\.hasFired).map(\.alert).sorted { $0.id < $1.id }.map {
-                "{alert=\"\($0.kind.rawValue)\",subject=\"\(escaped($0.subject))\"} 1"
+                "{alert=\"\($0.kind.rawValue)\",subject=\"\(Escape.prometheusLabel($0.subject))\"} 1"
             })
         add(
             "alerts_total", "Number of times that each alert has fired.", counter: true,
@@ -49,16 +49,5 @@ enum FollowMetrics {
             "webhook_waiting", "Alerts that have not been delivered to the webhook.",
             [" \(alerts.waiting.count)"])
         return lines.joined(separator: "\n") + "\n"
-    }
-
-    private static func escaped(_ text: String) -> String {
-        text.flatMap { character -> String in
-            switch character {
-            case "\\": "\\\\"
-            case "\"": "\\\""
-            case "\n": "\\n"
-            default: String(character)
-            }
-        }.reduce(into: "") { $0.append($1) }
     }
 }

@@ -90,7 +90,7 @@ struct Timeline: Sendable {
 
     /// A time range as JSON, reduced to the resolution of a screen.
     func json(from: Double, to: Double, newest: Double) -> [UInt8] {
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.object("") { line in
             line.bool("read", isRead)
             line.float("begin", begin ?? newest)

@@ -1,6 +1,7 @@
 import CephEncoding
 import CephTypes
 import FoundationEssentials
+import SystemSupport
 
 /// An HTTP or HTTPS endpoint that receives alerts as POST requests with JSON.
 package struct Webhook: Sendable {
@@ -13,7 +14,7 @@ package struct Webhook: Sendable {
 
     /// - Parameter text: a URL such as `https://hooks.example.org/ceph`.
     /// - Throws: ``WebhookError`` for an invalid or unsupported URL.
-    package init(_ text: String, environment: [String: String] = ProcessInfo.processInfo.environment) throws {
+    package init(_ text: String, environment: [String: String] = Invocation.environment) throws {
         guard let url = URLComponents(string: text), let host = url.host, !host.isEmpty,
             let scheme = url.scheme?.lowercased(), ["http", "https"].contains(scheme)
         else { throw WebhookError("takes a URL such as https://hooks.example.org/ceph, not '\(text)'") }
@@ -83,7 +84,7 @@ package struct WebhookError: Error, CustomStringConvertible {
 extension AlertState.Notice {
     /// The JSON body for the webhook. Chat services display `text`.
     func message(of cluster: String) -> [UInt8] {
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.object("") { fields in
             fields.string("text", sentence)
             fields.string("alert", alert.kind.rawValue)

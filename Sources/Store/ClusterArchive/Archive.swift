@@ -125,7 +125,7 @@ package final class Archive {
 
     private static func write(_ text: String, _ path: String) throws {
         let file = try AppendedFile("\(path)/\(markerFile).part", isTemporary: true)
-        try file.append(ByteBuffer(string: text))
+        try file.append(ByteBuffer(cephText: text))
         try file.move(to: "\(path)/\(markerFile)")
     }
 }
@@ -162,7 +162,7 @@ extension Archive {
         if let skipped {
             throw StoreError(
                 .corruption,
-                "\(skipped); 'monstore-tool \(ShellWord.quoted(path)) check' lists the affected times")
+                "\(skipped); 'monstore-tool \(Escape.shellWord(path)) check' lists the affected times")
         }
         guard let next, let time else {
             throw StoreError(.notAStore, "\(path) has no full copy yet; 'monctl follow' makes the first one")

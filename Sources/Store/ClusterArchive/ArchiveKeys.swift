@@ -1,3 +1,4 @@
+import CephTypes
 import MonitorStore
 import NIOCore
 import SystemSupport
@@ -14,16 +15,26 @@ package final class ArchiveKeys {
         case privateKey([UInt8])
         /// A binary file, used in full.
         case keyFile([UInt8])
+        /// Text that an editor has saved with a byte order mark, which is not part of the passphrase.
+        case markedText(passphrase: [UInt8], file: [UInt8])
+
+        private static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
 
         /// The contents of a file: a private key, a binary key, or text with a passphrase in its first line.
         package init(contents: [UInt8]) {
+            let text = SavedText.decoded(contents)
             let isText =
-                String(validating: contents, as: UTF8.self) != nil
-                && contents.allSatisfy { $0 >= 0x20 || [0x09, 0x0a, 0x0d].contains($0) }
-            if contents.firstRange(of: Array("PRIVATE KEY-----".utf8)) != nil {
-                self = .privateKey(contents)
+                String(validating: text, as: UTF8.self).map {
+                    text.count == contents.count || !$0.contains("\u{fffd}")
+                } == true
+                && text.allSatisfy { $0 >= 0x20 || [0x09, 0x0a, 0x0d].contains($0) }
+            if text.firstRange(of: Array("PRIVATE KEY-----".utf8)) != nil {
+                self = .privateKey(text)
+            } else if !isText {
+                self = .keyFile(contents)
             } else {
-                self = isText ? .passphrase(Self.firstLine(of: contents)) : .keyFile(contents)
+                let line = Self.firstLine(of: text)
+                self = text == contents ? .passphrase(line) : .markedText(passphrase: line, file: contents)
             }
         }
 
@@ -31,25 +42,36 @@ package final class ArchiveKeys {
             Array(bytes.prefix { $0 != 0x0a && $0 != 0x0d })
         }
 
+        /// Also tries what earlier versions made of a file: they kept a byte order mark, took UTF-16 for a binary
+        /// key, and at first used only the first line of a binary key.
         fileprivate func open(_ sealed: ByteBuffer) throws -> ByteBuffer {
+            let (current, earlier): ([UInt8], [[UInt8]])
             switch self {
-            case .passphrase(let text): return try SealedBytes.open(sealed, .passphrase(text))
             case .privateKey(let text): return try SealedBytes.open(sealed, .privateKey(text))
-            case .keyFile(let bytes):
-                // Older archives were encrypted with only the first line of a binary key.
-                return try (try? SealedBytes.open(sealed, .passphrase(bytes)))
-                    ?? SealedBytes.open(sealed, .passphrase(Self.firstLine(of: bytes)))
+            case .passphrase(let text): (current, earlier) = (text, [Self.byteOrderMark + text])
+            case .keyFile(let file): (current, earlier) = (file, [Self.firstLine(of: file)])
+            case .markedText(let text, let file):
+                (current, earlier) = (text, [Self.firstLine(of: file), file])
+            }
+            do {
+                return try SealedBytes.open(sealed, .passphrase(current))
+            } catch {
+                for text in earlier {
+                    if let key = try? SealedBytes.open(sealed, .passphrase(text)) { return key }
+                }
+                throw error
             }
         }
 
         /// The way in which a new key is encrypted.
         fileprivate func lock() throws -> SealedBytes.Lock {
             switch self {
-            case .passphrase(let bytes) where bytes.isEmpty:
+            case .passphrase([]), .markedText([], _):
                 throw StoreError(
                     .unsupported,
                     "the passphrase is empty; put it in the first line of the --archive-key file")
-            case .passphrase(let bytes), .keyFile(let bytes): return .passphrase(bytes)
+            case .passphrase(let bytes), .keyFile(let bytes), .markedText(let bytes, _):
+                return .passphrase(bytes)
             case .privateKey:
                 throw StoreError(
                     .unsupported,

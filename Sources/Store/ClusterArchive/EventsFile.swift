@@ -14,7 +14,7 @@ struct EventsFile {
         guard let frame = file.frames.first, frame.header.kind == .events else {
             throw StoreError(.corruption, file.corruption?.description ?? "\(name.eventsPath) has no events")
         }
-        let text = String(buffer: try file.content(of: frame))
+        let text = try file.content(of: frame).cephText
         events = text.split(separator: "\n").compactMap { HistoryEvent(line: String($0)) }
     }
 
@@ -28,7 +28,7 @@ struct EventsFile {
         let unfinished = segment.name.eventsPath + ".part"
         let file = try AppendedFile(unfinished, isTemporary: true)
         let key = segment.parts.map(\.header.key).max() ?? 0
-        try file.append(NewFrame(.events, ByteBuffer(string: text), level: 9, keys, key).bytes)
+        try file.append(NewFrame(.events, ByteBuffer(cephText: text), level: 9, keys, key).bytes)
         try file.move(to: segment.name.eventsPath)
         try segment.name.syncDirectory()
     }

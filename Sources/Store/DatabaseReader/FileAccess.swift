@@ -12,7 +12,7 @@ private func openForReading(_ name: String, in directory: Int32, flags: Int32 = 
     let plain = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK | flags
     var mode = plain | openWithoutAccessTime
     while true {
-        let descriptor = openat(directory, name, mode)
+        let descriptor = openat(directory, name.cephCString, mode)
         if descriptor >= 0 { return descriptor }
         if errno == EPERM, mode != plain {
             mode = plain

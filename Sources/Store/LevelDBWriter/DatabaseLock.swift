@@ -23,7 +23,7 @@ package final class DatabaseLock {
         // as the code below may, would release that database's lock.
         guard try StoreLock.holder(of: directory) == nil else { return nil }
         let path = "\(directory)/LOCK"
-        let file = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
+        let file = open(path.cephCString, O_RDWR | O_CREAT | O_CLOEXEC, 0o644)
         guard file >= 0 else { throw LevelDBWriterError(SystemError("open", path, .last)) }
         let identity: FileStatus.Identity
         do {

@@ -26,7 +26,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
         if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }
         let resources = LevelDBResources(options, path: path)
-        let opened = try LevelDBStore.call { leveldb_open(resources.options, path, $0) }
+        let opened = try LevelDBStore.call { leveldb_open(resources.options, path.cephCString, $0) }
         guard let opened else {
             throw StoreError(.inputOutput, "\(path): LevelDB failed to open the database")
         }
@@ -159,7 +159,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         let result = body(&error)
         guard let error else { return result }
         defer { leveldb_free(error) }
-        throw StoreError(levelDBMessage: String(cString: error))
+        throw StoreError(levelDBMessage: String(cephCString: error))
     }
 
     private final class Cursor: StoreCursor {
@@ -227,7 +227,7 @@ private final class LevelDBResources {
     private let files: OpaquePointer
 
     init(_ settings: LevelDBOptions, path: String) {
-        files = leveldb_files_install(UnsafeMutableRawPointer(options), path)
+        files = leveldb_files_install(UnsafeMutableRawPointer(options), path.cephCString)
         leveldb_options_set_create_if_missing(options, settings.createIfMissing ? 1 : 0)
         leveldb_options_set_paranoid_checks(options, settings.paranoid ? 1 : 0)
         leveldb_options_set_compression(

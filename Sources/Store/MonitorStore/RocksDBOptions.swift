@@ -109,7 +109,7 @@ public struct RocksDBOptions: Sendable {
     /// The value of an entry in ``settings``.
     func setting(_ name: String) -> String? {
         entries.last { Self.name(of: $0) == name }.map {
-            String($0.drop { $0 != "=" }.dropFirst().filter { !$0.isWhitespace })
+            String($0.drop { $0 != "=" }.dropFirst().filter { !$0.isCephSpace })
         }
     }
 
@@ -121,7 +121,7 @@ public struct RocksDBOptions: Sendable {
     package func validate() throws { _ = try RocksDBResources(self) }
 
     private static func name(of entry: String) -> String {
-        String(entry.prefix { $0 != "=" }.filter { !$0.isWhitespace })
+        String(entry.prefix { $0 != "=" }.filter { !$0.isCephSpace })
     }
 
     /// The entries of ``settings``. Ceph separates them by commas, semicolons and newlines, except within braces.
@@ -131,6 +131,6 @@ public struct RocksDBOptions: Sendable {
             if character == "{" { depth += 1 } else if character == "}" { depth -= 1 }
             return depth == 0 && ",;\n".contains(character)
         }
-        return parts.filter { !$0.allSatisfy(\.isWhitespace) }.map(String.init)
+        return parts.filter { !$0.allSatisfy(\.isCephSpace) }.map(String.init)
     }
 }

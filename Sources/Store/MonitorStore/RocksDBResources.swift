@@ -53,7 +53,7 @@ enum RocksDB {
         let result = body(&error)
         guard let error else { return result }
         defer { rocksdb_free(error) }
-        throw StoreError(rocksDBMessage: String(cString: error))
+        throw StoreError(rocksDBMessage: String(cephCString: error))
     }
 }
 

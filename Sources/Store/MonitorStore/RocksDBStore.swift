@@ -28,7 +28,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
         if !options.settings.contains("wal_recovery_mode") {
             try LogReplayCheck.run(on: path)?.trimTornTails()
         }
-        let opened = try RocksDB.call { rocksdb_open(resources.options, path, $0) }
+        let opened = try RocksDB.call { rocksdb_open(resources.options, path.cephCString, $0) }
         guard let opened else {
             throw StoreError(.inputOutput, "\(path): RocksDB failed to open the database")
         }

@@ -142,7 +142,9 @@ public final class StoreExchange {
     /// Atomically swaps two names.
     static func exchange(_ one: String, _ other: String) throws(SystemError) {
         let exchangeNames: UInt32 = 2
-        guard renameat2(AT_FDCWD, one, AT_FDCWD, other, exchangeNames) != 0 else { return }
+        guard renameat2(AT_FDCWD, one.cephCString, AT_FDCWD, other.cephCString, exchangeNames) != 0 else {
+            return
+        }
         let code = Errno.last
         throw SystemError("exchange \(one) with", other, code)
     }

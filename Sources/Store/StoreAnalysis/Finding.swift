@@ -1,3 +1,4 @@
+import CephEncoding
 import CephTypes
 import MonitorStore
 
@@ -58,8 +59,8 @@ public struct Finding: Hashable, Sendable {
         switch fix {
         case .nothing: nil
         case .repair where isBackup, .salvage where isBackup:
-            "monstore-tool NEW rescue --old \(ShellWord.quoted(path))"
-        case .repair, .repairFile, .salvage: "monstore-tool \(ShellWord.quoted(path)) repair"
+            "monstore-tool NEW rescue --old \(Escape.shellWord(path))"
+        case .repair, .repairFile, .salvage: "monstore-tool \(Escape.shellWord(path)) repair"
         case .advice(let text): text
         }
     }

@@ -1,3 +1,4 @@
+import ByteText
 import Glibc
 
 /// The user and group that own a file.
@@ -25,7 +26,14 @@ package struct FileStatus: Sendable {
     /// - Parameter directory: the descriptor of the directory against which a relative path is resolved.
     package init(of path: String, in directory: Int32 = AT_FDCWD) throws(SystemError) {
         var status = stat()
-        try check("stat", path) { fstatat(directory, path, &status, 0) }
+        try check("stat", path) { fstatat(directory, path.cephCString, &status, 0) }
+        self.status = status
+    }
+
+    /// Reads the status of a path, or of the symlink if the path names one.
+    package init(notFollowing path: String) throws(SystemError) {
+        var status = stat()
+        try check("stat", path) { lstat(path.cephCString, &status) }
         self.status = status
     }
 
@@ -61,7 +69,7 @@ package struct FileSystemSpace: Sendable {
     /// Measures the file system that contains `path`.
     package init(of path: String) throws(SystemError) {
         var status = statvfs()
-        try check("read the free space of", path) { statvfs(path, &status) }
+        try check("read the free space of", path) { statvfs(path.cephCString, &status) }
         let unit = UInt64(status.f_frsize)
         total = UInt64(status.f_blocks) &* unit
         used = (UInt64(status.f_blocks) &- UInt64(status.f_bfree)) &* unit

@@ -1,3 +1,4 @@
+import ByteText
 import Glibc
 
 /// Operations on files and directories by path. Only `replace`, `sync` and `syncDirectory` make anything
@@ -6,7 +7,7 @@ package enum FileSystem {
     // MARK: Reading
 
     /// Whether the path leads to a file of any type that this process can look up.
-    package static func exists(_ path: String) -> Bool { access(path, F_OK) == 0 }
+    package static func exists(_ path: String) -> Bool { access(path.cephCString, F_OK) == 0 }
 
     package static func isDirectory(_ path: String) -> Bool {
         (try? FileStatus(of: path))?.isDirectory ?? false
@@ -16,25 +17,42 @@ package enum FileSystem {
         (try? FileStatus(of: path))?.isRegularFile ?? false
     }
 
+    /// Whether the modes of a file and of the directories above it let every user read it.
+    package static func isReadableByOthers(_ path: String) -> Bool {
+        guard var step = resolved(path), mode(of: step) & S_IROTH != 0 else { return false }
+        while step != "/" {
+            step = parent(of: step)
+            guard mode(of: step) & S_IXOTH != 0 else { return false }
+        }
+        return true
+    }
+
+    private static func mode(of path: String) -> UInt32 { (try? FileStatus(of: path).mode) ?? 0 }
+
     /// Fails unless this process may read a file or list a directory.
     package static func requireReadAccess(to path: String) throws(SystemError) {
-        try check("read", path) { access(path, R_OK) }
+        try check("read", path) { access(path.cephCString, R_OK) }
     }
 
     /// Fails unless this process may list a directory and open the files in it.
     package static func requireAccess(toDirectory path: String) throws(SystemError) {
-        try check("access", path) { access(path, R_OK | X_OK) }
+        try check("access", path) { access(path.cephCString, R_OK | X_OK) }
     }
 
-    /// Reads a file, a pipe or a device to its end. A pipe or a device may never end, so it fails after 256 MiB.
-    package static func contents(of path: String) throws(SystemError) -> [UInt8] {
-        try OpenFile(reading: path).readToEnd()
+    /// The default limit of `contents(of:limit:)`, which is also the size of the largest message.
+    package static let largestInput = 256 << 20
+
+    /// Reads a file, a pipe or a device to its end. Fails with `EFBIG` if it has more than `limit` bytes.
+    package static func contents(of path: String, limit: Int = largestInput) throws(SystemError) -> [UInt8] {
+        try OpenFile(reading: path).readToEnd(limit: limit)
     }
 
     /// Reads a file that the command line names, or standard input for `-`.
-    package static func contents(ofArgument path: String) throws(SystemError) -> [UInt8] {
+    package static func contents(ofArgument path: String, limit: Int = largestInput) throws(SystemError)
+        -> [UInt8]
+    {
         // Linux refuses to open /dev/stdin if it is a socket, as it is under some ssh servers and container runtimes.
-        try path == "-" ? OpenFile(.input).readToEnd() : contents(of: path)
+        try path == "-" ? OpenFile(.input).readToEnd(limit: limit) : contents(of: path, limit: limit)
     }
 
     /// Reads a file; nil if it is missing, unreadable or not a regular file.
@@ -49,7 +67,9 @@ package enum FileSystem {
 
     /// Lists a directory without `.` and `..`, in no particular order.
     package static func names(in path: String) throws(SystemError) -> [String] {
-        let descriptor = try retrying("list", path) { open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC) }
+        let descriptor = try retrying("list", path) {
+            open(path.cephCString, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+        }
         return try names(consuming: descriptor, named: path)
     }
 
@@ -68,7 +88,7 @@ package enum FileSystem {
         errno = 0
         while let entry = readdir(listing) {
             let name = withUnsafePointer(to: &entry.pointee.d_name) {
-                String(cString: UnsafeRawPointer($0).assumingMemoryBound(to: CChar.self))
+                String(cephCString: UnsafeRawPointer($0).assumingMemoryBound(to: CChar.self))
             }
             if name != ".", name != ".." { names.append(name) }
             errno = 0
@@ -80,9 +100,14 @@ package enum FileSystem {
 
     /// The absolute path without symlinks; nil if it leads nowhere.
     package static func resolved(_ path: String) -> String? {
-        guard let pointer = realpath(path, nil) else { return nil }
+        guard let pointer = realpath(path.cephCString, nil) else { return nil }
         defer { free(pointer) }
-        return String(cString: pointer)
+        return String(cephCString: pointer)
+    }
+
+    /// The path, with the working directory before it if it is relative.
+    package static func absolute(_ path: String) -> String {
+        path.hasPrefix("/") ? path : "\(resolved(".") ?? ".")/\(path)"
     }
 
     /// The path up to its last slash; `.` if it has none.
@@ -129,11 +154,11 @@ package enum FileSystem {
     }
 
     package static func truncate(_ path: String, to size: Int) throws(SystemError) {
-        try check("truncate", path) { Glibc.truncate(path, off_t(size)) }
+        try check("truncate", path) { Glibc.truncate(path.cephCString, off_t(size)) }
     }
 
     package static func setOwner(of path: String, to owner: FileOwner) throws(SystemError) {
-        try check("change the owner of", path) { chown(path, owner.user, owner.group) }
+        try check("change the owner of", path) { chown(path.cephCString, owner.user, owner.group) }
     }
 
     // MARK: Directory entries
@@ -141,41 +166,41 @@ package enum FileSystem {
     /// Creates one directory. Fails with `EEXIST` if the name is taken.
     /// - Parameter mode: the permissions, which the process's umask reduces.
     package static func makeDirectory(_ path: String, mode: UInt32) throws(SystemError) {
-        try check("create", path) { mkdir(path, mode) }
+        try check("create", path) { mkdir(path.cephCString, mode) }
     }
 
     /// Creates a directory that only its owner can use, named `PREFIX.` and random characters.
     package static func makeTemporaryDirectory(prefix: String) throws(SystemError) -> String {
-        var template = Array("\(prefix).XXXXXX".utf8CString)
+        var template = "\(prefix).XXXXXX".cephCString
         return try template.withUnsafeMutableBufferPointer { buffer throws(SystemError) in
             guard let made = buffer.baseAddress.flatMap(mkdtemp) else {
                 throw SystemError("create", "\(prefix).XXXXXX", .last)
             }
-            return String(cString: made)
+            return String(cephCString: made)
         }
     }
 
     /// Renames a file or directory, atomically replacing a file or an empty directory at `new`.
     package static func rename(_ old: String, to new: String) throws(SystemError) {
-        try check("rename \(old) to", new) { Glibc.rename(old, new) }
+        try check("rename \(old) to", new) { Glibc.rename(old.cephCString, new.cephCString) }
     }
 
     /// Gives a file a second name.
     package static func hardLink(_ old: String, as new: String) throws(SystemError) {
-        try check("link \(old) to", new) { link(old, new) }
+        try check("link \(old) to", new) { link(old.cephCString, new.cephCString) }
     }
 
     package static func makeSymlink(_ path: String, to target: String) throws(SystemError) {
-        try check("create", path) { symlink(target, path) }
+        try check("create", path) { symlink(target.cephCString, path.cephCString) }
     }
 
     /// Removes a file or a symlink. Fails with `EISDIR` for a directory.
     package static func remove(_ path: String) throws(SystemError) {
-        try check("remove", path) { unlink(path) }
+        try check("remove", path) { unlink(path.cephCString) }
     }
 
     /// Removes an empty directory.
     package static func removeDirectory(_ path: String) throws(SystemError) {
-        try check("remove", path) { rmdir(path) }
+        try check("remove", path) { rmdir(path.cephCString) }
     }
 }

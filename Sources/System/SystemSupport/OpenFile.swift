@@ -1,9 +1,10 @@
+import ByteText
 import Glibc
 import SystemPackage
 
 /// A file descriptor with its path, for error messages. The descriptor is closed on `exec`, and when the
 /// value is destroyed.
-package struct OpenFile: ~Copyable {
+package struct OpenFile: ~Copyable, Sendable {
     package let path: String
     /// Nil once `close` has run.
     private var descriptor: FileDescriptor?
@@ -13,9 +14,13 @@ package struct OpenFile: ~Copyable {
     /// The descriptor, for a child process or for a system call that this type lacks.
     package var raw: Int32 { descriptor?.rawValue ?? -1 }
 
-    private init(_ path: String, flags: Int32, mode: UInt32 = 0) throws(SystemError) {
+    private init(_ path: String, in directory: Int32 = AT_FDCWD, flags: Int32, mode: UInt32 = 0)
+        throws(SystemError)
+    {
         let action = flags & O_CREAT == 0 ? "open" : "create"
-        let opened = try retrying(action, path) { open(path, flags | O_CLOEXEC, mode) }
+        let opened = try retrying(action, path) {
+            openat(directory, path.cephCString, flags | O_CLOEXEC, mode)
+        }
         self.path = path
         descriptor = FileDescriptor(rawValue: opened)
         isOwned = true
@@ -35,6 +40,12 @@ package struct OpenFile: ~Copyable {
         try self.init(path, flags: O_RDONLY | O_DIRECTORY)
     }
 
+    /// Opens a file or a directory for reading, without blocking. Fails if the name itself is a symlink.
+    /// - Parameter directory: the descriptor of the directory against which a relative path is resolved.
+    package init(notFollowing path: String, in directory: Int32 = AT_FDCWD) throws(SystemError) {
+        try self.init(path, in: directory, flags: O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_NOCTTY)
+    }
+
     /// Creates a file for writing. Fails with `EEXIST` if the name is taken, even by a dangling symlink.
     /// - Parameter mode: the permissions, which the process's umask reduces.
     package init(creating path: String, mode: UInt32) throws(SystemError) {
@@ -45,6 +56,13 @@ package struct OpenFile: ~Copyable {
     /// - Parameter mode: the permissions of a new file, which the process's umask reduces.
     package init(overwriting path: String, mode: UInt32) throws(SystemError) {
         try self.init(path, flags: O_WRONLY | O_CREAT | O_TRUNC, mode: mode)
+    }
+
+    /// Opens a file for appending.
+    /// - Parameter mode: the permissions of a new file, which the process's umask reduces.
+    /// - Parameter isNew: whether to fail with `EEXIST` if the name is taken.
+    package init(appendingTo path: String, mode: UInt32, isNew: Bool) throws(SystemError) {
+        try self.init(path, flags: O_WRONLY | O_APPEND | O_CREAT | (isNew ? O_EXCL : 0), mode: mode)
     }
 
     /// Opens a file for writing, and keeps its contents.
@@ -65,25 +83,34 @@ package struct OpenFile: ~Copyable {
 
     package func status() throws(SystemError) -> FileStatus { try FileStatus(of: raw, named: path) }
 
+    /// Lists an open directory, as `FileSystem.names(in:)` does.
+    package func names() throws(SystemError) -> [String] {
+        let copy = try retrying("list", path) { openat(raw, ".", O_RDONLY | O_DIRECTORY | O_CLOEXEC) }
+        return try FileSystem.names(consuming: copy, named: path)
+    }
+
     /// Takes an exclusive `flock`, which lasts until the file is closed.
     /// - Returns: false if another open file has the lock, or if the file system has no locks.
     package func tryLock() -> Bool { flock(raw, LOCK_EX | LOCK_NB) == 0 }
 
     // MARK: Reading
 
-    /// Reads from the current offset to the end. A pipe or a device may never end, so it fails after 256 MiB.
-    package func readToEnd() throws(SystemError) -> [UInt8] {
-        guard try !status().isRegularFile else { return try read(upTo: .max) }
-        let limit = 256 << 20
-        let contents = try read(upTo: limit + 1)
-        guard contents.count <= limit else { throw SystemError("read", path, .fileTooLarge) }
+    /// Reads from the current offset to the end. Fails with `EFBIG` if that is more than `limit` bytes, and for
+    /// a regular file before anything is read.
+    package func readToEnd(limit: Int) throws(SystemError) -> [UInt8] {
+        let tooLarge = SystemError("read more than \(limit >> 20) MiB from", path, .fileTooLarge)
+        let status = try status()
+        guard !status.isRegularFile || status.size <= limit else { throw tooLarge }
+        let contents = try read(upTo: limit)
+        guard try contents.count < limit || read(upTo: 1).isEmpty else { throw tooLarge }
         return contents
     }
 
     /// Reads from the current offset until `limit` bytes are read or the file ends. The reported size is
-    /// ignored, because it is 0 for pipes and for files in `/proc`.
+    /// only a hint, because it is 0 for pipes and for files in `/proc`.
     package func read(upTo limit: Int) throws(SystemError) -> [UInt8] {
         var contents: [UInt8] = []
+        contents.reserveCapacity(min(limit, try status().size))
         var block = [UInt8](repeating: 0, count: min(limit, 64 << 10))
         while contents.count < limit {
             let wanted = min(block.count, limit - contents.count)

@@ -1,3 +1,4 @@
+import ByteText
 import Glibc
 
 /// The settings with which to start a program (`posix_spawn`).
@@ -49,8 +50,8 @@ package struct Spawn: Sendable {
         let variables = envp?.pointers ?? environ
         let code =
             searchesPath
-            ? posix_spawnp(&process, program, &actions, &attributes, argv.pointers, variables)
-            : posix_spawn(&process, program, &actions, &attributes, argv.pointers, variables)
+            ? posix_spawnp(&process, program.cephCString, &actions, &attributes, argv.pointers, variables)
+            : posix_spawn(&process, program.cephCString, &actions, &attributes, argv.pointers, variables)
         guard code == 0 else { throw SystemError("start", program, Errno(rawValue: code)) }
         return process
     }
@@ -67,9 +68,9 @@ package struct Spawn: Sendable {
     private static func add(_ redirection: Redirection, to actions: inout posix_spawn_file_actions_t) {
         switch redirection {
         case .read(let number, let path):
-            posix_spawn_file_actions_addopen(&actions, number, path, O_RDONLY, 0)
+            posix_spawn_file_actions_addopen(&actions, number, path.cephCString, O_RDONLY, 0)
         case .write(let number, let path):
-            posix_spawn_file_actions_addopen(&actions, number, path, O_WRONLY, 0)
+            posix_spawn_file_actions_addopen(&actions, number, path.cephCString, O_WRONLY, 0)
         case .duplicate(let number, let source): posix_spawn_file_actions_adddup2(&actions, source, number)
         case .close(let number): posix_spawn_file_actions_addclose(&actions, number)
         }
@@ -85,7 +86,7 @@ private final class CStringArray {
         count = strings.count
         pointers = .allocate(capacity: count + 1)
         pointers.initialize(repeating: nil, count: count + 1)
-        for (index, string) in strings.enumerated() { pointers[index] = strdup(string) }
+        for (index, string) in strings.enumerated() { pointers[index] = strdup(string.cephCString) }
     }
 
     deinit {

@@ -5,4 +5,12 @@ package enum StandardStream: Int32, Sendable {
     case input, output, error
 
     package var isTerminal: Bool { isatty(rawValue) == 1 }
+
+    /// Occupies the streams that the caller has closed, with descriptors on which reads and writes still fail.
+    /// A store's file would otherwise get the descriptor's number, and receive the program's messages.
+    package static func occupyClosed() {
+        for stream in [input, output, error] where fcntl(stream.rawValue, F_GETFD) == -1 {
+            _ = open("/dev/null", stream == .input ? O_WRONLY : O_RDONLY)
+        }
+    }
 }

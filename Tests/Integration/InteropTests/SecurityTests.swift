@@ -78,4 +78,38 @@ struct SecurityTests {
             #expect(!values("Gid:").contains("0") && !values("Groups:").contains("0"), "thread \(task)")
         }
     }
+
+    @Test(.enabled(if: geteuid() == 0, "tests that switch users need root"))
+    func `a symlink in the data directory gives the monitor's user no file outside it`() throws {
+        let cluster = try OwnCluster()
+        cluster.stop()
+        let script = """
+            cd \(cluster.directory.path); mkdir outside; touch outside/file; rm -r mon.a/store.db; chown -R nobody mon.a
+            ln -s ../outside mon.a/store.db; ln -s ../outside/file mon.a/link; ln outside/file mon.a/hard
+            touch outside/other; "$0" -c ceph.conf -i a -f --setuser nobody --setgroup nogroup; find outside ! -user root
+            """
+        #expect(try Program.run("sh", ["-c", script, OwnCluster.executable]).text == "")
+    }
+
+    @Test func `programs warn if every user can read the monitors' key`() throws {
+        let cluster = try OwnCluster()
+        defer { cluster.stop() }
+        let script = """
+            cd \(cluster.directory.path); chmod 755 .; cp mon.a/keyring key; chmod $1 key; "$0" -c ceph.conf -n mon. -k key fsid
+            """
+        for (mode, warns) in [("644", true), ("640", false)] {
+            let result = try Program.run("sh", ["-c", script, Program.built("monctl"), mode])
+            #expect(
+                result.status == 0 && result.errorText.contains("chmod o-r") == warns, "\(result.errorText)")
+        }
+    }
+
+    @Test func `move-monitors asks at a terminal, and takes no other input than yes for consent`() throws {
+        let cluster = try OwnCluster(["a", "b", "c"])
+        let command = "\(Program.built("monctl")) -c \(cluster.configuration) move-monitors 127.1.0.0/16"
+        for session in TerminalSession.all {
+            #expect(try session.run(command, typing: "n") == (session.input == .terminal), "\(session)")
+        }
+        #expect(try !cluster.ceph("mon", "dump").text.contains("127.1.0.1"))
+    }
 }

@@ -2,6 +2,7 @@ import CephEncoding
 import CephTypes
 import Foundation
 import MonitorStore
+import TestSupport
 import Testing
 
 @testable import ClusterArchive
@@ -42,6 +43,24 @@ import Testing
             "correct horse",
             "-out", "\(scratch.path)/opened")
         #expect(try Data(contentsOf: URL(fileURLWithPath: "\(scratch.path)/opened")).count == 32)
+    }
+
+    private static let markedFiles: [[UInt8]] = [
+        Array("\u{feff}horse\r\n".utf8), "\u{feff}horse\r\n".utf16.flatMap { [UInt8($0 & 0xff), UInt8($0 >> 8)] },
+    ]
+
+    @Test(arguments: markedFiles)
+    func `A byte order mark is not part of a passphrase, and keys that included it still open`(file: [UInt8])
+        throws
+    {
+        let directory = try TemporaryDirectory()
+        let earlier: ArchiveKeys.Secret = file[0] == 0xef ? .passphrase(file.dropLast(2)) : .keyFile(file)
+        let old = try ArchiveKeys(directory.path, earlier).make(for: [])
+        let new = try ArchiveKeys(directory.path, .init(contents: file)).make(for: [])
+        let saved = ArchiveKeys(directory.path, .init(contents: file))
+        #expect(saved.canOpen(old) && saved.canOpen(new))
+        #expect(ArchiveKeys(directory.path, .init(contents: Array("horse\n".utf8))).canOpen(new))
+        #expect(!ArchiveKeys(directory.path, .init(contents: Array("mule\n".utf8))).canOpen(new))
     }
 
     @Test func `An empty passphrase is refused`() {

@@ -18,13 +18,16 @@ struct PlanScriptTests {
             "monctl osd in 1; osd in 2",
         ]
         let commands = try PlanScript.commands(in: Array(lines.joined(separator: end).utf8))
-        #expect(commands.map(\.text) == ["osd out 1", "osd out 2", "osd in 1", "osd in 2"])
+        #expect(
+            commands.map { $0.words.joined(separator: " ") } == [
+                "osd out 1", "osd out 2", "osd in 1", "osd in 2",
+            ])
         #expect(commands.map(\.line) == [3, 4, 6, 6])
     }
 
     @Test func `a file in UTF-16 is read like one in UTF-8`() throws {
         let bytes: [UInt8] = [0xff, 0xfe] + "osd out 1\r\n".utf8.flatMap { [$0, 0] }
-        #expect(try PlanScript.commands(in: bytes).map(\.text) == ["osd out 1"])
+        #expect(try PlanScript.commands(in: bytes).map { $0.words.joined(separator: " ") } == ["osd out 1"])
     }
 
     @Test func `quotes and backslashes work as in a shell`() throws {

@@ -1,3 +1,4 @@
+import CephEncoding
 import Foundation
 import SeededRandom
 import Testing
@@ -44,16 +45,29 @@ import Testing
     }
 
     @Test(arguments: [
-        "", "{", "}", "[]", "null", "1", #""a""#, "{a:1}", #"{"a"}"#, #"{"a":}"#, #"{"a":1,}"#, #"{"a":1} x"#,
-        #"{"a":null}"#, #"{"a":{}}"#, #"{"a":[[1]]}"#, #"{"a":[1,"x"]}"#, #"{"a":[true]}"#, #"{"a":[1,]}"#,
-        #"{"a":01}"#, #"{"a":+1}"#, #"{"a":1.}"#, #"{"a":.5}"#, #"{"a":1e}"#, #"{"a":-}"#, #"{"a":tru}"#,
-        #"{"a":"\x"}"#, #"{"a":"\u12"}"#, #"{"a":"\ud800"}"#, #"{"a":"\ud800\u0041"}"#, #"{"a":"b}"#,
-        #"{"a":"b\"#, "{\"a\":\"\u{1}\"}", #"{"a":1e999}"#, #"{"a":NaN}"#,
+        "", "{", "}", "[]", "null", "1", #""a""#, "{a:1}", #"{"a"}"#, #"{"a":}"#, #"{,}"#, #"{"a":[,]}"#,
+        #"{"a":null}"#, #"{"a":{}}"#, #"{"a":[[1]]}"#, #"{"a":[1,"x"]}"#, #"{"a":[true]}"#, #"{"a":.}"#,
+        #"{"a":1e}"#, #"{"a":-}"#, #"{"a":tru}"#,
+        #"{"a":"\x"}"#, #"{"a":"\xff"}"#, #"{"a":"b}"#,
+        #"{"a":"b\"#, #"{"a":1e999}"#, #"{"a":NaN}"#,
     ])
     func `JSON that is not a command is rejected`(_ text: String) {
-        // Foundation accepts a comma after the last element; Ceph does not.
-        #expect(foundation(text) == nil || text.contains(",}") || text.contains(",]"))
+        #expect(foundation(text) == nil)
         #expect(throws: CommandJSON.Malformed.self) { try CommandJSON.values(in: Array(text.utf8)) }
+    }
+
+    @Test(
+        arguments: [
+            (#"{"a":1,}"#, .int(1)), (#"{"b":2,,"a":010}}"#, .int(10)), (#"{"a":+1} x"#, .int(1)),
+            (#"{"a":[1,,2,]}"#, .ints([1, 2])), (#"{"a":.5}"#, .float(0.5)), (#"{"a":1.}"#, .float(1)),
+            ("{\"a\":\"x\ty\n\"}", .string("x\ty\n")), (#"{"a":"DOMAIN\admin"}"#, .string("DOMAINdmin")),
+            (#"{"a":"\x41\u12"}"#, .string("A12")),
+            (#"{"a":"\ud800"}"#, .string(String(cephBytes: [0xed, 0xa0, 0x80]))),
+        ] as [(String, CommandValue)])
+    func `JSON that Ceph's lenient parser accepts has the same value`(text: String, value: CommandValue)
+        throws
+    {
+        #expect(try CommandJSON.values(in: Array(text.utf8))["a"] == value)
     }
 
     @Test(arguments: 0..<20) func `special characters are detected at every position in a string`(
@@ -65,10 +79,10 @@ import Testing
             guard case .string(let value)? = try? CommandJSON.values(in: text)["a"] else { return nil }
             return .string(String(value.dropFirst(place).dropLast(20)))
         }
-        for byte in UInt8.min ... .max {
-            let isPlain = (0x20..<0x80).contains(byte) && !#""\"#.utf8.contains(byte)
-            #expect(read([byte]) == (isPlain ? .string(String(decoding: [byte], as: UTF8.self)) : nil))
+        for byte in UInt8.min ... .max where !#""\"#.utf8.contains(byte) {
+            #expect(read([byte]) == .string(String(cephBytes: [byte])))
         }
+        #expect(read([UInt8(ascii: "\"")]) == nil)
         #expect(read(Array(#"\""#.utf8)) == .string("\""))
         #expect(read(Array("é".utf8)) == .string("é"))
     }

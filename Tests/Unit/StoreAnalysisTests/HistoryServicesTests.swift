@@ -178,12 +178,14 @@ import Testing
         try commit(3, set(3, "global/debug_ms", "0", nil), [:])
         try commit(4, set(4, "mgr/mgr/dashboard/ADMIN_PASSWORD", nil, "hush"), [:])
         try store.commit("kv", 5, KeyValueVersion(["a/b": ByteBuffer(string: "hush"), "c": nil]))
+        try commit(6, set(5, "mgr/mgr/telemetry/proxy", nil, "http://me:hush@proxy"), [:])
         #expect(
             try store.lines("config", "kv") == [
                 "config 1: global/debug_ms set to '1/5'", "config 2: global/debug_ms '1/5' → '0'",
                 "config 3: global/debug_ms removed (was '0')",
                 "config 4: mgr/mgr/dashboard/ADMIN_PASSWORD set to ***",
                 "kv 5: a/b set (4 bytes); c removed",
+                "config 5: mgr/mgr/telemetry/proxy set to 'http://me:***@proxy'",
             ])
     }
 

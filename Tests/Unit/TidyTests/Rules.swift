@@ -74,6 +74,22 @@ enum Rules {
         }
     }
 
+    /// Conversions that replace invalid UTF-8 or keep Unicode equivalence, and other ways around `Confirmation`.
+    static func lossyText(_ tree: SourceTree) -> [Untidy] {
+        let replacements = [
+            "String(buffer:": "cephText", "ByteBuffer(string:": "ByteBuffer(cephText:)",
+            "FileManager.": "FileSystem",
+            "CommandLine.arguments": "Invocation", "processInfo.environment": "Invocation",
+            "readLine(": "Confirmation",
+        ]
+        let files = ["Tests/", "tools/dev/", "tools/bench/", "Sources/System/"].reduce(tree) {
+            $0.without($1)
+        }
+        return places(files) { lines, index in
+            replacements.first { lines[index].code.contains($0.key) }.map { "\($0.key): use \($0.value)" }
+        }
+    }
+
     /// Imports of Foundation in the released programs. Its ICU data doubles the size of a static program.
     static func foundationImports(_ tree: SourceTree) -> [Untidy] {
         places(tree.without("Tests/").without("tools/dev/").without("tools/bench/")) { lines, index in

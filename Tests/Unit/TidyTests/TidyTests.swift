@@ -4,7 +4,7 @@ import Testing
     static let rules: [@Sendable (SourceTree) -> [Untidy]] = [
         Rules.longFiles, Rules.docCommentsOnNothing, Rules.unexplainedTodos, Rules.misleadingMessages,
         Rules.unusedNames, Rules.undeclaredImports, Rules.largeClasses, Rules.directFileCalls,
-        Rules.foundationImports,
+        Rules.foundationImports, Rules.lossyText,
     ]
 
     @Test("The package keeps its own rules") func package() throws {
@@ -50,6 +50,10 @@ import Testing
     @Test("A file operation that bypasses SystemSupport is found") func directCall() {
         #expect(Rules.directFileCalls(tree("import Glibc\nbucket.unlink(item)\n")).isEmpty)
         #expect(Rules.directFileCalls(tree("import Glibc\nif unlink(path) != 0 {}\n")).map(\.line) == [2])
+    }
+
+    @Test("A conversion that loses bytes is found") func lossy() {
+        #expect(Rules.lossyText(tree("let a = b.cephText\nlet c = String(buffer: b)\n")).map(\.line) == [2])
     }
 
     @Test("An import of all of Foundation is found") func foundation() {

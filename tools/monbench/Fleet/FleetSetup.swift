@@ -41,7 +41,7 @@ import NIOCore
         let text = (0..<fleet.layout.osds).map {
             "[osd.\($0)]\nkey = \(key)\ncaps mon = \"allow profile osd\"\n"
         }.joined()
-        try await admin.command("auth import", input: ByteBuffer(string: text))
+        try await admin.command("auth import", input: ByteBuffer(cephText: text))
         return try KeyRing(text: text)
     }
 

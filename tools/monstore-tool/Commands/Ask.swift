@@ -37,8 +37,8 @@ struct Ask: ParsableCommand {
         if let version = request.version {
             let (past, unknown) = try PastStore.make(from: snapshot, at: version)
             for key in unknown {
-                Terminal.write(
-                    "\(key.prefix)/\(key.key): the value at that version is no longer in the Paxos log\n")
+                Terminal.note(
+                    "\(key.prefix)/\(key.key): the value at that version is no longer in the Paxos log")
             }
             source = past
         }
@@ -58,7 +58,7 @@ struct Ask: ParsableCommand {
             throw CommandError(
                 .again, "cannot run '\(arguments.prefix)': the store does not have the required state yet")
         }
-        try print(reply, isJSON: request.format?.hasPrefix("json") == true)
+        try show(reply, isJSON: request.format?.hasPrefix("json") == true)
     }
 
     /// Prints the age of the store, because the output looks like a running cluster's.
@@ -72,9 +72,9 @@ struct Ask: ParsableCommand {
     }
 
     /// Prints as `ceph` does: a line break before JSON, the status on standard error.
-    private func print(_ reply: CommandReply, isJSON: Bool) throws {
+    private func show(_ reply: CommandReply, isJSON: Bool) throws {
         guard reply.code == 0 else { throw CommandError(code: reply.code, status: reply.status) }
-        if !reply.status.isEmpty { Terminal.write("\(reply.status)\n") }
+        if !reply.status.isEmpty { Terminal.note(reply.status) }
         var output = Output()
         if isJSON && reply.output.readableBytes > 0 { try output.write("\n") }
         try output.write(reply.output.readableBytesView)

@@ -4,6 +4,7 @@ import FoundationEssentials
 import Monitor
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `check`
 struct Check: ParsableCommand {

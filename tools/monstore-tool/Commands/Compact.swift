@@ -3,6 +3,7 @@ import CephTypes
 import Dispatch
 import FoundationEssentials
 import MonitorStore
+import SystemSupport
 
 /// `compact`
 struct Compact: ParsableCommand {
@@ -117,7 +118,7 @@ final class ProgressTicker: @unchecked Sendable {
     private let timer: DispatchSourceTimer?
 
     init(command: String, path: String) {
-        guard Terminal.isInteractive else {
+        guard Terminal.showsProgress else {
             timer = nil
             return
         }

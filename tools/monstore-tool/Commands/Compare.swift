@@ -5,6 +5,7 @@ import ClusterRecovery
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `compare`
 struct Compare: ParsableCommand {

@@ -60,7 +60,9 @@ struct Decode: ParsableCommand {
             try output.finish()
         }
         var output = Output()
-        try FormatOption.write(format.style ?? .jsonPretty, to: &output) { $0.dump(name, record) }
+        try FormatOption.write(format.style ?? .jsonPretty, to: &output, imitatesCeph: true) {
+            $0.dump(name, record)
+        }
         try output.finish()
     }
 
@@ -132,9 +134,8 @@ private struct CorpusReport {
     }
 
     private func collect() throws -> [Row] {
-        let files = FileManager.default
-        let root = files.fileExists(atPath: "\(directory)/archive") ? "\(directory)/archive" : directory
-        guard let versions = try? files.contentsOfDirectory(atPath: root) else {
+        let root = FileSystem.exists("\(directory)/archive") ? "\(directory)/archive" : directory
+        guard let versions = try? FileSystem.names(in: root) else {
             throw ToolError(
                 status: 66, description: "cannot read \(root): missing, unreadable or not a directory")
         }
@@ -142,13 +143,15 @@ private struct CorpusReport {
         for type in Decode.types {
             for version in versions.sorted(by: precedes) {
                 let objects = "\(root)/\(version)/objects/\(type.cephTypeName)"
-                guard let names = try? files.contentsOfDirectory(atPath: objects), !names.isEmpty else {
+                guard let names = try? FileSystem.names(in: objects), !names.isEmpty else {
                     continue
                 }
                 var row = Row(type: type.cephTypeName, version: version)
                 for name in names.sorted() {
                     row.note(
-                        type, ByteBuffer(bytes: files.contents(atPath: "\(objects)/\(name)") ?? Data()), name)
+                        type,
+                        ByteBuffer(bytes: FileSystem.contents(ofRegularFile: "\(objects)/\(name)") ?? []),
+                        name)
                 }
                 rows.append(row)
             }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephTypes
 import MonitorStore
+import SystemSupport
 
 /// `destructive-repair`
 struct DestructiveRepair: ParsableCommand {

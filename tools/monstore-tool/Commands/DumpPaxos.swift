@@ -34,7 +34,7 @@ struct DumpPaxos: ParsableCommand {
         } else {
             let next = try forEachVersion(of: reader) { version, transaction in
                 try output.write("\n--- \(version) ---\n")
-                var formatter = CephFormatter(.jsonPretty)
+                var formatter = decode ? CephFormatter.strict(.jsonPretty) : CephFormatter(.jsonPretty)
                 formatter.object("transaction") { dump(transaction, to: &$0) }
                 try output.write(formatter.drain())
             }
@@ -46,7 +46,7 @@ struct DumpPaxos: ParsableCommand {
     private func write(_ style: CephFormatter.Style, from reader: any KeyValueReader, to output: inout Output)
         throws
     {
-        var formatter = CephFormatter(style)
+        var formatter = CephFormatter.strict(style)
         try formatter.array("paxos") { list in
             _ = try forEachVersion(of: reader) { version, transaction in
                 list.object("transaction") {

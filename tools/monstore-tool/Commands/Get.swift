@@ -78,7 +78,7 @@ struct Get: ParsableCommand {
             try output.write(bytes.readableBytesView)
         }
         try output.finish()
-        if let out, out != "-" { print("wrote \(name) version \(version) to \(out)") }
+        if let out, out != "-" { Terminal.print("wrote \(name) version \(version) to \(out)") }
     }
 
     private func getKey(_ prefix: String, _ key: String, out: String?, from reader: any KeyValueReader) throws

@@ -4,6 +4,7 @@ import CephTypes
 import ClusterArchive
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `history`: the changes of the cluster.
 struct History: ParsableCommand {
@@ -75,7 +76,7 @@ struct History: ParsableCommand {
     func run() throws {
         var output = Output()
         if let style = format.style {
-            var formatter = CephFormatter(style)
+            var formatter = CephFormatter.strict(style)
             try formatter.array("history") { list in
                 try forEachEvent { event in
                     list.dump("event", event)

@@ -155,7 +155,7 @@ struct KeyListing {
     }
 
     func write(_ style: CephFormatter.Style, to output: inout Output) throws {
-        var formatter = CephFormatter(style)
+        var formatter = CephFormatter.strict(style)
         // The output is streamed, because the list may be larger than memory.
         try formatter.array("keys") { list in
             try reader.forEach(prefix: prefix) { prefix, key, value in

@@ -6,6 +6,7 @@ import DatabaseReader
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `monmap`
 struct Monmap: ParsableCommand {
@@ -75,11 +76,11 @@ struct Monmap: ParsableCommand {
         let isAlone = former.ranks.filter(new.contains).count < former.majority
         let age = try isAlone ? reportAge(directory) : .newest
         try describe(stored.map, new)
-        guard !dryRun else { return print("nothing changed (--dry-run)") }
+        guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
         try age.requireConfirmation(unless: yes, asksIfUnknown: true)
         let kept = try write(new, over: stored, directory)
-        print("monmap updated; old database kept at \(kept)")
-        print("to undo: monstore-tool \(ShellWord.quoted(store.path)) monmap --undo")
+        Terminal.print("monmap updated; old database kept at \(kept)")
+        Terminal.print("to undo: monstore-tool \(Escape.shellWord(store.path)) monmap --undo")
         try printSteps(stored.map, new, directory)
     }
 
@@ -216,7 +217,7 @@ struct Monmap: ParsableCommand {
         let isMoved = new.ranks.contains { name in
             old.contains(name) && old.monitors[name]?.publicAddresses != new.monitors[name]?.publicAddresses
         }
-        print("\nnext:")
+        Terminal.print("\nnext:")
         let others = new.ranks.filter { $0 != member && old.contains($0) }
         var steps = (deployment ?? Deployment(dataDirectory: dataDirectory))
             .steps(startOf: member ?? "NAME", new, isMoved: isMoved)
@@ -231,10 +232,10 @@ struct Monmap: ParsableCommand {
         {
             steps += SuspendedStretchMode(new, osdMap)?.steps ?? []
         }
-        for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
+        for (number, step) in steps.enumerated() { Terminal.print("  \(number + 1). \(step)") }
         let gone = old.ranks.filter { !new.contains($0) }
         if !gone.isEmpty {
-            print(
+            Terminal.print(
                 "Never start \(gone.joined(separator: " or ")) again with the old store: "
                     + (gone.count >= old.majority
                         ? "the removed monitors could form a second quorum for the same OSDs."
@@ -242,7 +243,7 @@ struct Monmap: ParsableCommand {
                     + " Redeploying with an empty data directory is safe.")
         }
         if deployment == nil {
-            print("(for other deployments, pass --for cephadm, rook, proxmox or microceph)")
+            Terminal.print("(for other deployments, pass --for cephadm, rook, proxmox or microceph)")
         }
     }
 
@@ -268,11 +269,11 @@ struct Monmap: ParsableCommand {
                 SnapshotStore(path: directory.database), SnapshotStore(path: kept),
                 outside: ["monmap", "mkfs"])) ?? false
         let replaced = try StoreExchange.putBack(kept, in: directory)
-        print("restored \(directory.database) to its state before the last monmap change")
+        Terminal.print("restored \(directory.database) to its state before the last monmap change")
         if isOnlyTheChange {
             StoreExchange.discard(replaced)
         } else {
-            print("the replaced database has later writes, so it is kept at \(replaced)")
+            Terminal.print("the replaced database has later writes, so it is kept at \(replaced)")
         }
     }
 }

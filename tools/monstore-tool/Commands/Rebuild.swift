@@ -2,7 +2,7 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import ClusterRecovery
-import FoundationEssentials
+import Messenger
 import MonitorStore
 import NIOCore
 import StoreAnalysis
@@ -51,6 +51,7 @@ struct Rebuild: ParsableCommand {
             throw ToolError.corrupt("\(keyring) is not a valid keyring: \(error)")
         }
         guard !ring.keys.isEmpty else { throw ToolError.corrupt("\(keyring) has no keys") }
+        if let warning = ring.exposureWarning(forFile: keyring) { Terminal.note(warning) }
         return ring
     }
 
@@ -68,7 +69,7 @@ struct Rebuild: ParsableCommand {
         }
         let standard = "/etc/ceph/ceph.conf"
         guard
-            let path = conf ?? ProcessInfo.processInfo.environment["CEPH_CONF"]
+            let path = conf ?? Invocation.environment["CEPH_CONF"]
                 ?? (FileSystem.exists(standard) ? standard : nil)
         else {
             throw ValidationError(
@@ -100,13 +101,14 @@ struct RewriteCrush: ParsableCommand {
         let database = try store.openForWriting()
         let rewrite = try CrushRewrite(database, goodEpoch: goodEpoch, crush: try readCrushMap())
         guard rewrite.isNeeded else {
-            print(
+            Terminal.print(
                 "good epoch is greater or equal to the last committed one: "
                     + "\(rewrite.goodEpoch) >= \(rewrite.lastEpoch)")
             return
         }
-        let content = try rewrite.content { print($0) }
-        let transaction = try commit ? rewrite.commit(content) : rewrite.proposal(content) { print($0) }
+        let content = try rewrite.content { Terminal.print($0) }
+        let transaction =
+            try commit ? rewrite.commit(content) : rewrite.proposal(content) { Terminal.print($0) }
         try undo.record(in: store.directory) { try $0.apply(transaction, to: database) }
     }
 
@@ -115,7 +117,7 @@ struct RewriteCrush: ParsableCommand {
         let bytes = try FileSystem.contents(of: crush)
         // The file is a decompiled map, as written by crushtool -d.
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
-            let text = String(decoding: bytes, as: UTF8.self).replacing("\r\n", with: "\n")
+            let text = String(cephBytes: bytes).replacing("\r\n", with: "\n")
             let map = try CrushMap(text: text.replacing("\r", with: "\n"))
             guard !map.buckets.isEmpty else { throw ToolError.corrupt("\(crush) has no buckets") }
             return map

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephEncoding
 import CephTypes
 import ClusterRecovery
 import Monitor
@@ -59,7 +60,7 @@ struct Repair: ParsableCommand {
         guard let path = directory.path, !store.isDataDirectory(directory), !names.isEmpty else { return }
         let message =
             "cannot repair \(names.joined(separator: ", ")): not part of store.db; "
-            + "run `monstore-tool \(ShellWord.quoted(path)) repair`"
+            + "run `monstore-tool \(Escape.shellWord(path)) repair`"
         guard report.findings.count(where: \.isRepairable) > names.count else {
             throw ToolError(status: 64, description: message)
         }
@@ -131,13 +132,13 @@ struct Repair: ParsableCommand {
     /// The command moves the contents, because the directory may be a mount point or a symbolic link. The files of
     /// deployment tools stay.
     private func exchangeCommand(_ path: String, _ target: String) -> String {
-        let (old, new) = (ShellWord.quoted(path), ShellWord.quoted(target))
-        let kept = ShellWord.quoted(StoreExchange.freeName("\(path).before-repair"))
+        let (old, new) = (Escape.shellWord(path), Escape.shellWord(target))
+        let kept = Escape.shellWord(StoreExchange.freeName("\(path).before-repair"))
         let isInside = FileSystem.resolved("\(target)/..") == FileSystem.resolved(path)
         let staying =
             ["lost+found", "unit.*", "config", "done", "systemd"]
             + (isInside ? target.split(separator: "/").suffix(1).map(String.init) : [])
-        let filter = staying.map { "! -name \(ShellWord.quoted($0))" }.joined(separator: " ")
+        let filter = staying.map { "! -name \(Escape.shellWord($0))" }.joined(separator: " ")
         return
             "mkdir -m 700 \(kept) && find \(old)/ -mindepth 1 -maxdepth 1 \(filter) -exec mv -t \(kept) {} + "
             + "&& mv -n \(new)/* \(old)/ && chown -R --reference=\(old)/ \(old)/ && sync -f \(old)/"

@@ -8,6 +8,7 @@ import Monitor
 import MonitorStore
 import StatusPage
 import StoreAnalysis
+import SystemSupport
 import WebPort
 
 /// `report`
@@ -69,7 +70,7 @@ struct Report: ParsableCommand {
         try output.write(StatusPage.html(showing: picture.json))
         try output.finish()
         if let warning { Terminal.note(warning) }
-        if html != "-" { Terminal.write("open \(html) in a browser\n") }
+        if html != "-" { Terminal.note("open \(html) in a browser") }
     }
 
     private func serve(at text: String) throws {
@@ -89,8 +90,8 @@ struct Report: ParsableCommand {
         } catch {
             throw ValidationError("cannot listen on \(text): \(error)")
         }
-        Terminal.write(
-            "open http://\(address.host):\(server.port ?? address.port)/ in a browser; press Ctrl-C to stop\n"
+        Terminal.note(
+            "open http://\(address.host):\(server.port ?? address.port)/ in a browser; press Ctrl-C to stop"
         )
         try withExtendedLifetime(site) { try server.end.wait() }
     }

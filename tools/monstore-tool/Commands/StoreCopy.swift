@@ -107,8 +107,7 @@ extension StoreArgument {
 
 extension String {
     fileprivate func isSamePath(as other: String) -> Bool {
-        URL(fileURLWithPath: self).standardizedFileURL.path
-            == URL(fileURLWithPath: other).standardizedFileURL.path
+        FileSystem.resolved(self) == FileSystem.resolved(other)
     }
 }
 

@@ -5,6 +5,7 @@ import ClusterRecovery
 import DatabaseReader
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// `summary`: the contents of a store, a row for each prefix.
 struct Summary: ParsableCommand {
@@ -68,12 +69,12 @@ struct Summary: ParsableCommand {
         if let directory = files.directory, let holder = try StoreHolder.find(of: directory.database) {
             try output.line("in use by  \(holder)")
         }
-        try output.line("next       monstore-tool \(ShellWord.quoted(path)) check")
+        try output.line("next       monstore-tool \(Escape.shellWord(path)) check")
         try output.line("")
         let growth = growth(files, reader, prefixes)
         for reason in growth.reasons {
             try output.line("\(reason.sentence)")
-            try output.line("  → \(reason.advice.replacing("PATH", with: ShellWord.quoted(path)))")
+            try output.line("  → \(reason.advice.replacing("PATH", with: Escape.shellWord(path)))")
         }
         if !growth.reasons.isEmpty { try output.line("") }
         let rows = prefixes.sorted { $0.bytes > $1.bytes }.map { $0.row(total: bytes) }

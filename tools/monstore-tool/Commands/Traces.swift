@@ -3,6 +3,7 @@ import CephEncoding
 import CephTypes
 import FoundationEssentials
 import MonitorStore
+import SystemSupport
 
 /// `dump-trace`
 struct DumpTrace: ParsableCommand {
@@ -27,7 +28,7 @@ struct DumpTrace: ParsableCommand {
         var trace = try TraceReader(path: file)
         var output = Output()
         var number: UInt64 = 0
-        var formatter = CephFormatter(format.style ?? .jsonPretty)
+        var formatter = CephFormatter.strict(format.style ?? .jsonPretty)
         try formatter.array("transactions") { list in
             if format.style == nil { _ = list.drain() }
             while number < end, let transaction = try trace.next() {

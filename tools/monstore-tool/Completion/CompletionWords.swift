@@ -4,6 +4,7 @@ import FoundationEssentials
 import Monitor
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// The completions for the last word of a command line, `PATH COMMAND ARGUMENTS…`.
 struct CompletionWords {
@@ -46,7 +47,7 @@ struct CompletionWords {
     }
 
     private static var knownStores: [String] {
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: stores)) ?? []
+        let names = (try? FileSystem.names(in: stores)) ?? []
         return names.sorted().map { "\(stores)/\($0)" }
     }
 

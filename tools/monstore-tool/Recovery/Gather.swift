@@ -23,7 +23,7 @@ struct Gather: ParsableCommand {
         let bundle = try HostBundle(root: root, context: .standard)
         guard file == "-" else {
             try bundle.write(toFile: file)
-            return print(
+            return Terminal.print(
                 "wrote \(file). Copy it to the new monitor's host, and run there: monstore-tool recover \(file)"
             )
         }

@@ -78,17 +78,19 @@ struct Recover: ParsableCommand {
     func run() throws {
         let recovery = try Recovery(settings, context: .standard)
         defer { withExtendedLifetime(recovery) {} }
-        if undo { return print("restored \(try recovery.target.undo()) to its state before the recovery") }
+        if undo {
+            return Terminal.print("restored \(try recovery.target.undo()) to its state before the recovery")
+        }
         try recovery.collect(from: material, hosts: hosts)
         var plan = try showPlan(of: recovery)
         let unsearched = plan.unsearchedHosts
-        if !dryRun, !yes, !unsearched.isEmpty, Terminal.canPrompt,
-            try Terminal.confirms("Search \(unsearched.joined(separator: ", ")) over ssh?")
+        if !dryRun, !yes, !unsearched.isEmpty,
+            Confirmation.ask("Search \(unsearched.joined(separator: ", ")) over ssh?") == .given
         {
             try recovery.search(hosts: unsearched)
             plan = try showPlan(of: recovery)
         }
-        guard !dryRun else { return print("nothing changed (--dry-run)") }
+        guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
         try confirm(plan.contents.rescue)
         try apply(plan, of: recovery)
         showNextSteps(plan)
@@ -126,22 +128,23 @@ struct Recover: ParsableCommand {
                 "OSDs whose maps are missing may have newer pools, which would be deleted; include those OSDs with --hosts or "
                     + "'gather', or pass --without-newer-maps to accept the loss")
         }
-        guard StandardStream.input.isTerminal else {
-            throw cancelled("stdin is not a terminal; pass --yes to continue")
+        switch Confirmation.ask(
+            "After this, the other monitors must never start on their old stores. Continue?")
+        {
+        case .given: return
+        case .declined: throw cancelled("not confirmed")
+        case .notAsked: throw cancelled("stdin is not a terminal; pass --yes to continue")
         }
-        guard
-            try Terminal.confirms(
-                "After this, the other monitors must never start on their old stores. Continue?")
-        else { throw cancelled("not confirmed") }
     }
 
     private func apply(_ plan: Recovery.Plan, of recovery: Recovery) throws {
         let path = recovery.target.path
         let kept = try recovery.apply(plan)
-        print("wrote a new store in \(path)" + (kept.map { "; the old store is kept at \($0)" } ?? ""))
-        if plan.contents.hasNewAdminKey { print(RescuePlan.newAdminKeyNotice(in: path)) }
-        if plan.monitor.startCommand != nil { print("starting mon.\(plan.monitor.name)") }
-        if let status = try plan.monitor.start() { print(status) }
+        Terminal.print(
+            "wrote a new store in \(path)" + (kept.map { "; the old store is kept at \($0)" } ?? ""))
+        if plan.contents.hasNewAdminKey { Terminal.print(RescuePlan.newAdminKeyNotice(in: path)) }
+        if plan.monitor.startCommand != nil { Terminal.print("starting mon.\(plan.monitor.name)") }
+        if let status = try plan.monitor.start() { Terminal.print(status) }
     }
 
     private func showNextSteps(_ plan: Recovery.Plan) {
@@ -153,7 +156,7 @@ struct Recover: ParsableCommand {
             plan.contents.rescue.suspendedStretchMode?.steps ?? [
                 "add monitors until there are three, each with an empty data directory"
             ]
-        print("\nnext:")
-        for (number, step) in steps.enumerated() { print("  \(number + 1). \(step)") }
+        Terminal.print("\nnext:")
+        for (number, step) in steps.enumerated() { Terminal.print("  \(number + 1). \(step)") }
     }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ClusterRecovery
+import SystemSupport
 
 extension RecoveryContext {
     /// The context that the global options select. It prints messages on stderr.

@@ -2,7 +2,6 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import ClusterRecovery
-import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -80,9 +79,12 @@ struct RescueStore: ParsableCommand {
             return try output.finish()
         }
         try output.flush()
-        // Without a terminal this continues, because a script can check the plan with --dry-run first.
-        if rescue.mayLosePools, !yes, try !Terminal.confirms("Continue without the missing OSDs' maps?") {
-            throw ToolError.notFound("nothing written: not confirmed")
+        if rescue.mayLosePools, !yes {
+            switch Confirmation.ask("Continue without the missing OSDs' maps?") {
+            // A script continues: the store goes into an empty directory, and no monitor is started on it.
+            case .given, .notAsked: break
+            case .declined: throw ToolError.notFound("nothing written: not confirmed")
+            }
         }
         try output.line("\nwriting \(target)")
         try output.flush()
@@ -98,7 +100,7 @@ struct RescueStore: ParsableCommand {
     private static func requireEmpty(_ target: String) throws {
         guard
             !FileSystem.exists(target)
-                || (try? FileManager.default.contentsOfDirectory(atPath: target))?.allSatisfy({
+                || (try? FileSystem.names(in: target))?.allSatisfy({
                     $0 == "lost+found"
                 }) == true
         else {

@@ -2,6 +2,7 @@ import CephTypes
 import ClusterRecovery
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 extension StoreAge {
     /// Fails if the store is outdated, unless the operator confirms on a terminal or has passed `--yes`.
@@ -12,14 +13,17 @@ extension StoreAge {
         switch self {
         case .newest: return
         case .unknown:
-            guard asksIfUnknown, Terminal.canPrompt else { return }
+            guard asksIfUnknown else { return }
             prompt = "Is this the newest store of the cluster?"
         case .old(let evidence):
             Terminal.note("\(evidence): OSDs will DELETE the pools created since")
             prompt = "Continue and lose those pools?"
         }
         guard !yes else { return }
-        if Terminal.canPrompt, try Terminal.confirms(prompt) { return }
+        switch (Confirmation.ask(prompt), self) {
+        case (.given, _), (.notAsked, .unknown): return
+        case (.declined, _), (.notAsked, _): break
+        }
         throw ToolError.notFound(
             "stopped: the store may be outdated; use `monstore-tool recover`, which imports the OSDs' newer maps, or pass "
                 + "--yes to continue without them")

@@ -6,7 +6,7 @@ import NIOCore
 /// Ceph's trace format has none. A marker and a CRC-32C therefore follow the transaction's fields, inside its
 /// envelope, where other readers skip them.
 enum TraceChecksum {
-    private static let marker = ByteBuffer(string: "UNDO-CRC")
+    private static let marker = ByteBuffer(cephText: "UNDO-CRC")
     static let trailerSize = marker.readableBytes + 4
     /// The envelope: version, compat, length.
     static let (lengthOffset, envelopeSize) = (2, 6)

@@ -107,8 +107,8 @@ struct UndoLog: ~Copyable {
         try spool.writeTrace(to: path)
         try? spool.remove()
         Terminal.note(
-            "to undo: monstore-tool \(ShellWord.quoted(storePath)) replay-trace "
-                + "\(ShellWord.quoted(path))"
+            "to undo: monstore-tool \(Escape.shellWord(storePath)) replay-trace "
+                + "\(Escape.shellWord(path))"
         )
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import CephTypes
 import ClusterRecovery
 import StoreAnalysis
+import SystemSupport
 
 /// `blame`
 struct BlameCommand: ParsableCommand {

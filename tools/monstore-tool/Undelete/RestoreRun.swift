@@ -2,7 +2,6 @@ import CephEncoding
 import CephTypes
 import ClusterPlan
 import ClusterRecovery
-import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -10,13 +9,13 @@ import SystemSupport
 /// Formats restore commands, and writes the input files that they refer to.
 struct RestoreFiles {
     /// The directory for the commands' input files. Their output files always go to the current directory.
-    var directory = FileManager.default.currentDirectoryPath
+    var directory = FileSystem.resolved(".") ?? "."
 
     func text(of restorables: [RestorableItem]) throws -> String {
         try restorables.map { restorable in
             "# \(restorable.description)\n"
                 + (try restorable.script.text(
-                    freePath: { Self.freePath($0, in: FileManager.default.currentDirectoryPath) },
+                    freePath: { Self.freePath($0, in: FileSystem.resolved(".") ?? ".") },
                     write: { file in
                         let path = Self.freePath(file.name, in: directory)
                         var output = try Output(path: path)
@@ -62,7 +61,7 @@ struct RestoreRun {
         }
         try Self.verifyCluster(is: fsid, in: directory)
         if asking {
-            guard try Terminal.confirms("Run these commands?") else {
+            guard Confirmation.ask("Run these commands?") == .given else {
                 throw ToolError(status: 1, description: "nothing done: not confirmed")
             }
         }
@@ -102,11 +101,11 @@ struct RestoreRun {
         }
         let path = "\(directory)/fsid"
         let status = try ChildProcess.run(["ceph", "fsid"], input: "/dev/null", outputFile: path)
-        guard status == 0, let output = FileManager.default.contents(atPath: path) else {
+        guard status == 0, let output = FileSystem.contents(ofRegularFile: path) else {
             let cause = status == 127 ? "'ceph' is not installed" : "'ceph fsid' failed with status \(status)"
             throw ToolError(status: 1, description: "nothing done: cannot identify the cluster: \(cause)")
         }
-        let found = String(decoding: output, as: UTF8.self)
+        let found = String(cephBytes: output)
         guard found.contains("\(fsid)") else {
             throw ToolError(
                 status: 1,

@@ -1,7 +1,9 @@
 import ArgumentParser
+import CephEncoding
 import CephTypes
 import ClusterRecovery
 import StoreAnalysis
+import SystemSupport
 
 /// `undelete`
 struct Undelete: ParsableCommand {
@@ -96,7 +98,7 @@ struct Undelete: ParsableCommand {
     }
 
     private func noMatchError(_ lost: RestorableItems) -> ToolError {
-        let name = what.map(ShellWord.quoted).joined(separator: " ")
+        let name = what.map(Escape.shellWord).joined(separator: " ")
         guard RestorableItem.Kind(rawValue: what[0]) != nil else {
             let kinds = RestorableItem.Kind.allCases.map(\.rawValue).joined(separator: ", ")
             return ToolError(

@@ -18,7 +18,9 @@ public struct ConfigFile: Hashable, Sendable {
 
     public init() {}
 
-    public init(_ text: some StringProtocol) throws(ConfigFileError) { try self.init(bytes: text.utf8) }
+    public init(_ text: some StringProtocol) throws(ConfigFileError) {
+        try self.init(bytes: String(text).cephBytes)
+    }
 
     public init(bytes: some Sequence<UInt8>) throws(ConfigFileError) {
         let bytes = Array(bytes)

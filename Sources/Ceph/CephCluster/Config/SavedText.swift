@@ -54,7 +54,8 @@ package enum SavedText {
         return result
     }
 
-    private static func decoded(_ bytes: [UInt8]) -> [UInt8] {
+    /// The text as UTF-8 without a byte-order mark.
+    package static func decoded(_ bytes: [UInt8]) -> [UInt8] {
         if bytes.starts(with: [0xef, 0xbb, 0xbf]) { return Array(bytes.dropFirst(3)) }
         // PowerShell writes UTF-16, which Windows calls "Unicode", when output is redirected to a file.
         let isLittle = bytes.starts(with: [0xff, 0xfe])

@@ -27,7 +27,8 @@ public struct FSMap: Hashable, Sendable {
     public init() {}
 
     public func filesystem(named name: String) -> Filesystem? {
-        filesystems.first { $0.value.mdsMap.fsName == name }?.value
+        let name = String(cephText: name)
+        return filesystems.first { $0.value.mdsMap.fsName == name }?.value
     }
 
     /// Every MDS, including standbys, by global id.
@@ -44,7 +45,8 @@ public struct FSMap: Hashable, Sendable {
     }
 
     public func info(named name: String) -> MDSInfo? {
-        standbyDaemons.first { $0.value.name == name }?.value
+        let name = String(cephText: name)
+        return standbyDaemons.first { $0.value.name == name }?.value
             ?? filesystems.lazy.compactMap { $0.value.mdsMap.info.first { $0.value.name == name }?.value }
             .first
     }

@@ -27,10 +27,10 @@ extension CephFormatter {
                 for element in elements { write(&list, element) }
                 return
             }
-            let level = list.level
+            let (level, isStrict) = (list.level, list.isStrict)
             let texts = Mutex(Array(repeating: ByteBuffer(), count: parts))
             DispatchQueue.concurrentPerform(iterations: parts) { part in
-                var formatter = CephFormatter(json: blank, level: level)
+                var formatter = CephFormatter(json: blank, level: level, isStrict: isStrict)
                 let share = elements.dropFirst(count * part / parts).prefix(
                     count * (part + 1) / parts - count * part / parts)
                 for element in share { write(&formatter, element) }

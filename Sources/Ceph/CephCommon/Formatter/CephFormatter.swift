@@ -27,6 +27,8 @@ public struct CephFormatter {
     private var floats: [UInt64: String] = [:]
     /// The release whose field names and order the output follows.
     public let level: CephRelease
+    /// Whether the output must be valid even where Ceph's is not. See ``strict(_:level:)``.
+    private(set) var isStrict = false
 
     public init(_ style: Style = .json, level: CephRelease = .pacific) {
         self.level = level
@@ -40,9 +42,18 @@ public struct CephFormatter {
         }
     }
 
-    init(json: JSONWriter, level: CephRelease) {
+    /// A formatter for output that does not imitate Ceph's, and so is always valid JSON or XML. Ceph escapes
+    /// neither field names nor invalid UTF-8, and writes `nan` as a number.
+    package static func strict(_ style: Style = .json, level: CephRelease = .pacific) -> CephFormatter {
+        var formatter = CephFormatter(style, level: level)
+        formatter.isStrict = true
+        return formatter
+    }
+
+    init(json: JSONWriter, level: CephRelease, isStrict: Bool = false) {
         self.json = json
         self.level = level
+        self.isStrict = isStrict
     }
 
     init(backend: any FormatterBackend, level: CephRelease = .pacific) {
@@ -89,6 +100,7 @@ public struct CephFormatter {
     }
 
     private mutating func open(_ name: String, isArray: Bool) {
+        let name = fieldName(name)
         json?.open(name, isArray: isArray)
         backend?.open(name, isArray: isArray)
     }
@@ -128,7 +140,7 @@ public struct CephFormatter {
 
     @usableFromInline mutating func unsigned(_ name: String, _ number: UInt64) {
         guard json == nil else {
-            json?.number(name, number)
+            json?.number(fieldName(name), number)
             return
         }
         write(name, .number) { $0.append(decimal: number) }
@@ -139,6 +151,8 @@ public struct CephFormatter {
         // Most weights and ratios are integers.
         if value.sign == .plus, value < 100_000, value == value.rounded() {
             int(name, UInt64(value))
+        } else if isStrict, !value.isFinite {
+            null(name)
         } else {
             write(name, .number, general(value))
         }
@@ -182,7 +196,7 @@ public struct CephFormatter {
     public mutating func unquoted(_ name: String, _ text: String) { write(name, .number, text) }
 
     private mutating func write(_ name: String, _ kind: FormatterValueKind, _ value: String) {
-        guard json == nil else {
+        guard json == nil || isStrict else {
             json?.value(name, value, isQuoted: kind != .number)
             return
         }
@@ -194,8 +208,19 @@ public struct CephFormatter {
     ) {
         scratch.removeAll(keepingCapacity: true)
         body(&scratch)
+        if isStrict, scratch.contains(where: { $0 >= 0x7f || $0 < 0x20 }) {
+            // XML cannot hold control characters, not even as entities.
+            scratch = Array((json == nil ? Escape.terminal : Escape.unicode)(String(cephBytes: scratch)).utf8)
+        }
+        let name = fieldName(name)
         json?.value(name, scratch, isQuoted: kind != .number)
         backend?.value(name, scratch, kind)
+    }
+
+    @inline(__always)
+    private func fieldName(_ name: String) -> String {
+        guard isStrict else { return name }
+        return json == nil ? Escape.xmlName(name) : Escape.jsonContents(Escape.unicode(name))
     }
 
     /// An array of integers.

@@ -71,13 +71,13 @@ extension CrushMap {
     public func itemExists(_ id: Int32) -> Bool { itemNames.contains(id) }
 
     /// The item with this name. If several items have it, the one with the highest id, as in Ceph.
-    public func item(named name: String) -> Int32? { itemNames.elements.last { $0.value == name }?.key }
-    public func type(named name: String) -> Int32? { typeNames.elements.last { $0.value == name }?.key }
+    public func item(named name: String) -> Int32? { itemNames.lastKey(named: name) }
+    public func type(named name: String) -> Int32? { typeNames.lastKey(named: name) }
     public func rule(named name: String) -> Int? {
-        ruleNames.elements.last { $0.value == name }.map { Int($0.key) }
+        ruleNames.lastKey(named: name).map { Int($0) }
     }
     public func deviceClass(named name: String) -> Int32? {
-        classNames.elements.last { $0.value == name }?.key
+        classNames.lastKey(named: name)
     }
 
     /// The name of a device's or shadow bucket's class.

@@ -157,7 +157,7 @@ extension OSDMap {
     /// The pool with that name.
     public func pool(named name: String) -> Int64? {
         // If two pools share a name, Ceph's index keeps the later one.
-        poolNames.elements.last { $0.value == name }?.key
+        poolNames.lastKey(named: name)
     }
 }
 

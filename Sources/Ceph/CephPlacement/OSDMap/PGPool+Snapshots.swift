@@ -7,7 +7,10 @@ extension PGPool {
     public var isUnmanagedSnapsMode: Bool { flags.contains(.selfManagedSnaps) }
 
     /// The id of the pool snapshot with this name.
-    public func snapshot(named name: String) -> UInt64? { snaps.first { $0.value.name == name }?.key }
+    public func snapshot(named name: String) -> UInt64? {
+        let name = String(cephText: name)
+        return snaps.first { $0.value.name == name }?.key
+    }
 
     /// Takes a snapshot of the pool.
     public mutating func addSnapshot(_ name: String, stamp: UTime) {

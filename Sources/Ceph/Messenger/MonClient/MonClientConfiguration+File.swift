@@ -32,7 +32,9 @@ extension MonClientConfiguration {
                 "\(path ?? "the command line") names no monitor: mon_host is not set, and DNS has no SRV records for monitors"
             )
         }
-        self.init(monitors: monitors, name: entity, keyring: try Self.keyring(options, path, of: entity))
+        let (keyring, file) = try Self.keyring(options, path, of: entity)
+        self.init(monitors: monitors, name: entity, keyring: keyring)
+        keyringWarning = keyring.exposureWarning(forFile: file)
         policy = AuthPolicy(ownType: .client, options: options)
     }
 
@@ -70,8 +72,8 @@ extension MonClientConfiguration {
 
     private static func keyring(
         _ options: MonitorOptions, _ path: String?, of entity: AuthEntityName
-    ) throws -> KeyRing {
-        let directory = URL(fileURLWithPath: path ?? "./ceph.conf").deletingLastPathComponent().path
+    ) throws -> (KeyRing, file: String) {
+        let directory = FileSystem.parent(of: FileSystem.absolute(path ?? "ceph.conf"))
         let names = options.expand(options.string(.keyring)).split(separator: ",").map(String.init)
         for name in names {
             let file = name.hasPrefix("/") ? name : "\(directory)/\(name)"
@@ -85,7 +87,7 @@ extension MonClientConfiguration {
                 throw ClusterFileError(
                     "\(file) has no key for \(entity): pass the right keyring with --keyring")
             }
-            return ring
+            return (ring, file)
         }
         throw ClusterFileError(
             "no keyring found for \(entity) (tried \(names.joined(separator: ", "))); pass one with --keyring"

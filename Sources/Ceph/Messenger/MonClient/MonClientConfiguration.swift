@@ -36,6 +36,8 @@ public struct MonClientConfiguration: Sendable {
     package var number: Int64 = -1
     /// Called whenever a monitor has accepted this client.
     package var onSession: (@Sendable () -> Void)?
+    /// A warning about the keyring's file, which the program should print.
+    package var keyringWarning: String?
     /// See ``MessengerConfiguration/log``.
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
 

@@ -63,9 +63,9 @@ extension Request {
 extension String {
     /// The text in brackets, truncated if long, because a log line is rewritten with every summary.
     fileprivate var bracketed: String {
-        let (length, limit) = (utf8.count, 4096)
+        let (length, limit) = (cephByteCount, 4096)
         guard length > limit else { return "[\(self)]" }
-        return "[\(String(decoding: utf8.prefix(limit), as: UTF8.self))… (\(length) bytes in all)]"
+        return "[\(bytePrefix(limit))… (\(length) bytes in all)]"
     }
 }
 

@@ -138,7 +138,7 @@ struct StatusReport: MonitorComponent {
             }
             dumpStatus(to: &pong)
         }
-        monitor.reply(to: request, MPing(status: String(buffer: formatter.output)))
+        monitor.reply(to: request, MPing(status: formatter.output.cephText))
     }
 
     /// The peers that this monitor probes while it has no quorum.

@@ -69,7 +69,7 @@ extension Session {
         guard name != "monmap", name != "config" else { return true }
         // Since 20.2, a subscription that has a capability of its own does not need `mon r` as well.
         let mayReadMon = isCapable("mon", .read)
-        guard name.utf8.count <= 1024, mayReadMon || release >= .tentacle else { return false }
+        guard name.cephByteCount <= 1024, mayReadMon || release >= .tentacle else { return false }
         switch name {
         case "osdmap": return isCapable("osd", .read)
         case "osd_pg_creates": return isCapable("osd", .write)

@@ -58,7 +58,7 @@ final class AdminCommands {
         let reply: (CommandReply) -> Void = { answer in
             guard answer.code < 0 else { return done(answer.output) }
             let words = Errno(rawValue: -answer.code).description
-            var text = ByteBuffer(string: "ERROR: (\(-answer.code)) \(words)\n\(answer.status)\n")
+            var text = ByteBuffer(cephText: "ERROR: (\(-answer.code)) \(words)\n\(answer.status)\n")
             text.writeImmutableBuffer(answer.output)
             done(text)
         }

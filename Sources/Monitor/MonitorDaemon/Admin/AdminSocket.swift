@@ -28,9 +28,12 @@ final class AdminSocket: Sendable {
     static func open(
         _ path: String, mode: mode_t? = nil, on loop: any EventLoop, commands: NIOLoopBound<AdminCommands>
     ) async throws -> AdminSocket {
+        guard let address = sockaddr_un(path: path).map({ NIOCore.SocketAddress($0) }) else {
+            throw UsageError("admin_socket \(path): the path is too long for a socket; set a shorter one")
+        }
         // A socket without a listener was left by a killed process.
         if FileSystem.exists(path) {
-            let other = try? await ClientBootstrap(group: loop).connect(unixDomainSocketPath: path).get()
+            let other = try? await ClientBootstrap(group: loop).connect(to: address).get()
             guard other == nil else {
                 try? await other?.close()
                 throw UsageError("admin_socket \(path): another process is listening on this socket")
@@ -46,8 +49,8 @@ final class AdminSocket: Sendable {
                         AdminConnection(commands: commands, loop: loop))
                 }
             }
-            .bind(unixDomainSocketPath: path).get()
-        chmod(path, mode ?? 0o755)
+            .bind(to: address).get()
+        chmod(path.cephCString, mode ?? 0o755)
         return AdminSocket(path: path, channel: channel)
     }
 
@@ -110,7 +113,7 @@ private final class AdminConnection: ChannelInboundHandler {
             return #"{"prefix":"\#(number < names.count ? names[Int(number)] : "\(number)")"}"#
         }
         guard let end = bytes.firstIndex(where: { $0 == 0 || $0 == UInt8(ascii: "\n") }) else { return nil }
-        return received.readString(length: end - received.readerIndex)
+        return received.readBytes(length: end - received.readerIndex).map(String.init(cephBytes:))
     }
 
     func errorCaught(context: ChannelHandlerContext, error: any Error) { context.close(promise: nil) }

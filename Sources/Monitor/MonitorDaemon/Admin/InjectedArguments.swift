@@ -14,7 +14,7 @@ struct InjectedArguments {
     /// - Parameter texts: `--debug_mon=10 --mon_lease 7 --no_mon_compact_on_start`, split anywhere between
     ///   words.
     init(_ texts: [String]) {
-        var rest = texts.flatMap { $0.split(whereSeparator: \.isWhitespace) }[...]
+        var rest = texts.flatMap { $0.split(whereSeparator: \.isCephSpace) }[...]
         while let argument = rest.popFirst() {
             guard argument.hasPrefix("--") else {
                 unknown.append(String(argument))

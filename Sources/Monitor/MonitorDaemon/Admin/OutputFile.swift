@@ -17,10 +17,10 @@ struct OutputFile {
         guard format == "json" || format == "json-pretty" else {
             throw CommandError(.invalid, "unsupported format for --output-file")
         }
-        var name = Array((path == ":tmp:" ? Self.template(options) : path).utf8CString)
+        var name = (path == ":tmp:" ? Self.template(options) : path).cephCString
         let descriptor =
             path == ":tmp:" ? mkstemp(&name) : open(name, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0o600)
-        self.path = String(decoding: name.dropLast().map(UInt8.init(bitPattern:)), as: UTF8.self)
+        self.path = String(cephCString: name)
         guard descriptor >= 0 else {
             let reason = Errno.last
             throw CommandError(.input, "cannot create output file \(self.path): \(reason)")
@@ -37,7 +37,7 @@ struct OutputFile {
     func write(_ answer: CommandReply) -> CommandReply {
         let bytes = answer.output
         do {
-            try Data(bytes.readableBytesView).write(to: URL(filePath: path))
+            try FileSystem.write(bytes.readableBytesView, to: path, mode: 0o600)
         } catch {
             try? FileSystem.remove(path)
             return CommandReply(code: -ErrorNumber.input.rawValue, status: "output file \(path): \(error)")

@@ -4,6 +4,7 @@ import CephTypes
 import FoundationEssentials
 import Glibc
 import Monitor
+import SystemSupport
 
 /// Writes reports for `ceph crash`, one directory each in `crash_dir` (src/global/signal_handler.cc). The
 /// `ceph-crash` service uploads them, and the cluster then warns of a recent crash.
@@ -41,18 +42,17 @@ struct CrashReports {
             report.array("backtrace") { _ in }
         }
         let report = "\(directory)/\(id)"
-        try FileManager.default.createDirectory(
-            atPath: report, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
-        try Data(text.utf8).write(to: URL(filePath: "\(report)/meta"))
-        try Data().write(to: URL(filePath: "\(report)/done"))
+        try FileSystem.makeDirectory(report, mode: 0o700)
+        try FileSystem.write(text.cephBytes, to: "\(report)/meta", mode: 0o600)
+        try FileSystem.write([], to: "\(report)/done", mode: 0o600)
     }
 
     private func object(_ more: (inout CephFormatter) -> Void) -> String {
-        var formatter = CephFormatter(.jsonPretty)
+        var formatter = CephFormatter.strict(.jsonPretty)
         formatter.object("crash") { report in
             for fact in facts { report.string(fact.name, fact.value) }
             more(&report)
         }
-        return String(buffer: formatter.output)
+        return formatter.output.cephText
     }
 }

@@ -5,6 +5,7 @@ import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
 import Synchronization
+import SystemSupport
 
 /// The daemon's log in Ceph's format, written to a file, standard error, the journal, syslog or Graylog.
 final class FileLog: DaemonLog {
@@ -170,7 +171,7 @@ final class FileLog: DaemonLog {
         if goesToStandardError { StandardError.write(settings.standardErrorPrefix + text) }
         files.withLockedValue { files in
             files.followRotation()
-            files.own?.write(text.utf8)
+            files.own?.write(text.cephBytes)
         }
     }
 
@@ -183,7 +184,7 @@ final class FileLog: DaemonLog {
             time: SystemTime.now, thread: UInt64(pthread_self()), level: -1, subsystem: .none,
             text: LogText.line(text))
         let text = formatted(line, settings.withLockedValue { $0 })
-        files.withLockedValue { $0.own?.write(text.utf8) }
+        files.withLockedValue { $0.own?.write(text.cephBytes) }
     }
 
     /// Writes the recent lines, the oldest first, and the levels of the subsystems (`dump_recent`).
@@ -204,7 +205,7 @@ final class FileLog: DaemonLog {
         if let path = settings.path { text += "  log_file \(path)\n" }
         text += "--- end dump of recent events ---\n"
         if settings.toStandardError { StandardError.write(text) }
-        files.withLockedValue { $0.own?.write(text.utf8) }
+        files.withLockedValue { $0.own?.write(text.cephBytes) }
     }
 
     private func formatted(_ line: RecentLines.Line, _ settings: Settings) -> String {
@@ -222,7 +223,7 @@ final class FileLog: DaemonLog {
     }
 
     private func json(_ line: RecentLines.Line) -> String {
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.object("line") { item in
             item.stream("stamp", line.time)
             item.int("level", line.level)

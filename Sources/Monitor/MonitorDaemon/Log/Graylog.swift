@@ -78,7 +78,7 @@ final class Graylog: Sendable {
     }
 
     private func send(to server: Server, _ fields: (inout CephFormatter) -> Void) {
-        var formatter = CephFormatter(.json)
+        var formatter = CephFormatter.strict(.json)
         formatter.object("") { message in
             message.string("version", "1.1")
             message.string("host", host)
@@ -128,7 +128,7 @@ final class Graylog: Sendable {
     }
 
     private static func compressed(_ text: String) -> [UInt8]? {
-        let bytes = Array(text.utf8)
+        let bytes = text.cephBytes
         var size = compressBound(uLong(bytes.count))
         var output = [UInt8](repeating: 0, count: Int(size))
         guard compress(&output, &size, bytes, uLong(bytes.count)) == Z_OK else { return nil }
@@ -148,12 +148,12 @@ extension UTime {
 extension LogEntry {
     /// The `_who` field: the sender's name and addresses, as two concatenated JSON objects.
     fileprivate var graylogSender: String {
-        var name = CephFormatter(.json)
+        var name = CephFormatter.strict(.json)
         name.object("") { item in
             item.string("type", rank.type.name)
             item.int("num", UInt64(bitPattern: rank.number))
         }
-        var location = CephFormatter(.json)
+        var location = CephFormatter.strict(.json)
         location.object("") { addresses.dumpAddresses(to: &$0) }
         return name.text + location.text
     }

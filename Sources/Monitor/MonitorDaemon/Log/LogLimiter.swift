@@ -32,8 +32,8 @@ final class LogLimiter: Sendable {
                 return lines
             }
             state.written += 1
-            guard line.utf8.count > Self.longestLine else { return lines + [line] }
-            return lines + [String(decoding: line.utf8.prefix(Self.longestLine), as: UTF8.self) + "…"]
+            guard line.cephByteCount > Self.longestLine else { return lines + [line] }
+            return lines + [line.bytePrefix(Self.longestLine) + "…"]
         }
     }
 }

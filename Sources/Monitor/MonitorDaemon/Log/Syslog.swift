@@ -1,6 +1,7 @@
 import CephTypes
 import Glibc
 import SystemPackage
+import SystemSupport
 
 /// Writes directly to the syslog socket, because `syslog(3)` can block and a monitor must not.
 final class Syslog: Sendable {
@@ -58,11 +59,8 @@ final class Syslog: Sendable {
 extension FileDescriptor {
     /// Sends a datagram to a Unix socket without blocking, and returns whether it was accepted.
     func send(_ text: String, to path: String) -> Bool {
-        var address = sockaddr_un()
-        address.sun_family = sa_family_t(AF_UNIX)
-        guard path.utf8.count < MemoryLayout.size(ofValue: address.sun_path) else { return false }
-        withUnsafeMutableBytes(of: &address.sun_path) { $0.copyBytes(from: path.utf8) }
-        let bytes = Array(text.utf8)
+        guard let address = sockaddr_un(path: path) else { return false }
+        let bytes = text.cephBytes
         let sent = withUnsafePointer(to: address) { pointer in
             pointer.withMemoryRebound(to: sockaddr.self, capacity: 1) {
                 sendto(

@@ -18,7 +18,8 @@ enum StoreVerification {
             let hole = try? LogHole.find(in: directory.database), synced.precede(hole)
         else { return nil }
         let (path, kept) = ("\(directory.database)/\(hole.name)", "\(dataDirectory)/unsynced_tail")
-        try MonitorDataDirectory.write(FileSystem.contents(of: path).dropFirst(hole.intactSize), to: kept)
+        try MonitorDataDirectory.write(
+            FileSystem.contents(of: path, limit: .max).dropFirst(hole.intactSize), to: kept)
         try FileSystem.truncate(path, to: hole.intactSize)
         return
             "\(path) has an incomplete, unsynced write at byte \(hole.intactSize); moved the rest of the log to \(kept)"

@@ -25,7 +25,7 @@ enum Accounts {
     }
 
     private static func line(of path: String, where isWanted: ([String]) -> Bool) -> [String]? {
-        let text = String(decoding: FileSystem.contents(ofRegularFile: path) ?? [], as: UTF8.self)
+        let text = String(cephBytes: FileSystem.contents(ofRegularFile: path) ?? [])
         return text.split(separator: "\n").lazy
             .map { $0.split(separator: ":", omittingEmptySubsequences: false).map(String.init) }
             .first(where: isWanted)

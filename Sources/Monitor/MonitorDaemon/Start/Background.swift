@@ -1,4 +1,3 @@
-import FoundationEssentials
 import Glibc
 import SystemSupport
 
@@ -8,7 +7,7 @@ enum Background {
     private static let variable = "SWIFT_CEPH_MON_READY_FD"
 
     /// Whether this process was started by ``start(_:)``.
-    static var isChild: Bool { ProcessInfo.processInfo.environment[variable] != nil }
+    static var isChild: Bool { Invocation.environment[variable] != nil }
 
     /// - Returns: the exit status for the foreground process.
     static func start(_ arguments: [String]) throws -> Int32 {
@@ -18,9 +17,9 @@ enum Background {
         closeOnStart(exceptFor: ends[1])
         let program = "/proc/self/exe"
         let own =
-            (try? FileManager.default.destinationOfSymbolicLink(atPath: program)) ?? CommandLine.arguments[0]
+            FileSystem.resolved(program) ?? Invocation.arguments[0]
         var child = Spawn([own] + arguments + ["-f"])
-        child.environment = ProcessInfo.processInfo.environment.merging([variable: "\(ends[1])"]) { $1 }
+        child.environment = Invocation.environment.merging([variable: "\(ends[1])"]) { $1 }
         child.redirections = [.read(0, from: "/dev/null"), .write(1, to: "/dev/null"), .close(ends[0])]
         child.startsSession = true
         do {
@@ -46,7 +45,7 @@ enum Background {
 
     /// Notifies the foreground process that the monitor is listening.
     static func notifyReady() {
-        guard let text = ProcessInfo.processInfo.environment[variable], let descriptor = Int32(text) else {
+        guard let text = Invocation.environment[variable], let descriptor = Int32(text) else {
             return
         }
         var byte: UInt8 = 1

@@ -1,4 +1,5 @@
 import CephTypes
+import Messenger
 import NIOCore
 import SystemSupport
 
@@ -9,7 +10,12 @@ extension DaemonConfiguration {
     /// The file in the data directory comes first, as in `ceph-mon`: the `keyring` option often names the
     /// administrator's file for every program. The other files are used only if the data directory has no
     /// key.
-    var monitorKeyring: KeyRing {
+    var monitorKeyring: KeyRing { monitorKeyFile?.keyring ?? KeyRing() }
+
+    /// A warning if other users can read the file of ``monitorKeyring``.
+    var keyringWarning: String? { monitorKeyFile.flatMap { $0.keyring.exposureWarning(forFile: $0.path) } }
+
+    private var monitorKeyFile: (path: String, keyring: KeyRing)? {
         let candidates =
             ["\(dataDirectory)/keyring", commandLine.keyring].compactMap(\.self).flatMap(paths(in:))
             + paths(in: path(.keyring))
@@ -17,9 +23,9 @@ extension DaemonConfiguration {
             guard let data = FileSystem.contents(ofRegularFile: path),
                 let keyring = try? KeyRing(bytes: ByteBuffer(bytes: data)).monitors, !keyring.keys.isEmpty
             else { continue }
-            return keyring
+            return (path, keyring)
         }
-        return KeyRing()
+        return nil
     }
 
     /// The paths in a list such as the `keyring` option.
@@ -33,6 +39,6 @@ extension DaemonConfiguration {
         let (key, file) = (options.string(.key), path(.keyfile))
         guard key.isEmpty, !file.isEmpty else { return key }
         let data = try Files.contents(of: file == "-" ? "/dev/stdin" : file, for: "the mon. key")
-        return String(decoding: data, as: UTF8.self).filter { !$0.isWhitespace }
+        return String(cephBytes: Array(data)).filter { !$0.isWhitespace }
     }
 }

@@ -23,7 +23,7 @@ struct DaemonConfiguration {
     /// - Parameter program: the name under which this process was started.
     init(
         _ commandLine: MonitorCommandLine, environment: [String: String],
-        program: String = CommandLine.arguments.first ?? ""
+        program: String = Invocation.arguments.first ?? ""
     ) throws {
         self.commandLine = commandLine
         installed = InstalledCeph(program: program, environment: environment)
@@ -130,7 +130,7 @@ struct DaemonConfiguration {
 
     private var values: [String: String] {
         get throws {
-            var formatter = CephFormatter(.json)
+            var formatter = CephFormatter.strict(.json)
             formatter.object("config") { options.show(to: &$0) }
             return try JSONDecoder().decode([String: String].self, from: Data(formatter.text.utf8))
         }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Glibc
 import Monitor
 import NIOConcurrencyHelpers
 import SystemSupport
@@ -31,7 +32,7 @@ final class DaemonProcess: Sendable {
         crashes = CrashReports(configuration)
         if configuration.options.bool(.fatal_signal_handlers) { crashes?.watch(log: log.path) }
         let directory = configuration.path(.chdir)
-        if !directory.isEmpty, !FileManager.default.changeCurrentDirectoryPath(directory) {
+        if !directory.isEmpty, chdir(directory.cephCString) != 0 {
             log.note("chdir: cannot enter \(directory); keeping the current directory", level: -1)
         }
     }

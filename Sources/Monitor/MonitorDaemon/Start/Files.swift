@@ -31,35 +31,38 @@ enum Files {
         }
     }
 
-    static func write(_ text: String, toPublic path: String) throws { try write(text.utf8, toPublic: path) }
+    static func write(_ text: String, toPublic path: String) throws {
+        try write(text.cephBytes, toPublic: path)
+    }
 
     /// Changes the owner of a file or directory that this process's user owns. Symlinks and hard-linked files
     /// are left alone.
-    static func give(_ path: String, to user: uid_t, _ group: gid_t) {
-        let descriptor = open(path, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC)
-        guard descriptor >= 0 else { return }
-        defer { close(descriptor) }
-        guard let status = try? FileStatus(of: descriptor, named: path), status.owner.user == geteuid(),
-            status.owner.user != user, status.isDirectory || (status.isRegularFile && status.linkCount == 1)
+    /// - Parameter directory: the descriptor of the directory against which a relative path is resolved.
+    static func give(_ path: String, in directory: Int32 = AT_FDCWD, to owner: FileOwner) {
+        guard let file = try? OpenFile(notFollowing: path, in: directory), let status = try? file.status(),
+            status.owner.user == geteuid(), status.owner.user != owner.user,
+            status.isDirectory || (status.isRegularFile && status.linkCount == 1)
         else { return }
-        _ = fchown(descriptor, user, group)
+        try? file.setOwner(owner)
     }
 
-    /// Gives the files in a data directory to the directory's owner, because root may have created some of
-    /// them.
-    static func giveToOwner(ofDirectory directory: String) {
-        guard geteuid() == 0, let owner = try? FileStatus(of: directory).owner, owner.user != 0 else {
-            return
-        }
-        give(storeIn: directory, to: owner.user, owner.group)
+    /// Gives the files in a data directory and in its `store.db` to the directory's owner, because root may
+    /// have created some of them.
+    ///
+    /// That owner can rename everything in the directory, also during this call. Each name is therefore looked
+    /// up in an open directory, and no symlink is followed.
+    /// - Parameter expected: the owner to give the files to; nothing changes if the directory has another user.
+    static func giveToOwner(ofDirectory path: String, expecting expected: FileOwner? = nil) {
+        guard geteuid() == 0, let directory = try? OpenFile(directory: path),
+            let found = try? directory.status().owner, found.user != 0, found.user == (expected ?? found).user
+        else { return }
+        giveContents(of: directory, to: expected ?? found)
+        guard let database = try? OpenFile(notFollowing: "store.db", in: directory.raw) else { return }
+        giveContents(of: database, to: expected ?? found)
     }
 
-    static func give(storeIn directory: String, to user: uid_t, _ group: gid_t) {
-        for part in [directory, "\(directory)/store.db"] {
-            for name in (try? FileSystem.names(in: part)) ?? [] {
-                give("\(part)/\(name)", to: user, group)
-            }
-        }
+    private static func giveContents(of directory: borrowing OpenFile, to owner: FileOwner) {
+        for name in (try? directory.names()) ?? [] { give(name, in: directory.raw, to: owner) }
     }
 
     /// Describes an error, with advice if there is any.

@@ -12,7 +12,7 @@ struct InstalledCeph {
     /// slow, and that name may belong to this program. Fails if there is no such script.
     /// - Parameters:
     ///   - program: the name under which this process was started. Its directory is searched before `PATH`.
-    init?(program: String = CommandLine.arguments.first ?? "", environment: [String: String]) {
+    init?(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
         let own = program.contains("/") ? [FileSystem.parent(of: program)] : []
         let directories = own + (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
         guard let found = directories.lazy.compactMap({ InstalledCeph(script: "\($0)/ceph") }).first else {

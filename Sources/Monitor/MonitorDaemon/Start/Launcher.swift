@@ -1,6 +1,7 @@
 import CephTypes
 import Glibc
 import Monitor
+import SystemSupport
 
 /// Runs the daemon from the command line to the exit code.
 public enum Launcher {
@@ -23,14 +24,14 @@ public enum Launcher {
         do {
             let commandLine = try MonitorCommandLine(
                 arguments, after: DaemonConfiguration.arguments(in: environment))
-            if commandLine.showsArguments { print("args: \(arguments.joined(separator: " "))") }
+            if commandLine.showsArguments { Terminal.print("args: \(arguments.joined(separator: " "))") }
             switch commandLine.task {
             case .help:
-                print(MonitorCommandLine.usage, terminator: "")
+                Terminal.print(MonitorCommandLine.usage, terminator: "")
                 return .ended(0)
             case .version:
                 let version = InstalledCeph.shownVersion(with: InstalledCeph(environment: environment))
-                print("\(version.pretty), swift-ceph-mon \(MonitorVersion.own)")
+                Terminal.print("\(version.pretty), swift-ceph-mon \(MonitorVersion.own)")
                 return .ended(0)
             case .generateKeyring(let path):
                 // With an aes key in its first keyring, a cluster of 20.2 would have to allow that weak type.
@@ -42,6 +43,7 @@ public enum Launcher {
             let configuration = try DaemonConfiguration(commandLine, environment: environment)
             for warning in configuration.warnings { StandardError.write("\(warning)\n") }
             if let text = try configuration.requestedOutput { return .ended(show(text)) }
+            if !Background.isChild, let warning = configuration.keyringWarning { Terminal.note(warning) }
             let privileges = try Privileges(configuration)
             if let warning = privileges.warning { StandardError.write("\(warning)\n") }
             if case .run = commandLine.task {
@@ -59,7 +61,7 @@ public enum Launcher {
     }
 
     private static func show(_ text: String) -> Int32 {
-        print(text)
+        Terminal.print(text)
         return 0
     }
 
@@ -86,7 +88,7 @@ public enum Launcher {
             try StoreTasks.makeStore(configuration, log)
         case .check:
             let check = ReplacementCheck(configuration)
-            print(check.report)
+            Terminal.print(check.report)
             return check.hasPassed ? 0 : 1
         case .extractMonMap(let path): try StoreTasks.extractMonMap(path, configuration)
         case .injectMonMap(let path): try StoreTasks.injectMonMap(path, configuration)

@@ -83,24 +83,23 @@ struct Privileges: Equatable {
 
     /// Creates the admin socket's directory for the target user, while this process still has its privileges.
     func makeRunDirectory(_ path: String) {
-        guard !path.isEmpty, (try? FileSystem.makeDirectory(path, mode: 0o755)) != nil else { return }
+        guard !path.isEmpty, (try? FileSystem.makeDirectory(path, mode: 0o755)) != nil,
+            let directory = try? OpenFile(notFollowing: path), (try? directory.status().isDirectory) == true
+        else { return }
         // The `umask` has removed the permissions that the socket's clients need.
-        chmod(path, 0o755)
-        if user != nil || group != nil { chown(path, user ?? geteuid(), group ?? getegid()) }
+        try? directory.setMode(0o755)
+        try? directory.setOwner(FileOwner(user: user ?? geteuid(), group: group ?? getegid()))
     }
 
     /// Gives the store's files and the logs to the target user, because root may have created them (`--mkfs`,
     /// `--inject-monmap`). A data directory that belongs to another user is left unchanged.
     func handOver(_ configuration: DaemonConfiguration) {
         guard let user, user != 0, geteuid() == 0 else { return }
-        let group = group ?? getegid()
-        let directory = configuration.dataDirectory
-        if (try? FileStatus(of: directory).owner.user) == user {
-            Files.give(storeIn: directory, to: user, group)
-        }
+        let owner = FileOwner(user: user, group: group ?? getegid())
+        Files.giveToOwner(ofDirectory: configuration.dataDirectory, expecting: owner)
         let settings = FileLog.Settings(configuration.options, toStandardError: false)
         for path in [settings.path].compactMap(\.self) + settings.cluster.paths.values {
-            Files.give(path, to: user, group)
+            Files.give(path, to: owner)
         }
     }
 

@@ -66,10 +66,10 @@ enum StoreTasks {
             let key = try configuration.givenKey()
             if !key.isEmpty {
                 let text = "[mon.]\n\tkey = \(key)\n\tcaps mon = \"allow *\"\n"
-                guard (try? KeyRing(bytes: ByteBuffer(string: text))) != nil else {
+                guard (try? KeyRing(bytes: ByteBuffer(cephText: text))) != nil else {
                     throw UsageError("--key: not a valid key; 'ceph-authtool --gen-print-key' generates one")
                 }
-                return ByteBuffer(string: text)
+                return ByteBuffer(cephText: text)
             }
             guard configuration.commandLine.keyring != nil || areNeeded else { return nil }
             throw UsageError(
@@ -102,7 +102,7 @@ enum StoreTasks {
         }
         guard magic == CephEncoder.encode(StoredText.monitorMagic) else {
             throw UsageError(
-                "\(directory) does not contain a monitor store: its magic is '\(String(buffer: magic))'")
+                "\(directory) does not contain a monitor store: its magic is '\(magic.cephText)'")
         }
     }
 

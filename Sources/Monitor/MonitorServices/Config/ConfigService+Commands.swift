@@ -30,8 +30,8 @@ extension ConfigService {
         var who = try call.arguments.string("who") ?? ""
         if call.release >= .tentacle {
             who = who.split(separator: "/", omittingEmptySubsequences: false).map { part in
-                let start = part.drop(while: \.isWhitespace)
-                return String(start.reversed().drop(while: \.isWhitespace).reversed())
+                let start = part.drop(while: \.isCephSpace)
+                return String(start.reversed().drop(while: \.isCephSpace).reversed())
             }.joined(separator: "/")
         }
         guard let (section, mask) = OptionMask.parse(who) else {

@@ -76,7 +76,7 @@ public final class KeyValueService: ServiceState, PaxosService {
     /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
     /// with one of `prefixes`.
     public func erase(keysWith prefixes: [String]) throws {
-        for key in try store.keys(of: Self.valuePrefix) where prefixes.contains(where: key.hasPrefix) {
+        for key in try store.keys(of: Self.valuePrefix) where prefixes.contains(where: key.hasBytePrefix) {
             erase(key)
         }
     }
@@ -105,7 +105,7 @@ public final class KeyValueService: ServiceState, PaxosService {
                     guard let value = try value(version) else { continue }
                     let changes = try CephDecoder.decode(
                         KeyValueVersion.self, from: value, named: "kv/\(version)")
-                    for (key, value) in changes.changes where key.hasPrefix(prefix) {
+                    for (key, value) in changes.changes where key.hasBytePrefix(prefix) {
                         update.values[key] = .some(value)
                     }
                 }

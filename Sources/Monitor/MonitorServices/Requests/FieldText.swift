@@ -6,11 +6,13 @@ enum FieldText {
     /// - Parameter name: names the input in the error message.
     static func fields(in text: String, of name: String) throws(CommandError) -> [String: String] {
         let (bytes, decoder) = (Data(text.utf8), JSONDecoder())
-        if let object = try? decoder.decode([String: String].self, from: bytes) { return object }
+        if let object = try? decoder.decode([String: String].self, from: bytes) {
+            return Dictionary(object.map { (String(cephText: $0), String(cephText: $1)) }) { $1 }
+        }
         guard (try? decoder.decode(AnyValue.self, from: bytes)) == nil else {
             throw CommandError(.invalid, "\(name) must be a JSON object of strings, or words key=value")
         }
-        let words = text.split(whereSeparator: \.isWhitespace).map { word in
+        let words = text.split(whereSeparator: \.isCephSpace).map { word in
             let parts = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             return (String(parts[0]), parts.count > 1 ? String(parts[1]) : "")
         }

@@ -35,9 +35,9 @@ package struct RequestMark {
     func append(to transaction: inout StoreTransaction) {
         let key = "\(monitor).\(number)"
         if let reply, reply.code == 0, !reply.status.isEmpty || reply.output.readableBytes > 0,
-            reply.status.utf8.count + reply.output.readableBytes <= Self.longestReply
+            reply.status.cephByteCount + reply.output.readableBytes <= Self.longestReply
         {
-            var encoder = CephEncoder(capacity: 8 + reply.status.utf8.count + reply.output.readableBytes)
+            var encoder = CephEncoder(capacity: 8 + reply.status.cephByteCount + reply.output.readableBytes)
             encoder.encode(reply.status)
             encoder.encode(reply.output)
             transaction.put(Self.prefix, key, encoder.buffer)

@@ -1,7 +1,6 @@
 import CephCommands
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Glibc
 import Messenger
 import NIOCore
@@ -35,11 +34,10 @@ package struct AdminSocketClient {
 
     /// Finds the socket of a cephadm container, which the host sees in a subdirectory named after the fsid.
     private static func cephadmPath(_ standard: String) -> String? {
-        let file = URL(fileURLWithPath: standard)
-        let directory = file.deletingLastPathComponent().path
-        let names = (try? FileManager.default.contentsOfDirectory(atPath: directory)) ?? []
+        let (directory, file) = (FileSystem.parent(of: standard), standard.split(separator: "/").last ?? "")
+        let names = (try? FileSystem.names(in: directory)) ?? []
         let found = names.filter { CephUUID($0) != nil }
-            .map { (name: String) -> String in "\(directory)/\(name)/\(file.lastPathComponent)" }
+            .map { (name: String) -> String in "\(directory)/\(name)/\(file)" }
             .filter(FileSystem.exists)
         return found.count == 1 ? found[0] : nil
     }
@@ -70,7 +68,7 @@ package struct AdminSocketClient {
         var limit = timeval(tv_sec: timeout, tv_usec: 0)
         setsockopt(number, SOL_SOCKET, SO_RCVTIMEO, &limit, socklen_t(MemoryLayout<timeval>.size))
         try connect(number)
-        try file.writeAll(json.utf8 + [0])
+        try file.writeAll(json.cephBytes + [0])
         var reply = ByteBuffer()
         var length: UInt32?
         while length.map({ reply.readableBytes < $0 }) ?? true {
@@ -87,14 +85,7 @@ package struct AdminSocketClient {
     }
 
     private func connect(_ socket: Int32) throws {
-        var address = sockaddr_un()
-        address.sun_family = sa_family_t(AF_UNIX)
-        let fits = withUnsafeMutableBytes(of: &address.sun_path) { field in
-            guard path.utf8.count < field.count else { return false }
-            field.copyBytes(from: path.utf8)
-            return true
-        }
-        guard fits else { throw Errno.fileNameTooLong }
+        guard let address = sockaddr_un(path: path) else { throw Errno.fileNameTooLong }
         let result = withUnsafePointer(to: address) {
             $0.withMemoryRebound(to: sockaddr.self, capacity: 1) {
                 Glibc.connect(socket, $0, socklen_t(MemoryLayout<sockaddr_un>.size))

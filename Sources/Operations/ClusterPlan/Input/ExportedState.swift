@@ -60,7 +60,7 @@ package struct ExportedState {
         changes.putOnly("auth", 1, CephEncoder.encode(auth, level: level), isFull: true)
         changes.put("auth", 1, CephEncoder.encode(AuthVersion(), level: level))
         for (key, value) in configKeys.sorted(by: { $0.key < $1.key }) {
-            changes.put(StoredValues.userPrefix, key, ByteBuffer(string: value))
+            changes.put(StoredValues.userPrefix, key, ByteBuffer(cephText: value))
         }
         for (osd, name) in objectStores {
             changes.put("osd_metadata", "\(osd)", DaemonMetadata(["osd_objectstore": name]).encoded())

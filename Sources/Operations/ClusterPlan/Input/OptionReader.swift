@@ -23,6 +23,9 @@ struct OptionReader {
         return nil
     }
 
+    /// Treats an option that was just read as ordinary words.
+    mutating func keep(_ option: String, _ value: String) { words.append("\(option)=\(value)") }
+
     /// Takes the following words that satisfy a condition.
     mutating func values(while isValue: (String) -> Bool) -> [String] {
         let values = rest.prefix(while: isValue)

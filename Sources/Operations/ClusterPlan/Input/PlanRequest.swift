@@ -47,7 +47,7 @@ package struct PlanRequest: Sendable {
             default: input = ByteBuffer(bytes: try PlannedCommand.contents(of: options.value(of: option)))
             }
         }
-        let words = PlanScript.withoutProgram(options.words)
+        let words = try PlanScript.withoutClientOptions(PlanScript.withoutProgram(options.words))
         guard words.isEmpty || files.isEmpty else {
             throw PlanError(usage: "expected either a command or --file, not both")
         }
@@ -86,7 +86,7 @@ package struct PlanRequest: Sendable {
 
     private static func commands(inFile path: String) throws(PlanError) -> [PlannedCommand] {
         let (bytes, commands): ([UInt8], [PlannedCommand])
-        bytes = try PlannedCommand.contents(of: path)
+        bytes = try PlannedCommand.contents(of: path, limit: PlanScript.largest)
         do {
             commands = try PlanScript.commands(in: bytes)
         } catch {

@@ -4,10 +4,13 @@ import NIOCore
 
 /// A file of commands, one to a line, as an operator would paste them into a shell.
 enum PlanScript {
+    /// The size limit in bytes. A file of this size has about 300,000 commands.
+    static let largest = 16 << 20
+
     /// - Throws: an error that names the line.
     static func commands(in bytes: [UInt8]) throws(PlanError) -> [PlannedCommand] {
         var commands: [PlannedCommand] = []
-        for line in try ShellLines.split(String(decoding: SavedText.utf8(bytes), as: UTF8.self)) {
+        for line in try ShellLines.split(String(cephBytes: SavedText.utf8(bytes))) {
             do {
                 commands += try steps(line)
             } catch {
@@ -26,6 +29,26 @@ enum PlanScript {
         }
         let program = rest.first?.split(separator: "/").last
         return program == "ceph" || program == "monctl" ? Array(rest.dropFirst()) : words
+    }
+
+    /// Removes the options with which `ceph` finds a cluster and authenticates. The plan has its own cluster.
+    static func withoutClientOptions(_ words: [String]) throws(PlanError) -> [String] {
+        let end = words.firstIndex(of: "--") ?? words.endIndex
+        var options = OptionReader(Array(words[..<end]))
+        let names: Set = [
+            "-c", "--conf", "--cluster", "--id", "--user", "-n", "--name", "-k", "--keyring", "--key",
+            "--keyfile", "-m",
+            "--mon-host", "--mon_host", "--connect-timeout",
+        ]
+        while let option = options.next(among: names) {
+            let value = try options.value(of: option)
+            // Commands have parameters with these names too, as in `osd metadata --id 3`.
+            let isParameter =
+                option == "--key" || option == "--name" && AuthEntityName(value) == nil
+                || option == "--id" && Int(value.split(separator: ".").last ?? "") != nil
+            if isParameter, !options.words.isEmpty { options.keep(option, value) }
+        }
+        return options.words + words[end...]
     }
 
     /// A comment such as `# plan: fail host h3` is an event. It stands for the rest of its line, if that cannot be planned.
@@ -55,7 +78,7 @@ enum PlanScript {
         {
             return PlannedCommand(.bare, line.words, line: line.number)
         }
-        var options = OptionReader(withoutProgram(line.words))
+        var options = OptionReader(try withoutClientOptions(withoutProgram(line.words)))
         var input = ByteBuffer()
         while let option = options.next(among: ["-i", "--in-file", "-o", "--out-file", "-f", "--format"]) {
             let value = try options.value(of: option)

@@ -1,5 +1,4 @@
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// One step of a plan: usually a command, as it is typed after `ceph`.
@@ -36,31 +35,13 @@ package struct PlannedCommand: Sendable, Equatable {
         self.kind = kind
     }
 
-    /// Only the first word, because the arguments of other programs may be secret.
-    var program: String { (words.first ?? "").prefix { $0 != "=" } + " …" }
-
-    /// The command for the report, without a secret value.
-    var text: String {
-        let shown = publicWordCount.map { words.prefix($0).prefix { !$0.hasPrefix("--val") } } ?? words[...]
-        return (shown.map(ShellWord.quoted) + (shown.count < words.count ? [SecretText.mask] : []))
-            .joined(separator: " ")
-    }
-
-    /// The number of words before a secret value; nil if the command has none.
-    private var publicWordCount: Int? {
-        if words.starts(with: ["config-key", "set"]) || words.starts(with: ["config-key", "put"]) {
-            return 3
-        }
-        let namesSecret = words.contains { SecretText.isSecret(option: $0.replacing("--name=", with: "")) }
-        return words.starts(with: ["config", "set"]) && namesSecret ? 4 : nil
-    }
-
     /// Reads a file, or stdin for `-`.
-    static func contents(of path: String) throws(PlanError) -> [UInt8] {
+    static func contents(of path: String, limit: Int = FileSystem.largestInput) throws(PlanError) -> [UInt8] {
         do throws(SystemError) {
-            return try FileSystem.contents(ofArgument: path)
+            return try FileSystem.contents(ofArgument: path, limit: limit)
         } catch {
-            throw PlanError(usage: "cannot read \(path): \(error.code)")
+            throw PlanError(
+                usage: error.code == .fileTooLarge ? "\(error)" : "cannot read \(path): \(error.code)")
         }
     }
 }

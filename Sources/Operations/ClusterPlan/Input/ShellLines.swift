@@ -1,3 +1,5 @@
+import CephEncoding
+
 /// Splits text into commands and words, with the quoting, comments and line continuations of a POSIX shell.
 ///
 /// Everything that a shell would expand or interpret is marked, because the plan would differ from what the shell runs.
@@ -17,13 +19,14 @@ struct ShellLines {
 
     /// - Parameter text: lines may end with LF, CRLF or CR.
     static func split(_ text: String) throws(PlanError) -> [Line] {
-        let unix = text.map { $0 == "\r\n" || $0 == "\r" ? "\n" : $0 }
-        var reader = ShellLines(rest: ArraySlice(unix.flatMap(\.unicodeScalars)))
+        let unix = text.lazy.flatMap { ($0 == "\r\n" || $0 == "\r" ? "\n" : $0).unicodeScalars }
+        var reader = ShellLines(rest: ArraySlice(unix))
         var lines: [Line] = []
         while !reader.rest.isEmpty {
             reader.line = Line(number: reader.number)
             let words = try reader.readCommand()
-            reader.line.words = words
+            // Removing quotes may have joined two runs of non-ASCII text.
+            reader.line.words = words.map { String(cephText: $0) }
             lines.append(reader.line)
         }
         return lines

@@ -51,9 +51,13 @@ struct MapChange: Sendable {
         guard !change.key.hasPrefix(ConfigChangeSet.historyPrefix) else { return nil }
         let path =
             change.isConfiguration ? String(change.key.dropFirst(ConfigMap.keyPrefix.count)) : change.key
-        let isShown = change.isConfiguration && !SecretText.isSecret(option: ConfigMap.parseKey(path).name)
+        let option = ConfigMap.parseKey(path).name
         func tree(_ value: ByteBuffer?) -> ValueTree? {
-            value.map { .string(isShown ? String(buffer: $0) : SecretText.mask) }
+            value.map {
+                .string(
+                    change.isConfiguration ? SecretText.shown($0.cephText, ofOption: option) : SecretText.mask
+                )
+            }
         }
         map = change.isConfiguration ? "config" : "config-key"
         difference = ValueDifference(path: path, old: tree(change.old), new: tree(change.new))

@@ -52,7 +52,7 @@ struct PlanPage {
             let bars = movement.basis == .unknown ? pgBars(osds, most: mostPGs) : fillBars(osds)
             let down = osds.count { !$0.isUp }
             let note = down == 0 ? "" : "<br><small class=\"refused\">\(counted(down, "OSD")) down</small>"
-            return "<tr><td>\(escaped(name))\(note)</td><td class=\"bars\">\(bars)</td></tr>\n"
+            return "<tr><td>\(Escape.html(name))\(note)</td><td class=\"bars\">\(bars)</td></tr>\n"
         }
         return
             "<h3>\(movement.basis == .unknown ? "PGs" : "Fill") by host</h3>\n<table>\(rows.joined())</table>\n"
@@ -87,7 +87,7 @@ struct PlanPage {
     private func table(_ table: PlanTable) -> String {
         func row(_ cells: [String], _ tag: String) -> String {
             let items = cells.enumerated().map {
-                "<\(tag)\($0 < table.numbersFrom ? "" : " class=\"number\"")>\(escaped($1))</\(tag)>"
+                "<\(tag)\($0 < table.numbersFrom ? "" : " class=\"number\"")>\(Escape.html($1))</\(tag)>"
             }
             return "<tr>\(items.joined())</tr>\n"
         }
@@ -98,19 +98,7 @@ struct PlanPage {
     private func list(_ title: String, _ items: [String], style: String = "text") -> String {
         guard !items.isEmpty else { return "" }
         return
-            "<h2>\(title)</h2>\n<ul class=\"\(style)\">\(items.map { "<li>\(escaped($0))</li>\n" }.joined())</ul>\n"
-    }
-
-    private func escaped(_ text: String) -> String {
-        text.onOneLine.unicodeScalars.reduce(into: "") { result, scalar in
-            switch scalar {
-            case "&": result += "&amp;"
-            case "<": result += "&lt;"
-            case ">": result += "&gt;"
-            case "\"": result += "&quot;"
-            default: result.unicodeScalars.append(scalar)
-            }
-        }
+            "<h2>\(title)</h2>\n<ul class=\"\(style)\">\(items.map { "<li>\(Escape.html($0))</li>\n" }.joined())</ul>\n"
     }
 
     private static let style = """

@@ -68,7 +68,7 @@ package struct PlanReport: Sendable {
         case .text: return PlanText(report: self).text
         case .html: return PlanPage(report: self).html
         case .structured(let style):
-            var formatter = CephFormatter(style)
+            var formatter = CephFormatter.strict(style)
             formatter.dump("plan", self)
             return formatter.text + (style == .jsonPretty ? "" : "\n")
         }

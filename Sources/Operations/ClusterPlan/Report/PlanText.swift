@@ -35,8 +35,8 @@ struct PlanText {
         }
         let lines = shown.flatMap { step in
             ["\(step.verdict.name): \(step.title)"]
-                + step.message.split(separator: "\n").map {
-                    "  " + (step.verdict.isRefusal ? String($0) : cut($0))
+                + step.message.byteLines.map {
+                    "  " + (step.verdict.isRefusal ? $0 : cut($0))
                 }
         }
         return summary(.accepted) + summary(.readOnly) + summary(.skipped) + lines + summary(.notRun)

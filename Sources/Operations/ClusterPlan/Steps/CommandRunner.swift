@@ -27,10 +27,13 @@ struct CommandRunner {
         if command.kind == .bare, !matcher.hasFamily(family) {
             return (PlanStep(command, .unsupported, "not a command of this cluster"), nil)
         }
+        var known: CommandArguments?
         do {
-            let arguments = try matcher.match(command.words).asRelayedByManager
+            let typed = try matcher.match(command.words)
+            known = Self.hasKnownSecrets(typed) ? typed : nil
+            let arguments = try typed.asRelayedByManager
             if let (verdict, message) = obstacle(to: arguments) {
-                return (PlanStep(command, verdict, message), nil)
+                return (PlanStep(command, verdict, message, arguments: known), nil)
             }
             return (try execute(arguments, of: command), arguments)
         } catch let error as CommandError {
@@ -38,13 +41,30 @@ struct CommandRunner {
                 notes.append("Commands of manager modules, such as orch and balancer, cannot be planned.")
             }
             return (
-                PlanStep(command, .refused(code: error.code), "Error \(error.name): \(error.status)"), nil
+                PlanStep(
+                    command, .refused(code: error.code), "Error \(error.name): \(error.status)",
+                    arguments: known), nil
             )
         } catch MonitorSandbox.Failure.noReply {
             return (
-                PlanStep(command, .unsupported, "the monitor waits for other daemons before it replies"), nil
+                PlanStep(
+                    command, .unsupported, "the monitor waits for other daemons before it replies",
+                    arguments: known), nil
             )
         }
+    }
+
+    /// A step that an earlier one has prevented.
+    func notRun(_ command: PlannedCommand) -> PlanStep {
+        let typed = try? matcher.match(command.words)
+        return PlanStep(command, .notRun, arguments: typed.flatMap { Self.hasKnownSecrets($0) ? $0 : nil })
+    }
+
+    /// Whether the parameters show which values are secret. A manager module may take a secret under any name,
+    /// and `injectargs` takes free text.
+    private static func hasKnownSecrets(_ arguments: CommandArguments) -> Bool {
+        let family = arguments.prefix.prefix { $0 != " " }
+        return arguments.has("target") ? ["osd", "pg", "balancer"].contains(family) : family != "injectargs"
     }
 
     private mutating func execute(_ arguments: CommandArguments, of command: PlannedCommand) throws
@@ -61,7 +81,7 @@ struct CommandRunner {
         if arguments.prefix == "osd down" {
             notes.append("Not modelled: a running OSD boots again after 'osd down'.")
         }
-        var step = PlanStep(command, .accepted, reply.status)
+        var step = PlanStep(command, .accepted, reply.status, arguments: arguments)
         step.coverage = try Coverage(of: arguments)
         step.changedNothing = arguments.prefix.hasPrefix("osd ") && sandbox.osdMap.epoch == epoch
         return step
@@ -73,7 +93,7 @@ struct CommandRunner {
         else { return input }
         notes.append("The CRUSH map is text; compile it with 'crushtool -c' before you run the command.")
         do {
-            let text = String(decoding: SavedText.utf8(input.byteArray), as: UTF8.self)
+            let text = String(cephBytes: SavedText.utf8(input.byteArray))
             return try CrushMap(text: text).encoded(features: sandbox.osdMap.encodingFeatures)
         } catch {
             throw CommandError(.invalid, "cannot compile the CRUSH map: \(error)")

@@ -1,3 +1,5 @@
+import Monitor
+
 /// One command or failure of a plan, and the monitor's reply.
 struct PlanStep: Sendable {
     enum Verdict: Equatable, Sendable {
@@ -37,12 +39,17 @@ struct PlanStep: Sendable {
     /// Nil for a step that needs no checks of its own.
     var coverage: Coverage?
 
-    init(_ planned: PlannedCommand, _ verdict: Verdict, _ message: String = "") {
-        command = [.shell, .bare, .idle].contains(planned.kind) ? planned.program : planned.text
+    /// - Parameter arguments: the typed arguments, if the command is one whose secrets are known.
+    init(
+        _ planned: PlannedCommand, _ verdict: Verdict, _ message: String = "",
+        arguments: CommandArguments? = nil
+    ) {
+        let masked = MaskedCommand(planned, arguments)
+        command = masked.text
         line = planned.line
         let isForeign = verdict == .unsupported || message.contains("no valid command found")
         (self.verdict, self.message) =
-            isForeign && planned.isDescribedByEvent ? (.skipped, "") : (verdict, message)
+            isForeign && planned.isDescribedByEvent ? (.skipped, "") : (verdict, masked.masking(message))
         if self.verdict == .unsupported { coverage = .notJudged }
     }
 

@@ -1,6 +1,6 @@
 import CephTypes
-import FoundationEssentials
 import StoreAnalysis
+import SystemSupport
 
 /// The osdmaps that `ceph-objectstore-tool` has extracted from OSDs into a store.
 ///
@@ -15,7 +15,7 @@ struct CollectedMaps {
     /// - Parameter store: an unused path.
     init(of osds: [OSDDirectory], in store: String, report: (String) -> Void) throws {
         self.store = store
-        try FileManager.default.createDirectory(atPath: store, withIntermediateDirectories: true)
+        try FileSystem.makeDirectories(store)
         var failure: RecoveryError?
         var hasMaps = false
         for osd in osds {
@@ -36,7 +36,7 @@ struct CollectedMaps {
 
     /// Returns each OSD's newest map. A store that was filled by hand has none.
     static func seen(in store: String) throws -> [SeenMap] {
-        let names = try BackupFile.isFile(store) ? [] : FileManager.default.contentsOfDirectory(atPath: store)
+        let names = try BackupFile.isFile(store) ? [] : FileSystem.names(in: store)
         return try names.sorted().compactMap { name in
             guard name.hasPrefix("osd."), name.hasSuffix(suffix),
                 let osd = Int32(name.dropFirst(4).dropLast(suffix.count)),

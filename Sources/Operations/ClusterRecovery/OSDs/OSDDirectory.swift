@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import Glibc
 import NIOCore
 import SystemSupport
@@ -12,17 +11,16 @@ struct OSDDirectory {
 
     /// Fails if the path is not an OSD's data directory.
     init?(path: String) {
-        guard let bytes = FileManager.default.contents(atPath: "\(path)/whoami"), bytes.count < 32,
-            let text = String(bytes: bytes, encoding: .utf8),
-            let number = Int32(text.filter { !$0.isWhitespace })
+        guard let bytes = FileSystem.contents(ofRegularFile: "\(path)/whoami"), bytes.count < 32,
+            let number = Int32(String(cephBytes: bytes).filter { !$0.isWhitespace })
         else { return nil }
         (self.path, self.number) = (path, number)
     }
 
     /// The fsid of the OSD's cluster.
     var cluster: String? {
-        FileManager.default.contents(atPath: "\(path)/ceph_fsid").flatMap { bytes in
-            String(bytes: bytes.prefix(64), encoding: .utf8)?.filter { !$0.isWhitespace }
+        FileSystem.contents(ofRegularFile: "\(path)/ceph_fsid").map { bytes in
+            String(cephBytes: Array(bytes.prefix(64))).filter { !$0.isWhitespace }
         }
     }
 
@@ -50,7 +48,7 @@ struct OSDDirectory {
     }
 
     static func map(in file: String) throws -> OSDMap? {
-        guard let bytes = FileManager.default.contents(atPath: file), !bytes.isEmpty else { return nil }
+        guard let bytes = FileSystem.contents(ofRegularFile: file), !bytes.isEmpty else { return nil }
         return try OSDMap.decode(from: ByteBuffer(bytes: bytes))
     }
 

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import MonitorStore
 import SystemSupport
 
@@ -68,7 +67,7 @@ package struct HostBundle {
             } catch let error as RecoveryError {
                 // The monitor stores are still useful, and the recovery plan lists the OSDs whose maps are missing.
                 context.report(error.description)
-                try FileManager.default.removeItem(atPath: store)
+                try FileSystem.removeTree(store)
             }
         }
         return hasMaps ? directory : nil

@@ -133,7 +133,7 @@ struct HostSearch {
     }
 
     private static func isStore(_ path: String) -> Bool {
-        guard let names = try? FileManager.default.contentsOfDirectory(atPath: path) else { return false }
+        guard let names = try? FileSystem.names(in: path) else { return false }
         return names.contains("store.db") || names.contains("CURRENT")
     }
 
@@ -142,9 +142,9 @@ struct HostSearch {
         patterns.flatMap { pattern -> [String] in
             var found = glob_t()
             defer { globfree(&found) }
-            guard Glibc.glob(pattern, 0, nil, &found) == 0 else { return [] }
+            guard Glibc.glob(pattern.cephCString, 0, nil, &found) == 0 else { return [] }
             return (0..<Int(found.gl_pathc)).compactMap { index in
-                found.gl_pathv[index].map { String(cString: $0) }
+                found.gl_pathv[index].map { String(cephCString: $0) }
             }
         }
     }

@@ -1,7 +1,7 @@
 import CephAuth
 import CephEncoding
 import CephTypes
-import FoundationEssentials
+import Messenger
 import MonitorStore
 import NIOCore
 import StoreAnalysis
@@ -59,7 +59,7 @@ package struct RecoverySources {
     private mutating func readKeyrings(_ path: String) throws {
         try translated { try FileSystem.requireReadAccess(to: path) }
         if BackupFile.isFile(path) { return readKeyring(path) }
-        guard let names = try? FileManager.default.subpathsOfDirectory(atPath: path) else {
+        guard let names = try? FileSystem.paths(below: path) else {
             return readKeyring(path)
         }
         for name in names.sorted() where name.hasSuffix("keyring") { readKeyring("\(path)/\(name)") }
@@ -67,13 +67,14 @@ package struct RecoverySources {
 
     private mutating func readKeyring(_ path: String) {
         guard FileSystem.exists(path) else { return }
-        guard let bytes = FileManager.default.contents(atPath: path), bytes.count < 16 << 20 else {
+        guard let bytes = try? FileSystem.contents(of: path, limit: 16 << 20) else {
             return warnings.append("skipping \(path): the file cannot be read, or is too large for a keyring")
         }
         do {
             let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
             monitorKey = monitorKey ?? ring.keys[AuthEntityName(.mon)]?.key
             inputs.keyrings.append(ring)
+            warnings += [ring.exposureWarning(forFile: path)].compactMap(\.self)
         } catch {
             warnings.append("skipping \(path): not a valid keyring: \(error)")
         }

@@ -1,4 +1,3 @@
-import FoundationEssentials
 import StoreAnalysis
 import SystemSupport
 
@@ -31,7 +30,7 @@ struct RemoteHosts {
     /// - Returns: the directory with the unpacked files.
     mutating func unpack(_ file: String, from host: String) throws -> String {
         let directory = try scratch.newPath()
-        try FileManager.default.createDirectory(atPath: directory, withIntermediateDirectories: true)
+        try FileSystem.makeDirectories(directory)
         let status = try ChildProcess.run([
             "tar", "--extract", "--no-same-owner", "--file", file, "--directory", directory,
         ])

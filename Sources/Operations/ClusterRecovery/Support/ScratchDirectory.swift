@@ -1,4 +1,3 @@
-import FoundationEssentials
 import MonitorStore
 import SystemSupport
 
@@ -14,10 +13,10 @@ package final class ScratchDirectory {
 
     /// Returns a scratch directory in `TMPDIR`, or in `/tmp`.
     package static func temporary() -> ScratchDirectory {
-        ScratchDirectory((ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp") + "/monstore-tool")
+        ScratchDirectory((Invocation.environment["TMPDIR"] ?? "/tmp") + "/monstore-tool")
     }
 
-    deinit { if let path { try? FileManager.default.removeItem(atPath: path) } }
+    deinit { if let path { try? FileSystem.removeTree(path) } }
 
     /// Returns an unused path in the directory.
     package func newPath() throws -> String {

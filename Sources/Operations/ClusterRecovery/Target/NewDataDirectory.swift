@@ -1,6 +1,5 @@
 import CephEncoding
 import CephTypes
-import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -42,7 +41,7 @@ package struct NewDataDirectory {
             try translated { try FileSystem.rename(unfinished, to: path) }
             try translated { try FileSystem.syncDirectory("\(path)/..") }
         } catch {
-            try? FileManager.default.removeItem(atPath: unfinished)
+            try? FileSystem.removeTree(unfinished)
             throw error
         }
     }
@@ -51,13 +50,13 @@ package struct NewDataDirectory {
         func move(_ name: String) throws {
             try translated { try FileSystem.rename("\(unfinished)/\(name)", to: "\(path)/\(name)") }
         }
-        for name in try FileManager.default.contentsOfDirectory(atPath: unfinished) where name != "store.db" {
+        for name in try FileSystem.names(in: unfinished) where name != "store.db" {
             if name != "keyring" || !FileSystem.exists("\(path)/keyring") { try move(name) }
         }
         // The directory counts as a store once it has a database, so the other files must be durable first.
         try MonitorDirectory.sync(path: path)
         try move("store.db")
-        try FileManager.default.removeItem(atPath: unfinished)
+        try FileSystem.removeTree(unfinished)
         try MonitorDirectory.sync(path: path)
     }
 
@@ -96,7 +95,7 @@ package struct NewDataDirectory {
             if let parent = try? FileStatus(of: FileSystem.parent(of: path)) {
                 try? file.setOwner(parent.owner)
             }
-            try file.write(text.utf8)
+            try file.write(text.cephBytes)
             try file.sync()
             try file.close()
         }
@@ -110,7 +109,7 @@ package struct NewDataDirectory {
         if let existing = FileSystem.resolved(path) {
             try translated { try FileSystem.setOwner(of: existing, to: owner) }
         }
-        let names = try FileManager.default.subpathsOfDirectory(atPath: directory)
+        let names = try FileSystem.paths(below: directory)
         for name in [directory] + names.map({ "\(directory)/\($0)" }) {
             try translated { try FileSystem.setOwner(of: name, to: owner) }
         }

@@ -30,7 +30,7 @@ struct StartupProbe {
         }
         defer { timeout.cancel() }
         do {
-            return String(buffer: try reply.wait().output)
+            return try reply.wait().output.cephText
         } catch {
             throw RecoveryError(
                 .unavailable,

@@ -2,12 +2,9 @@ import CephEncoding
 import CephTypes
 
 extension BlamedChange {
-    /// Values that must not be shown.
-    private var isSecret: Bool { SecretText.isSecret(option: part) }
-
     private func shown(_ value: String?) -> String {
         guard let value else { return "none" }
-        return isSecret ? SecretText.mask : value.isEmpty ? "''" : value
+        return value.isEmpty ? "''" : SecretText.shown(value, ofOption: part)
     }
 
     /// `size 3 → 2`
@@ -77,7 +74,7 @@ extension BlamedChange: CephDumpable {
 
     private func dump(_ name: String, _ value: String?, to formatter: inout CephFormatter) {
         if let value {
-            formatter.string(name, isSecret ? SecretText.mask : value)
+            formatter.string(name, SecretText.shown(value, ofOption: part))
         } else {
             formatter.null(name)
         }

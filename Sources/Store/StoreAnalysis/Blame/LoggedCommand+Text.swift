@@ -30,7 +30,8 @@ extension LoggedCommand {
         if SecretText.isSecret(argument.name) || prefix.hasPrefix("config-key") && argument.name == "val" {
             return [SecretText.mask]
         }
-        return argument.isFlag ? [argument.option] : argument.values.map(ShellWord.quoted)
+        return argument.isFlag
+            ? [argument.option] : argument.values.map(SecretText.maskingURLs).map(Escape.shellWord)
     }
 
     /// Each command's parameters, by prefix.

@@ -170,31 +170,6 @@ extension Sequence where Element: Hashable & CephOrdered {
     }
 }
 
-extension String {
-    /// The text without characters that would break the line or control the terminal: names and log lines may
-    /// contain anything.
-    package var onOneLine: String {
-        guard unicodeScalars.contains(where: Self.isControl) else { return self }
-        var text = ""
-        for scalar in unicodeScalars {
-            switch scalar {
-            case "\n": text += "\\n"
-            case "\t": text += " "
-            case let scalar where Self.isControl(scalar): text += "\\x" + String(scalar.value, radix: 16)
-            default: text.unicodeScalars.append(scalar)
-            }
-        }
-        return text
-    }
-
-    static func isControl(_ scalar: Unicode.Scalar) -> Bool {
-        switch scalar.value {
-        case 0..<0x20, 0x7f..<0xa0, 0x2028, 0x2029: true
-        default: false
-        }
-    }
-}
-
 /// `1 OSD`, `3 OSDs`
 func counted(_ count: Int, _ noun: String) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
 

@@ -45,7 +45,9 @@ struct ConfigHistory: ServiceHistory {
 
     /// `osd.1/debug_ms set to '1/5'`
     private static func line(_ key: String, _ change: ConfigChangeSet.Change) -> String {
-        func shown(_ value: String) -> String { SecretText.isSecret(key) ? SecretText.mask : "'\(value)'" }
+        func shown(_ value: String) -> String {
+            SecretText.isSecret(key) ? SecretText.mask : "'\(SecretText.maskingURLs(in: value))'"
+        }
         return switch (change.previous, change.new) {
         case (nil, let new?): "\(key) set to \(shown(new))"
         case (let old?, nil): "\(key) removed (was \(shown(old)))"

@@ -125,7 +125,7 @@ public struct StoreRanking {
         }
         let repairAdvice =
             best.source.isCorrupt
-            ? " Repair it first: monstore-tool \(ShellWord.quoted(best.source.name)) repair" : ""
+            ? " Repair it first: monstore-tool \(Escape.shellWord(best.source.name)) repair" : ""
         return "start from \(best.source.name): \(reason).\(repairAdvice)"
     }
 }

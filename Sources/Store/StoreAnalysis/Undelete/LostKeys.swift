@@ -32,7 +32,7 @@ enum LostKeys {
         // Names and capabilities may contain characters that the text format cannot represent. Monitors before
         // reef abort on non-ASCII text, but accept a binary keyring; later monitors accept only text.
         let isSafe = release >= .reef || text.utf8.allSatisfy { $0 < 0x80 }
-        if (try? KeyRing(text: text)) == plain, isSafe, !text.contains("\t") {
+        if (try? KeyRing(text: text)) == plain, isSafe, Escape.isPasteable(text) || release >= .reef {
             script.ceph("auth", "import", input: .document(text))
         } else {
             let file = RestoreScript.File(name: "\(name).keyring", bytes: plain.binary)
@@ -44,14 +44,11 @@ enum LostKeys {
     /// A keyring in `ceph.conf` syntax, with the characters escaped that mean something there. It is indented with spaces,
     /// because a pasted tab makes a shell complete words.
     private static func text(of keyring: KeyRing) -> String {
-        func escaped(_ text: String, delimiter: Character) -> String {
-            text.map { "\\;#".contains($0) || $0 == delimiter ? "\\\($0)" : "\($0)" }.joined()
-        }
         var text = ""
         for (name, auth) in keyring.keys {
-            text += "[\(escaped("\(name)", delimiter: "]"))]\n    key = \(auth.key)\n"
+            text += "[\(Escape.keyring("\(name)", endingAt: "]"))]\n    key = \(auth.key)\n"
             for (service, cap) in auth.capTexts {
-                let value = escaped(cap, delimiter: "\"")
+                let value = Escape.keyring(cap, endingAt: "\"")
                 text += "    caps \(service) = \"\(value)\"\n"
             }
         }

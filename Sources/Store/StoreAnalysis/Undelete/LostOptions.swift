@@ -14,7 +14,9 @@ enum LostOptions {
                 String(cephBytes: change.old.byteArray), change.new.map { String(cephBytes: $0.byteArray) }
             )
             let isSecret = SecretText.isSecret(option: name)
-            let shown = { (value: String) in isSecret ? SecretText.mask : "'\(value)'" }
+            let shown = { (value: String) in
+                isSecret ? SecretText.mask : "'\(SecretText.maskingURLs(in: value))'"
+            }
             // `config set` refuses a name that the release does not know, unless it is forced.
             let isKnown = ConfigOptionTable.option(named: name) != nil || isOption(name, of: modules)
             var script = RestoreScript()

@@ -45,7 +45,7 @@ extension LostPools {
                    done
                  done
               3. When all are exported: systemctl start ceph-osd.target, and run the commands below.
-              4. for file in /safe/*; do rados -p \(ShellWord.quoted(name)) import $file; done
+              4. for file in /safe/*; do rados -p \(Escape.shellWord(name)) import $file; done
             Snapshots are not restored. Objects that were already deleted read as zeros in an RBD image: check the
             file systems in it. CephFS does not find the objects, since the new pool has a different id.
             """)

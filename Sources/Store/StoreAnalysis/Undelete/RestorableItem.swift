@@ -34,7 +34,7 @@ public struct RestorableItem: Hashable, Sendable {
     public var words: [String] { [kind.rawValue] + name }
 
     /// The words as a command line takes them.
-    public var title: String { words.map(ShellWord.quoted).joined(separator: " ").onOneLine }
+    public var title: String { words.map(Escape.shellWord).joined(separator: " ").onOneLine }
 
     /// Whether it has this name, or belongs to an item that has it: all options of `config osd.1`.
     func isNamed(_ words: [String]) -> Bool { self.words.starts(with: words) }

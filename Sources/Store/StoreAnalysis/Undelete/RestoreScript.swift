@@ -40,6 +40,9 @@ public struct RestoreScript: Hashable, Sendable {
         else {
             return remark("The 'ceph' program refuses the characters in this: \(Self.command(words))")
         }
+        guard !words.contains(where: { $0.utf8.contains(0) }) else {
+            return remark("No command line can hold the zero byte in this: \(words.joined(separator: " "))")
+        }
         steps.append(.ceph(words, input))
     }
     mutating func save(_ words: String..., as name: String) { steps.append(.save(words, as: name)) }
@@ -74,15 +77,18 @@ public struct RestoreScript: Hashable, Sendable {
             switch step {
             case .remark(let remark): text += Self.comment(remark)
             case .save(let words, let name):
-                text += "\(Self.command(words)) -o \(ShellWord.quoted(freePath(name)))\n"
+                text += "\(Self.command(words)) -o \(Escape.shellWord(freePath(name)))\n"
             case .ceph(let words, nil): text += "\(Self.command(words))\n"
+            case .ceph(let words, .document(let document)?) where !Escape.isPasteable(document):
+                let file = File(name: "input", bytes: ByteBuffer(cephText: document))
+                text += "\(Self.command(words, input: try write(file)))\n"
             case .ceph(let words, .document(let document)?):
                 text += "\(Self.command(words, input: "-")) <<'\(Self.end(of: document))'\n\(document)"
                 text += "\(Self.end(of: document))\n"
             case .ceph(let words, .bytes(let file)?):
                 if let value = Self.pasteable(file.bytes) {
                     // Input on stdin appears neither in the audit log nor in the process list.
-                    text += "printf %s \(ShellWord.quoted(value)) | \(Self.command(words, input: "-"))\n"
+                    text += "printf %s \(Escape.shellWord(value)) | \(Self.command(words, input: "-"))\n"
                 } else {
                     text += "\(Self.command(words, input: try write(file)))\n"
                 }
@@ -93,7 +99,7 @@ public struct RestoreScript: Hashable, Sendable {
 
     private static func command(_ words: [String], input: String? = nil) -> String {
         let options = input.map { ["-i", $0] } ?? []
-        func line(_ words: [String]) -> String { words.map(ShellWord.quoted).joined(separator: " ") }
+        func line(_ words: [String]) -> String { words.map(Escape.shellWord).joined(separator: " ") }
         guard words.contains(where: { $0.hasPrefix("-") && !$0.hasPrefix("--") && Double($0) == nil }) else {
             return line(["ceph"] + words + options)
         }
@@ -103,12 +109,12 @@ public struct RestoreScript: Hashable, Sendable {
     }
 
     private static func comment(_ text: String) -> String {
-        text.split(separator: "\n").map { "# \(String($0).onOneLine)\n" }.joined()
+        text.byteLines.map { "# \($0.onOneLine)\n" }.joined()
     }
 
     /// A here-document delimiter that does not occur as a line of the text.
     private static func end(of document: String) -> String {
-        let lines = Set(document.split(separator: "\n").map(String.init))
+        let lines = Set(document.byteLines)
         var word = "END"
         while lines.contains(word) { word += "_" }
         return word
@@ -116,10 +122,6 @@ public struct RestoreScript: Hashable, Sendable {
 
     /// A short text without terminal control characters.
     private static func pasteable(_ bytes: ByteBuffer) -> String? {
-        guard bytes.readableBytes <= 4000,
-            let text = String(validating: bytes.readableBytesView, as: UTF8.self)
-        else { return nil }
-        let isPlain = text.unicodeScalars.allSatisfy { $0 == "\n" || !String.isControl($0) }
-        return isPlain ? text : nil
+        bytes.readableBytes <= 4000 && Escape.isPasteable(bytes.cephText) ? bytes.cephText : nil
     }
 }

@@ -117,7 +117,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
         if let wanted, wanted < 0 {
             throw CommandError(.invalid, "invalid OSD id; must be greater or equal than zero.")
         }
-        let input = String(decoding: call.input.readableBytesView, as: UTF8.self)
+        let input = call.input.cephText
         let parameters = try FieldText.fields(in: input, of: "the file")
         let isRecreated = wanted.map(map.isDestroyed) ?? false
         if let existing = try existingOSD(wanted, uuid, mustNotExist: !isRecreated) {

@@ -174,7 +174,7 @@ struct OSDStateCommands: OSDMapCommands {
             CommandError(number, "unable to parse 'weights' value '\(text)'")
         }
         let json = text.map { $0 == "'" ? "\"" : String($0) }.joined()
-        guard let weights = try? CommandJSON.values(in: Array(json.utf8)) else { throw failure(.invalid) }
+        guard let weights = try? CommandJSON.values(in: json.cephBytes) else { throw failure(.invalid) }
         var parsed: [Int32: UInt32] = [:]
         for (name, value) in weights.sorted(by: { $0.key < $1.key }) {
             guard let osd = Int32(name) else { throw failure(.invalid) }

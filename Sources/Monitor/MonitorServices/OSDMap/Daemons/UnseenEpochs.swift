@@ -42,12 +42,12 @@ struct UnseenEpochs {
 
     /// The ranges in their stored format, such as `21-30,35-35`, so that they survive a restart.
     var stored: ByteBuffer {
-        ByteBuffer(string: ranges.map { "\($0.lowerBound)-\($0.upperBound)" }.joined(separator: ","))
+        ByteBuffer(cephText: ranges.map { "\($0.lowerBound)-\($0.upperBound)" }.joined(separator: ","))
     }
 
     /// Replaces the ranges by stored ones. The OSDs that were seen stay known.
     mutating func restore(from value: ByteBuffer) {
-        ranges = String(buffer: value).split(separator: ",").suffix(16).compactMap { word in
+        ranges = value.cephText.split(separator: ",").suffix(16).compactMap { word in
             let ends = word.split(separator: "-").compactMap { UInt32($0) }
             return ends.count == 2 && ends[0] <= ends[1] ? ends[0]...ends[1] : nil
         }

@@ -83,7 +83,7 @@ struct ApplicationChange {
                 .invalid,
                 "too many enabled applications on pool '\(poolName)'; max \(Self.maxApplications)")
         }
-        guard app.utf8.count <= Self.longest else {
+        guard app.cephByteCount <= Self.longest else {
             throw CommandError(
                 .invalid, "application name '\(app)' too long; max length \(Self.longest)")
         }
@@ -117,11 +117,11 @@ struct ApplicationChange {
                 .invalid,
                 "too many keys set for application '\(app)' on pool '\(poolName)'; max \(Self.maxKeys)")
         }
-        guard key.utf8.count <= Self.longest else {
+        guard key.cephByteCount <= Self.longest else {
             // Ceph prints the application in place of the key.
             throw CommandError(.invalid, "key '\(app)' too long; max length \(Self.longest)")
         }
-        guard value.utf8.count <= Self.longest else {
+        guard value.cephByteCount <= Self.longest else {
             throw CommandError(.invalid, "value '\(value)' too long; max length \(Self.longest)")
         }
         pool.applicationMetadata[app, default: [:]][key] = value
