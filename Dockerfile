@@ -1,7 +1,7 @@
 # An image with swift-ceph-mon, monstore-tool, monctl and monbench:
 #   docker build --tag swift-ceph-mon .
 #   docker run --detach --name mon --volume mon:/var/lib/ceph swift-ceph-mon
-#   docker exec mon monctl -c /var/lib/ceph/ceph.conf status
+#   docker exec mon monctl status
 #   docker run --rm --volume /var/lib/ceph/mon/ceph-a:/store:ro swift-ceph-mon monstore-tool summary /store
 # deploy/container/entrypoint lists the environment variables. compose.yaml runs three monitors.
 # tools/verify/image tests the image with Podman.
@@ -30,6 +30,8 @@ RUN --mount=type=bind,from=build,source=/src/.build-release/packages,target=/pac
 # The slim image makes dpkg skip most of /usr/share/doc, where the packages have these files.
 COPY --from=build /src/LICENSE /src/NOTICE /src/.build-release/files/THIRD-PARTY-LICENSES /usr/share/licenses/swift-ceph-mon/
 COPY deploy/container/entrypoint deploy/container/healthcheck /usr/bin/
+# The tools take a mounted ceph.conf, or else the one that the entrypoint writes.
+ENV CEPH_CONF=/etc/ceph/ceph.conf,/var/lib/ceph/ceph.conf
 USER ceph
 VOLUME /var/lib/ceph
 EXPOSE 3300 6789 9283

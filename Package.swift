@@ -66,6 +66,7 @@ let package = Package(
             name: "CXXHash", path: "Sources/System/C/CXXHash", linkerSettings: [.linkedLibrary("xxhash")]),
         .systemLibrary(
             name: "CRocksDB", path: "Sources/System/C/CRocksDB", providers: [.apt(["librocksdb-dev"])]),
+        .target(name: "CRocksDBFiles", dependencies: ["CRocksDB"], path: "Sources/System/C/CRocksDBFiles"),
 
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
@@ -101,6 +102,7 @@ let package = Package(
             name: "MonitorStore",
             dependencies: [
                 "CephEncoding", "CephTypes", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB",
+                "CRocksDBFiles",
                 "DatabaseReader", "LevelDBWriter", "SystemSupport", nio,
             ], path: "Sources/Store/MonitorStore"),
         .target(
@@ -321,7 +323,8 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "monstore-tool", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
+                "monstore-tool", "DamagedStores", "StoreAnalysis", "MonitorStore", "CephTypes",
+                "CephEncoding",
                 "SeededRandom", "SystemSupport", "TestSupport", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(

@@ -1,7 +1,7 @@
 # Three monitors:
 #   echo "FSID=$(uuidgen)" > .env                  # only once: the fsid must not change
 #   docker compose up --detach
-#   docker compose exec mon-a monctl -c /var/lib/ceph/ceph.conf status
+#   docker compose exec mon-a monctl status
 x-monitor: &monitor
   build: .
   image: swift-ceph-mon

@@ -48,7 +48,7 @@ struct BenchReport {
         let hasFloor = floor > 0
         lines.append(
             row(
-                ["", "commits", "per second", "median", "p90", "p99", "p99.9", "max"]
+                ["", "commits", "commits/s", "median", "p90", "p99", "p99.9", "max"]
                     + (hasFloor ? ["/ floor"] : [])))
         for result in results {
             let cells = [
@@ -71,8 +71,9 @@ struct BenchReport {
     }
 
     private func row(_ cells: [String]) -> String {
-        cells.enumerated().map { index, cell in
-            index == 0 ? cell.leftAligned(14) : cell.rightAligned(10)
+        let width = results.map(\.name.count).max() ?? 0
+        return cells.enumerated().map { index, cell in
+            index == 0 ? cell.leftAligned(width) : cell.rightAligned(10)
         }.joined(separator: " ")
     }
 

@@ -144,14 +144,14 @@ struct ClusterBench: AsyncParsableCommand {
         discussion: """
             Writes config keys under monbench/, and removes them at the end.
 
-              monbench cluster /etc/ceph/ceph.conf
+              monbench cluster
               monbench cluster /etc/ceph/ceph.conf --clients 1,8,64 --commands 20000 --reads 50 -f json
               monbench cluster /etc/ceph/ceph.conf --clients 256 --visitors 16 --seconds 600
               monbench cluster test/ceph.conf --failover test/mon.a.pid
             """)
 
-    @Argument(help: "The cluster's ceph.conf.")
-    var conf: String
+    @Argument(help: "The cluster's ceph.conf. The default is $CEPH_CONF, or /etc/ceph/ceph.conf.")
+    var conf = Invocation.cephConfiguration ?? "/etc/ceph/ceph.conf"
 
     @OptionGroup var options: ClusterOptions
 

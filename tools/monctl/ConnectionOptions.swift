@@ -42,7 +42,7 @@ struct ConnectionOptions: ParsableArguments {
 
     /// The path of `ceph.conf`, or nil if none is given and the default file does not exist.
     var configurationPath: String? {
-        let path = conf ?? environmentVariable("CEPH_CONF")
+        let path = conf ?? Invocation.cephConfiguration
         return path ?? (FileSystem.exists(defaultPath) ? defaultPath : nil)
     }
 

@@ -83,7 +83,7 @@ struct Follow: AsyncParsableCommand {
         } catch {
             throw ValidationError("--webhook \(error)")
         }
-        let watch = ArchiveWatch(settings, log: Terminal.note)
+        let watch = ArchiveWatch(settings, log: { Terminal.note($0) })
         do {
             if let port = try await watch.start() {
                 Terminal.note("serving the web page on port \(port)")

@@ -72,6 +72,7 @@ struct MonstoreTool: ParsableCommand {
             if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
             var command = try parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
+            (command as? any StoreWritingCommand)?.adoptStoreConventions()
             try command.run()
         } catch {
             ToolExit.terminate(with: error)

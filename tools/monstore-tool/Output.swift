@@ -15,13 +15,13 @@ struct Output: ~Copyable {
         self.init(OpenFile(.output))
     }
 
-    /// Writes to a new file; nil or `-` is standard output.
+    /// Writes to a new file that only its owner can read; nil or `-` is standard output.
     init(path: String?) throws {
         guard let path, path != "-" else {
             self.init()
             return
         }
-        self.init(try OpenFile(overwriting: path, mode: 0o644))
+        self.init(try OpenFile(overwriting: path, mode: 0o600))
     }
 
     private init(_ file: consuming OpenFile) {

@@ -35,7 +35,9 @@ struct StoreArgument: ParsableArguments {
                         + "store from it: monstore-tool NEW rescue --old \(Escape.shellWord(path))"
                 )
             }
-            return try MonitorDirectory(path: path)
+            let directory = try MonitorDirectory(path: path)
+            if let error = directory.unfinishedMkfs { throw error }
+            return directory
         }
     }
 

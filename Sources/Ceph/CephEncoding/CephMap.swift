@@ -29,7 +29,7 @@ extension String: CephOrdered {
                     return left.count < right.count
                 }
                 // Escaped bytes sort after ASCII, as the original bytes do, but also after all other text.
-                return min(one, other) < 0x80 ? one < other : nil
+                return Swift.min(one, other) < 0x80 ? one < other : nil
             }
         }
         return order ?? left.cephBytes.lexicographicallyPrecedes(right.cephBytes)

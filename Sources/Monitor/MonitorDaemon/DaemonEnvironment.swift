@@ -219,6 +219,8 @@ public final class DaemonEnvironment: Environment {
         }
     }
 
+    public var lacksSpaceToCompact: Bool { database.counters.compactionSpace.isShort }
+
     public func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
 
     var writeClock: WriteClock? { writer?.clock }

@@ -1,4 +1,5 @@
 import Monitor
+import MonitorStore
 import NIOCore
 import NIOPosix
 import SystemSupport
@@ -9,25 +10,38 @@ extension MonitorDaemon {
     /// runs on another thread, because some file systems are slow to allocate the reserve.
     func watchDisk() {
         let watch = DiskWatch(directory: configuration.dataDirectory)
+        let compactions = daemonStore.database.counters.compactionSpace
+        let wasShort = NIOLoopBoundBox.makeBoxSendingValue(false, eventLoop: loop)
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop] task in
-            guard let monitor = self?.monitor else {
+            guard let self, let monitor else {
                 task.cancel()
                 return loop.makeSucceededVoidFuture()
             }
-            let size: UInt64 = monitor.options.int(.mon_data_reserve)
+            let isShort = compactions.isShort
+            if isShort, !wasShort.value {
+                note("a compaction has stopped for lack of space; commits continue. \(fullDiskAdvice)")
+            }
+            wasShort.value = isShort
+            // A size of 0 releases the reserve, which compactions need more.
+            let size: UInt64 = isShort ? 0 : monitor.options.int(.mon_data_reserve)
             let warning: Int = monitor.options.int(.mon_data_avail_warn)
-            let check = NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
+            return NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
                 watch.check(size: size, warning: warning)
             }
-            return check.map { [weak self] outcome in
-                switch outcome {
-                case .enough: break
-                case .notice(let line): self?.note(line)
-                case .full(let reason):
-                    task.cancel()
-                    self?.ended.fail(UsageError(reason, status: Errno.noSpace.rawValue))
-                }
-            }
+            .map { [weak self] line in if let line { self?.note(line) } }
         }
+    }
+
+    /// Ends this run of the daemon. A full disk is not a crash, and has its own exit status.
+    /// - Parameter failure: nil for a clean stop.
+    func end(because failure: String?) {
+        guard let failure, StoreError(.inputOutput, failure).isOutOfSpace else {
+            return ended.succeed(failure)
+        }
+        ended.fail(UsageError("\(failure). \(fullDiskAdvice)", status: Errno.noSpace.rawValue))
+    }
+
+    private var fullDiskAdvice: String {
+        "Free some space, or stop the monitor and run 'monstore-tool \(configuration.dataDirectory) compact'"
     }
 }

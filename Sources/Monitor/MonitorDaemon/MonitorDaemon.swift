@@ -50,7 +50,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         descriptors = .raise()
         try StoreTasks.requireFreeSpace(configuration)
         // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
-        DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 4 * DiskWatch.least)
+        DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 128 << 20)
         try StoreTasks.requireConsentToSync(configuration)
         daemonStore = try DaemonStore(configuration, after: handover, log: log)
         // Report the engine of the existing store, not the default for new stores.
@@ -110,8 +110,14 @@ public final class MonitorDaemon: @unchecked Sendable {
         guard isEngineSetting || options.bool(.mon_compact_on_start) || configuration.commandLine.compact
         else { return }
         note("compacting monitor store ...")
-        try store.compactAll()
-        note("done compacting")
+        DiskReserve(directory: configuration.dataDirectory).release(
+            ifLeft: DatabaseDirectory.size(of: store.path))
+        do {
+            try store.compactWithinFreeSpace(from: nil, to: nil)
+            note("done compacting")
+        } catch let error as StoreError where error.isOutOfSpace {
+            note("\(error); starting without a compaction")
+        }
     }
 
     private func messengerSettings(rank: Int, _ snapshot: KeySnapshot, _ options: MonitorOptions)
@@ -201,7 +207,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         monitor.formerAddresses = storedFormerAddresses
         environment.onShutdown = { [weak self] reason in
             self?.messenger?.refuseNewPeers()
-            self?.ended.succeed(reason)
+            self?.end(because: reason)
         }
         let network = MonitorNetwork(loop: loop, group: group, monitor: monitor)
         environment.transport = network

@@ -1,17 +1,18 @@
 import DatabaseReader
+import SystemSupport
 
 /// Compacts an entire LevelDB database that no process has open, by reading it once in key order and writing
 /// the live entries to new tables.
 ///
 /// LevelDB's own compaction moves everything down level by level on one thread, and so reads, compresses and
-/// writes much of the data several times. A rewrite needs free space for a second copy of the store; in
+/// writes much of the data several times. A rewrite needs free space for the live data; in
 /// return, the old files stay untouched until the new ones are durable.
 public enum DatabaseRewrite {
     public enum Outcome: Sendable {
         case done
         /// Another writer holds the store's lock.
         case locked
-        /// The disk lacks the free space for a second copy. The store's contents are unchanged.
+        /// The disk lacks the free space for the live data. The store's contents are unchanged.
         case noSpace
     }
 
@@ -37,15 +38,15 @@ public enum DatabaseRewrite {
         defer { extendLifetime(lock) }
         let snapshot = try DatabaseSnapshot(lockedPath: directory.path)
         removeLeftovers(of: snapshot, in: directory)
-        // The new store is no larger than the old one, apart from slightly different block packing. Without
-        // compression it can be larger; the writes then fail with ENOSPC, which is handled below.
-        let live = snapshot.tableFiles.reduce(0) { $0 + $1.size } + snapshot.logs.reduce(0) { $0 + $1.size }
-        guard try directory.freeSpace() >= live + live / 8 + sparing else { return .noSpace }
         do {
             var writer = DatabaseWriter(
                 directory, firstNumber: try firstFreeNumber(snapshot, directory), blockSize: blockSize,
                 compresses: compresses, tableSize: tableSize)
-            try fill(&writer, from: snapshot)
+            // Only writing shows how large the live data is after compression.
+            try fill(&writer, from: snapshot) {
+                guard try directory.freeSpace() < sparing else { return }
+                throw LevelDBWriterError(SystemError("write to", directory.path, .noSpace))
+            }
             try writer.finish(lastSequence: snapshot.lastSequence)
         } catch let error as LevelDBWriterError where error.isOutOfSpace {
             return .noSpace
@@ -54,12 +55,21 @@ public enum DatabaseRewrite {
         return .done
     }
 
-    private static func fill(_ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot) throws {
+    /// - Parameter checkSpace: called at the start, and after each MiB.
+    private static func fill(
+        _ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot, checkSpace: () throws -> Void
+    ) throws {
         do {
+            var unchecked = Int.max
             let cursor = snapshot.makeCursor()
             try cursor.seekToFirst()
             while cursor.isValid {
+                if unchecked >= 1 << 20 {
+                    try checkSpace()
+                    unchecked = 0
+                }
                 try cursor.withEntry { key, trailer, value in
+                    unchecked += key.count + value.count
                     try writer.add(key, trailer: trailer, value)
                 }
                 try cursor.next()

@@ -6,6 +6,25 @@ package enum DatabaseDirectory {
     /// Lists the file names; empty if the directory cannot be read.
     static func names(_ path: String) -> [String] { (try? namesOfFiles(in: path)) ?? [] }
 
+    /// The total size of the regular files whose names end in `suffix`.
+    package static func size(of path: String, suffix: String = "") -> UInt64 {
+        names(path).filter { $0.hasSuffix(suffix) }.compactMap { try? FileStatus(of: "\(path)/\($0)") }
+            .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
+    }
+
+    /// Whether the directory lacks `CURRENT` and has no keys in any file, as an interrupted `--mkfs` leaves it.
+    package static func isUnfinished(_ path: String) -> Bool {
+        guard let names = try? namesOfFiles(in: path), !names.contains("CURRENT") else { return false }
+        return [".log", ".ldb", ".sst"].allSatisfy { size(of: path, suffix: $0) == 0 }
+    }
+
+    /// Whether RocksDB's newest record of its options says that it compresses tables with Snappy.
+    package static func usesSnappy(_ path: String) -> Bool {
+        guard let name = names(path).filter({ $0.hasPrefix("OPTIONS-") }).max() else { return false }
+        let text = contentsIfReadable(of: "\(path)/\(name)", limit: 64 << 10) ?? []
+        return text.firstRange(of: Array(" compression=kSnappyCompression".utf8)) != nil
+    }
+
     /// The engine that last wrote the database; nil if the directory holds none. RocksDB always leaves an
     /// IDENTITY file.
     static func engine(of path: String) -> StoreEngine? {

@@ -13,7 +13,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     private let asyncWrite: OpaquePointer
     private let syncedWrite: OpaquePointer
     public let path: String
-    public let counters = StoreCounters(.leveldb)
+    public let counters: StoreCounters
 
     /// Opens the database.
     /// - Parameters:
@@ -22,6 +22,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public init(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
         self.path = path
+        counters = StoreCounters(.leveldb, database: path)
         try StoreHolder.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
         if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }

@@ -32,12 +32,23 @@ public struct MonitorDirectory: Sendable {
         try refuseOtherBackends()
     }
 
+    /// The error to report if `--mkfs` was interrupted before it created the database.
+    package var unfinishedMkfs: StoreError? {
+        guard DatabaseDirectory.isUnfinished(database) else { return nil }
+        return StoreError(
+            .notAStore,
+            "\(database) has neither a CURRENT file nor any data, so --mkfs was probably interrupted; "
+                + "run the monitor's --mkfs again")
+    }
+
     /// Whether an error means that database files are corrupt or missing, so that the rest can be salvaged.
     public func canBeSalvaged(after error: StoreError) -> Bool {
         guard error.kind == .notAStore else { return error.kind == .corruption }
         // A database that has lost its CURRENT file is reported as `notAStore`.
         let names = (try? namesOfFiles(in: database)) ?? []
-        return names.contains { $0.hasPrefix("MANIFEST-") || $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }
+        return names.contains {
+            $0.hasPrefix("MANIFEST-") || [".ldb", ".sst", ".log"].contains(where: $0.hasSuffix)
+        }
     }
 
     /// Explains why a directory is not a store. Usually it is the parent directory, or belongs to another

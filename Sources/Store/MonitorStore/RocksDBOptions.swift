@@ -94,8 +94,9 @@ public struct RocksDBOptions: Sendable {
         let tableText = table.sorted { $0.key < $1.key }.map { "\($0.key)=\($0.value)" }
         return [
             "block_based_table_factory={\(tableText.joined(separator: ";"))}",
-            // RocksDB's info log is in the database directory, so keep only warnings and only two files.
-            "info_log_level=WARN_LEVEL", "keep_log_file_num=2", "stats_dump_period_sec=0",
+            // RocksDB's info log is in the database directory, so keep only warnings, in two small files.
+            "info_log_level=WARN_LEVEL", "keep_log_file_num=2", "max_log_file_size=1048576",
+            "stats_dump_period_sec=0",
             entries.filter { !Self.cephSettings.contains(Self.name(of: $0)) }.joined(separator: ";"),
         ].joined(separator: ";")
     }

@@ -1,8 +1,11 @@
 import CRocksDB
+import CRocksDBFiles
 
 /// Owns the native RocksDB options built from ``RocksDBOptions``.
 final class RocksDBResources {
     let options: OpaquePointer
+    private(set) var files: OpaquePointer?
+    private var space: CompactionSpace?
 
     /// - Throws: ``StoreError`` with RocksDB's message if RocksDB rejects a setting.
     init(_ settings: RocksDBOptions) throws {
@@ -42,7 +45,24 @@ final class RocksDBResources {
         }
     }
 
-    deinit { rocksdb_options_destroy(options) }
+    /// Makes every compaction stop before it exceeds the available space.
+    func limitCompactions(to space: CompactionSpace) {
+        self.space = space
+        let disk = rocksdb_files_disk(
+            context: Unmanaged.passUnretained(space).toOpaque(),
+            available: {
+                $0.map { Unmanaged<CompactionSpace>.fromOpaque($0).takeUnretainedValue().available } ?? 0
+            },
+            refused: {
+                $0.map { Unmanaged<CompactionSpace>.fromOpaque($0).takeUnretainedValue().noteShortage() }
+            })
+        files = rocksdb_files_install(UnsafeMutableRawPointer(options), disk)
+    }
+
+    deinit {
+        rocksdb_options_destroy(options)
+        rocksdb_files_destroy(files)
+    }
 }
 
 /// Error handling for RocksDB's C interface.

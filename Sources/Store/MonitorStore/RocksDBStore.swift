@@ -1,4 +1,5 @@
 import CRocksDB
+import CRocksDBFiles
 import CephEncoding
 import NIOCore
 
@@ -12,7 +13,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     private let asyncWrite: OpaquePointer
     private let syncedWrite: OpaquePointer
     public let path: String
-    public let counters = StoreCounters(.rocksdb)
+    public let counters: StoreCounters
 
     /// Opens the database.
     /// - Parameters:
@@ -21,9 +22,11 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         self.path = path
+        counters = StoreCounters(.rocksdb, database: path)
         try StoreHolder.refuse(path)
         try DatabaseDirectory.refuseOther(than: .rocksdb, path)
         let resources = try RocksDBResources(options)
+        resources.limitCompactions(to: counters.compactionSpace)
         // An operator who chooses a recovery mode has decided what happens to a corrupt log.
         if !options.settings.contains("wal_recovery_mode") {
             try LogReplayCheck.run(on: path)?.trimTornTails()
@@ -87,13 +90,16 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
 
     public func compact(from: [UInt8]?, to: [UInt8]?) throws {
         if from == nil && to == nil { counters.compactions.add() } else { counters.rangeCompactions.add() }
-        from.withOptionalBytes { from in
-            to.withOptionalBytes { to in
-                rocksdb_compact_range(
-                    database, from?.charPointer, from?.count ?? 0, to?.charPointer, to?.count ?? 0)
+        try RocksDB.call { error in
+            error.pointee = from.withOptionalBytes { from in
+                to.withOptionalBytes { to in
+                    rocksdb_files_compact(
+                        resources.files, UnsafeMutableRawPointer(database), from?.charPointer,
+                        from?.count ?? 0,
+                        to?.charPointer, to?.count ?? 0)
+                }
             }
         }
-        // RocksDB reports a failed compaction with the next write.
         try write(WriteBatch(), sync: true)
     }
 

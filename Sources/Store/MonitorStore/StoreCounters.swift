@@ -14,8 +14,11 @@ public final class StoreCounters: Sendable {
 
     /// The engine of the store.
     public let engine: StoreEngine
+    package let compactionSpace: CompactionSpace
 
-    init(_ engine: StoreEngine) { self.engine = engine }
+    init(_ engine: StoreEngine, database: String) {
+        (self.engine, compactionSpace) = (engine, CompactionSpace(database: database))
+    }
 
     /// The counters of the section `leveldb` or `rocksdb` in `perf dump`.
     public var counters: [PerfCounter] {

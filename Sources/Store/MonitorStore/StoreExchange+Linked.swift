@@ -22,7 +22,7 @@ extension StoreExchange {
 
     /// Copies a regular file and syncs it. Other file types are skipped, because they are not part of a
     /// database.
-    private static func copyFile(_ source: String, to target: String) throws {
+    static func copyFile(_ source: String, to target: String) throws {
         let input = try OpenFile(reading: source)
         let status = try input.status()
         guard status.isRegularFile else { return }

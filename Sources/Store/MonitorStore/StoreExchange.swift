@@ -103,7 +103,7 @@ public final class StoreExchange {
 
     /// Exchanges the databases. The new one must be complete and closed.
     public func run() throws {
-        try translated(adoptOwner)
+        try StoreAccess(ofDatabase: directory.database).apply(toDatabase: newDatabase)
         try step { try FileSystem.rename(newDatabase, to: oldDatabase) }
         if let dataDirectory = directory.path, directory.backend != engine.rawValue {
             try exchangeWithBackend(dataDirectory)
@@ -150,12 +150,13 @@ public final class StoreExchange {
     }
 
     private func write(_ engine: StoreEngine, to path: String) throws {
+        let mode = directory.path.flatMap { try? FileStatus(of: "\($0)/kv_backend").mode } ?? 0o600
         try replace(path) { path in
             let file = try OpenFile(overwriting: path, mode: 0o666)
             try file.write("\(engine.rawValue)\n".utf8)
             try file.sync()
             if let owner { try? file.setOwner(owner) }
-            try? file.setMode(0o600)
+            try? file.setMode(mode)
             try file.close()
         }
     }
@@ -170,15 +171,6 @@ public final class StoreExchange {
     }
 
     private func sync(_ path: String) throws { try translated { try FileSystem.sync(path) } }
-
-    /// Gives the new database the old one's owner, because the monitor may run as a different user than this
-    /// program.
-    private func adoptOwner() throws {
-        guard let owner, owner != .ofProcess else { return }
-        for path in [newDatabase] + DatabaseDirectory.names(newDatabase).map({ "\(newDatabase)/\($0)" }) {
-            try FileSystem.setOwner(of: path, to: owner)
-        }
-    }
 
     private var owner: FileOwner? { try? FileStatus(of: directory.database).owner }
 }

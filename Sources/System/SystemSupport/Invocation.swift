@@ -14,6 +14,13 @@ package enum Invocation {
         return Dictionary(pairs.filter { $0.count == 2 }.map { ($0[0], $0[1]) }) { first, _ in first }
     }
 
+    /// The configuration file that `CEPH_CONF` names. As in Ceph, that may be a list, of which the first existing file counts.
+    package static var cephConfiguration: String? {
+        guard let list = environment["CEPH_CONF"], !list.isEmpty else { return nil }
+        let paths = list.split(separator: ",").map(String.init)
+        return ([list] + paths).first(where: FileSystem.exists) ?? paths.first
+    }
+
     private static func strings(at list: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> [String] {
         var strings: [String] = []
         while let pointer = list[strings.count] { strings.append(String(cephCString: pointer)) }

@@ -102,7 +102,7 @@ package struct OpenFile: ~Copyable, Sendable {
         let status = try status()
         guard !status.isRegularFile || status.size <= limit else { throw tooLarge }
         let contents = try read(upTo: limit)
-        guard try contents.count < limit || read(upTo: 1).isEmpty else { throw tooLarge }
+        if contents.count == limit, try !read(upTo: 1).isEmpty { throw tooLarge }
         return contents
     }
 

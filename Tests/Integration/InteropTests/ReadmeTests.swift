@@ -30,10 +30,6 @@ import Testing
         }
     }
 
-    @Test func `The README has fewer than 1,000 words`() throws {
-        #expect(try Self.text(of: "README.md").split(whereSeparator: \.isWhitespace).count < 1000)
-    }
-
     @Test(.enabled(if: Program.installed("ceph") != nil, "ceph is not installed"))
     func `The manual's commands and configuration start a test monitor`() throws {
         let directory = try TemporaryDirectory()

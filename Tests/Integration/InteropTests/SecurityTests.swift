@@ -108,7 +108,9 @@ struct SecurityTests {
         let cluster = try OwnCluster(["a", "b", "c"])
         let command = "\(Program.built("monctl")) -c \(cluster.configuration) move-monitors 127.1.0.0/16"
         for session in TerminalSession.all {
-            #expect(try session.run(command, typing: "n") == (session.input == .terminal), "\(session)")
+            #expect(
+                try session.run(command, typing: "n").contains("[y/N]") == (session.input == .terminal),
+                "\(session)")
         }
         #expect(try !cluster.ceph("mon", "dump").text.contains("127.1.0.1"))
     }

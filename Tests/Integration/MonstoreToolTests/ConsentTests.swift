@@ -4,7 +4,9 @@ import Testing
 
 /// Runs every command that asks for confirmation, with each stream a terminal, a pipe or closed.
 @Suite(.tier(.ceph), .serialized) struct ConsentTests {
-    enum Command: CaseIterable { case recover, rescue, undelete, monmap, undoMonmap, convert, rebuild }
+    enum Command: CaseIterable {
+        case recover, rescue, undelete, monmap, undoMonmap, convert, rebuild, repair
+    }
 
     private static let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
     private let staged: StagedOSDs
@@ -21,23 +23,34 @@ import Testing
                 "recover work/mon --root nowhere --into work/new --members a --no-start --without-newer-maps --ssh false",
                 "new"
             )
-        case .rescue: return ("work/new rescue --old work/mon --members a", "new")
+        case .rescue:
+            try Tool.run(staged.old, "set", "osdmap", "last_committed", "ver", "21", "--no-undo")
+            return ("work/new rescue --old work/mon --members a", "new")
         case .undelete:
             try staged.install(
                 "ceph", "#!/bin/sh\nif [ $1 = fsid ]; then echo \(Self.fsid); else touch work/ran; fi")
             try Tool.run(staged.old, "rm", "mon_config_key", "notes/second", "--no-undo")
             return ("work/mon undelete config-key notes/second --from \(SmallStore.path) --run", "ran")
-        case .monmap: return ("work/mon monmap --only a --move a=10.0.0.7", "mon/store.db.before-monmap-1")
+        case .monmap:
+            try Tool.run(staged.old, "monmap", "--add", "b=10.0.0.2", "--add", "c=10.0.0.3")
+            try FileManager.default.removeItem(atPath: "\(staged.old)/store.db.before-monmap-1")
+            return ("work/mon monmap --only a", "mon/store.db.before-monmap-1")
         case .undoMonmap:
             try Tool.run(staged.old, "monmap", "--add", "b=10.0.0.2")
             try Tool.run(staged.old, "set", "osdmap", "last_committed", "ver", "21", "--no-undo")
             return ("work/mon monmap --undo", "mon/store.db.before-undo-1")
-        case .convert, .rebuild:
+        case .convert, .rebuild, .repair:
             let osd = try staged.makeOSD(0, epoch: 20, in: "ceph/osd")
             try Self.fsid.write(toFile: "\(osd)/ceph_fsid", atomically: true, encoding: .utf8)
             try staged.truncate(staged.old, to: 19)
             if command == .convert {
-                return ("work/mon convert --to rocksdb", "mon/store.db.before-conversion-1")
+                return ("work/mon convert --to rocksdb --into work/new", "new")
+            }
+            if command == .repair {
+                // Otherwise the repair would restore the newest map from the Paxos log.
+                try Tool.run(staged.old, "rm-prefix", "paxos", "--no-undo")
+                try "".write(toFile: "\(staged.old)/external_log_to", atomically: true, encoding: .utf8)
+                return ("work/mon repair", "none")
             }
             for prefix in ["paxos", "monmap", "auth"] {
                 try Tool.run(staged.old, "rm-prefix", prefix, "--no-undo")
@@ -53,8 +66,12 @@ import Testing
         try? FileManager.default.removeItem(atPath: "\(base)/work")
         try FileManager.default.createDirectory(atPath: "\(base)/work", withIntermediateDirectories: true)
         _ = try staged.directory.copy(of: staged.old, as: "work/mon")
-        let wasAsked = try session.run("\(base)/bin/tool \(words)", typing: answer)
-        return (wasAsked, FileManager.default.fileExists(atPath: "\(base)/work/\(result)"))
+        let shown = try session.run("\(base)/bin/tool \(words)", typing: answer)
+        // `repair` always writes its copy. It asks before it advises to use that copy.
+        let hasActed =
+            shown.contains("to use the copy")
+            || FileManager.default.fileExists(atPath: "\(base)/work/\(result)")
+        return (shown.contains("[y/N]"), hasActed)
     }
 
     @Test(.enabled(if: geteuid() == 0, "tests that mount need root"), arguments: Command.allCases)

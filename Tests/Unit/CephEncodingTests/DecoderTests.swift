@@ -201,7 +201,8 @@ import Testing
                         guard !isReserved, let valid = String(validating: bytes, as: UTF8.self) else {
                             continue
                         }
-                        if string != valid { wrong.append(bytes) }
+                        // A mark that would join an ASCII character is escaped too.
+                        if string != valid, "a\(valid)a".count == valid.count + 2 { wrong.append(bytes) }
                     }
                 }
             }

@@ -4,38 +4,6 @@ import SeededRandom
 import TestSupport
 import Testing
 
-/// A tmpfs of a few megabytes, which is unmounted when this object is released.
-final class SmallDisk: Sendable {
-    static let canBeMade = (try? SmallDisk(megabytes: 1)) != nil
-
-    struct NotPermitted: Error {}
-
-    let directory: TemporaryDirectory
-    var path: String { directory.path }
-
-    init(megabytes: Int) throws {
-        directory = try TemporaryDirectory()
-        let options = ["-t", "tmpfs", "-o", "size=\(megabytes)m", "none", directory.path]
-        guard try Program.run("mount", options).status == 0 else { throw NotPermitted() }
-    }
-
-    deinit {
-        // Delete the files first, because files that this process has open keep the tmpfs in memory.
-        for name in (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? [] {
-            try? FileManager.default.removeItem(atPath: "\(path)/\(name)")
-        }
-        _ = try? Program.run("umount", ["-l", path])
-    }
-
-    /// Fills the disk until at most `free` bytes remain.
-    func fill(leaving free: Int) throws {
-        var status = statvfs()
-        statvfs(path, &status)
-        let count = Int(status.f_bavail) * Int(status.f_frsize) - free
-        if count > 0 { try Data(count: count).write(to: URL(fileURLWithPath: "\(path)/filler")) }
-    }
-}
-
 /// Tests the tool when writes fail.
 @Suite(.tier(.ceph)) struct FullDiskTests {
     private let directory: TemporaryDirectory

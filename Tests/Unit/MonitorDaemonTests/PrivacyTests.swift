@@ -43,14 +43,14 @@ import WebPort
         }
         let start = Array("0.000000 mon.a (mon.?) 7 : audit [INF] ".utf8)
         #expect(written([0x78, 0xff, 0xc2, 0xa9]) == start + [0x78, 0xff, 0xc2, 0xa9, 0x0a])
-        #expect(written(Array("x\ny\u{9b}".utf8)) == start + Array("x\\x0ay\\x9b\n".utf8))
+        #expect(written(Array("x\ny\u{9b}".utf8)) == start + Array("x\\x0ay\\xc2\\x9b\n".utf8))
     }
 
     @Test func `a line of the log is one line, of bounded length`() throws {
         #expect(LogText.line("mon.a is fine") == "mon.a is fine")
         #expect(
             LogText.line("x\n2026-12-17 mon.a\r\u{1b}[2J\u{9b}\0")
-                == "x\\x0a2026-12-17 mon.a\\x0d\\x1b[2J\\x9b\\x00")
+                == "x\\x0a2026-12-17 mon.a\\x0d\\x1b[2J\\xc2\\x9b\\x00")
         #expect(LogText.line("ä\t€").utf8.count == 6)
         let long = LogText.line(String(repeating: "y", count: 1_000_000))
         #expect(long.utf8.count < 10_000 && long.hasSuffix("(1000000 bytes)"))

@@ -6,7 +6,7 @@ import SeededRandom
 import SystemSupport
 
 /// `set`
-struct SetKey: ParsableCommand {
+struct SetKey: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "set", abstract: "Sets a key to a version number or to the contents of a file.",
         usage: "monstore-tool PATH set PREFIX KEY ver N | in FILE")
@@ -41,7 +41,7 @@ struct SetKey: ParsableCommand {
 }
 
 /// `rm`
-struct Remove: ParsableCommand {
+struct Remove: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(commandName: "rm", abstract: "Removes a key.")
 
     @OptionGroup var store: StoreArgument
@@ -62,7 +62,7 @@ struct Remove: ParsableCommand {
 }
 
 /// `rm-prefix`
-struct RemovePrefix: ParsableCommand {
+struct RemovePrefix: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rm-prefix", abstract: "Removes all keys with a prefix.")
 
@@ -97,7 +97,7 @@ extension StoreArgument {
 }
 
 /// `random-gen`
-struct RandomGen: ParsableCommand {
+struct RandomGen: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "random-gen",
         abstract: "Writes random keys for testing. Never use it on a production store.",

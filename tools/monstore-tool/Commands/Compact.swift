@@ -1,32 +1,40 @@
 import ArgumentParser
 import CephTypes
-import Dispatch
-import FoundationEssentials
 import MonitorStore
 import SystemSupport
 
 /// `compact`
-struct Compact: ParsableCommand {
+struct Compact: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact",
-        abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.")
+        abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.",
+        discussion: """
+            Needs free space for the live data, or less if the engine can work in steps. With --scratch it also works on a \
+            disk without any free space. The store stays intact if the command is killed; run it again to finish.
+            """)
 
     @OptionGroup var store: StoreArgument
+    @Option(
+        help: ArgumentHelp(
+            "a directory on another disk, used if the store's disk is too full", valueName: "dir"),
+        completion: .directory)
+    var scratch: String?
+    @Flag(help: "accept a --scratch directory in memory, which a reboot would erase") var yes = false
     @OptionGroup var format: FormatOption
 
+    func validate() throws {
+        guard let scratch, !FileSystem.isDirectory(scratch) else { return }
+        throw ValidationError("--scratch \(scratch): not a directory")
+    }
+
     func run() throws {
-        let directory = try store.directory
-        try SizeReport.around("compact", store, format) { path in
-            if directory.engine == .rocksdb, try CompactedCopy(directory: directory).replaceOriginal() {
-                return
-            }
-            try directory.engine.compact(path, options: StoreSettings.shared.options)
-        }
+        let compaction = try StoreCompaction(store.directory, scratch: scratch, yes: yes)
+        try SizeReport.around("compact", store, format, compaction.run)
     }
 }
 
 /// `compact-prefix`
-struct CompactPrefix: ParsableCommand {
+struct CompactPrefix: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-prefix", abstract: "Compacts the keys with one prefix.")
 
@@ -36,14 +44,15 @@ struct CompactPrefix: ParsableCommand {
 
     func run() throws {
         let prefix = try URLEscape.unescape(prefix)
-        try SizeReport.around("compact-prefix", store, format) { _ in
-            try store.openForWriting().compact(prefix: prefix)
+        try SizeReport.around("compact-prefix", store, format) {
+            let range = StoreKey.range(of: prefix)
+            try store.openForWriting().compactWithinFreeSpace(from: range.from, to: range.to)
         }
     }
 }
 
 /// `compact-range`
-struct CompactRange: ParsableCommand {
+struct CompactRange: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-range", abstract: "Compacts the keys of a prefix from START to END.")
 
@@ -57,8 +66,8 @@ struct CompactRange: ParsableCommand {
         let prefix = try URLEscape.unescape(prefix)
         let from = StoreKey(prefix, try URLEscape.unescape(start)).combined
         let to = StoreKey(prefix, try URLEscape.unescape(end)).combined
-        try SizeReport.around("compact-range", store, format) { _ in
-            try store.openForWriting().compact(from: from, to: to)
+        try SizeReport.around("compact-range", store, format) {
+            try store.openForWriting().compactWithinFreeSpace(from: from, to: to)
         }
     }
 }
@@ -71,20 +80,20 @@ struct SizeReport {
     let seconds: Double
     let path: String
 
-    /// Runs `body` with the path of the database, which `body` must open itself. Shows progress on a
+    /// Runs `body`, which must open the database itself. Shows progress on a
     /// terminal, and prints the sizes at the end.
     static func around(
         _ command: String, _ store: StoreArgument, _ format: FormatOption,
-        _ body: (String) throws -> Void
+        _ body: () throws -> Void
     ) throws {
         let path = try store.directory.database
         let before = try store.sizeOnDisk()
         try store.releaseReserve(for: before + before / 8 + (128 << 20))
         let began = ContinuousClock.now
         do {
-            let progress = ProgressTicker(command: command, path: path)
+            let progress = ProgressTicker(command: command, size: before)
             defer { progress.stop() }
-            try body(path)
+            try body()
         }
         let taken = ContinuousClock.now - began
         let report = SizeReport(
@@ -110,34 +119,5 @@ struct SizeReport {
             try output.line("\(path): \(CephUnits.bytes(before)) before, \(CephUnits.bytes(after)) after")
         }
         try output.finish()
-    }
-}
-
-/// Shows the size of the database, including any copy in progress, on a terminal twice a second.
-final class ProgressTicker: @unchecked Sendable {
-    private let timer: DispatchSourceTimer?
-
-    init(command: String, path: String) {
-        guard Terminal.showsProgress else {
-            timer = nil
-            return
-        }
-        let timer = DispatchSource.makeTimerSource(queue: .global())
-        let began = ContinuousClock.now
-        timer.schedule(deadline: .now() + 0.5, repeating: 0.5)
-        timer.setEventHandler {
-            let size = [path, StoreExchange.unfinishedCopy(of: path)].reduce(0) {
-                $0 + ((try? StoreArgument.size(of: $1)) ?? 0)
-            }
-            let seconds = (ContinuousClock.now - began) / .seconds(1)
-            Terminal.progress("\(command): \(Int(seconds)) s, \(CephUnits.bytes(size)) on disk")
-        }
-        timer.resume()
-        self.timer = timer
-    }
-
-    func stop() {
-        timer?.cancel()
-        if timer != nil { Terminal.endProgress() }
     }
 }

@@ -7,7 +7,7 @@ import Glibc
 import MonitorStore
 
 /// `convert`
-struct Convert: ParsableCommand {
+struct Convert: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "convert",
         abstract: "Converts a store between LevelDB and RocksDB. Ceph 17 and later require RocksDB.",

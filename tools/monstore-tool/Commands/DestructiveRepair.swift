@@ -4,7 +4,7 @@ import MonitorStore
 import SystemSupport
 
 /// `destructive-repair`
-struct DestructiveRepair: ParsableCommand {
+struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "destructive-repair",
         abstract: "Rewrites a corrupt database with the data that is still readable. Prefer 'repair'.",

@@ -10,16 +10,25 @@ struct DumpPaxos: ParsableCommand {
         commandName: "dump-paxos", abstract: "Prints the transactions in the Paxos log.",
         discussion: """
             Starts at the oldest version in the log, or at --start, and stops at the first missing \
-            version.
+            version. To see the latest changes at a glance: dump-paxos --last 3 --operations
             """)
 
     @OptionGroup var store: StoreArgument
     @Option(name: .shortAndLong, help: "first version (default: first_committed)") var start: UInt64?
     @Option(name: .shortAndLong, help: "last version") var end: UInt64 = .max
+    @Option(help: ArgumentHelp("show only this many versions, up to --end or the newest", valueName: "count"))
+    var last: UInt64?
     @Flag(help: "show each value as a decoded record") var decode = false
+    @Flag(help: "show one line per operation, with the commit's time if it has one") var operations = false
     @OptionGroup var format: FormatOption
 
     func validate() throws {
+        guard last != 0, last == nil || start == nil else {
+            throw ValidationError("--last takes a number from 1, and cannot be combined with --start")
+        }
+        guard !operations || !decode && format.style == nil else {
+            throw ValidationError("--operations cannot be combined with --decode or --format")
+        }
         if let start, start > end {
             throw ValidationError(
                 "'start' version (value: \(start))  is greater than 'end' version (value: \(end))")
@@ -31,6 +40,11 @@ struct DumpPaxos: ParsableCommand {
         var output = Output()
         if let style = format.style {
             try write(style, from: reader, to: &output)
+        } else if operations {
+            try output.line(OperationLines.heading)
+            _ = try forEachVersion(of: reader) { version, transaction in
+                for line in OperationLines.lines(of: transaction, version: version) { try output.line(line) }
+            }
         } else {
             let next = try forEachVersion(of: reader) { version, transaction in
                 try output.write("\n--- \(version) ---\n")
@@ -72,7 +86,11 @@ struct DumpPaxos: ParsableCommand {
     private func forEachVersion(
         of reader: any KeyValueReader, _ body: (UInt64, StoreTransaction) throws -> Void
     ) throws -> UInt64 {
-        var version = try start ?? reader.version("paxos", "first_committed") ?? 0
+        var (version, end) = (try start ?? reader.version("paxos", "first_committed") ?? 0, end)
+        if let last {
+            end = min(end, try reader.version("paxos", "last_committed") ?? 0)
+            version = max(version, 1, end - min(end, last - 1))
+        }
         while version <= end {
             guard let value = try reader.value(of: StoreKey("paxos", "\(version)")), value.readableBytes > 0
             else { break }
@@ -110,7 +128,7 @@ struct DecodedTransaction: CephDumpable {
     }
 
     /// Dumps a decoded value. A decoding error is printed in its place, and the output continues.
-    private static func dump(_ value: ByteBuffer, of key: StoreKey, to formatter: inout CephFormatter) {
+    static func dump(_ value: ByteBuffer, of key: StoreKey, to formatter: inout CephFormatter) {
         do {
             guard let record = try StoredValues.decode(value, prefix: key.prefix, key: key.key) else {
                 return

@@ -10,7 +10,7 @@ import SystemSupport
 struct Get: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
-        abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap) or the value of a key.",
+        abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap, pgmap) or the value of a key.",
         usage: """
             monstore-tool PATH get MAP [--version N] [--out FILE] [--readable | -f json]
             monstore-tool PATH get PREFIX KEY [out FILE]
@@ -51,17 +51,51 @@ struct Get: ParsableCommand {
     }
 
     private func getMap(_ name: String, from reader: any KeyValueReader) throws {
+        if name == "pgmap" { return try getStatistics(from: reader) }
         let service = name == "crushmap" ? "osdmap" : name
         guard let version = try version ?? reader.version(service, "last_committed") else {
             throw ToolError.notFound(
-                "no map named \(name) in the store; expected monmap, osdmap, crushmap, mdsmap or "
-                    + "mgr. To read a key, use `get PREFIX KEY`")
+                "no map named \(name) in the store; expected monmap, osdmap, crushmap, mdsmap, "
+                    + "pgmap or mgr. To read a key, use `get PREFIX KEY`")
         }
         let key = service == "osdmap" ? "full_\(version)" : "\(version)"
         guard let value = try reader.value(of: StoreKey(service, key)) else {
             throw ToolError.notFound(
                 "\(name) version \(version) not found: key \(service)/\(key) does not exist")
         }
+        try write(name, version: version, value)
+    }
+
+    /// Up to jewel, the `pgmap` service has a report for each PG. Since luminous, `mgrstat` has the manager's digest of them.
+    private func getStatistics(from reader: any KeyValueReader) throws {
+        let isDigest = try reader.version("mgrstat", "last_committed") != nil
+        let service = isDigest ? "mgrstat" : "pgmap"
+        guard let newest = try reader.version(service, "last_committed"),
+            let value = try reader.value(of: StoreKey(service, "\(version ?? newest)"))
+        else {
+            throw ToolError.notFound(
+                "no PG statistics\(version.map { " of version \($0)" } ?? "") in the store")
+        }
+        // Ceph's tool writes a pgmap version as it is stored: a list of the reports that changed.
+        guard isDigest || readable || format.style != nil else {
+            return try write("pgmap", version: version ?? newest, value)
+        }
+        guard isDigest || version ?? newest == newest else {
+            throw ToolError.notFound(
+                "the store has the PG statistics of only its newest pgmap version, \(newest)")
+        }
+        let record: any CephRecord =
+            try isDigest ? MgrStat.decode(from: value).digest : PGMap(storedIn: PGMapSource(reader: reader))
+        guard readable || format.style != nil else {
+            return try write("pgmap", version: version ?? newest, record.encoded(level: store.level))
+        }
+        var output = try Output(path: out)
+        try output.write(
+            CephFormatter.format(record, as: format.style ?? .jsonPretty, named: "pgmap", level: store.level))
+        try output.finish()
+    }
+
+    private func write(_ name: String, version: UInt64, _ value: ByteBuffer) throws {
         guard out != nil || readable || format.style != nil || !StandardStream.output.isTerminal else {
             throw ToolError(
                 status: 64,
@@ -107,6 +141,19 @@ struct Get: ParsableCommand {
             var file = try Output(path: out)
             try file.write(value.readableBytesView)
             try file.finish()
+        }
+    }
+}
+
+private struct PGMapSource: PGMapStorage.Source {
+    let reader: any KeyValueReader
+
+    func value(prefix: String, key: String) throws -> ByteBuffer? {
+        try reader.value(of: StoreKey(prefix, key))
+    }
+
+    func entries(prefix: String) throws -> [(key: String, value: ByteBuffer)] {
+        try reader.keys(of: prefix).compactMap { key in try value(prefix: prefix, key: key).map { (key, $0) }
         }
     }
 }

@@ -108,7 +108,7 @@ struct History: ParsableCommand {
             if let atTime { try ArchiveOptions.warnIfAfterEnd(atTime, of: archive) }
             let range = HistoryRange(since: since, until: until, last: try atTime ?? archive.lastCommit?.time)
             return try ArchiveHistory(archive, services: services, log: log)
-                .forEach(since: range.since, until: range.end, warn: Terminal.note) { event in
+                .forEach(since: range.since, until: range.end, warn: { Terminal.note($0) }) { event in
                     if let atTime, let time = event.time, time > atTime { return }
                     if isWanted(event, range) { try body(event) }
                 }

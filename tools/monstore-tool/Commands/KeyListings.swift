@@ -2,6 +2,7 @@ import ArgumentParser
 import CephEncoding
 import CephTypes
 import MonitorStore
+import NIOCore
 
 /// `dump-keys`: prints one `prefix / key` line for each key.
 struct DumpKeys: ParsableCommand {
@@ -64,10 +65,11 @@ struct Dump: ParsableCommand {
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "list only the keys with this prefix") var prefix: String?
+    @Flag(help: "show each value of a known type as a decoded record") var decode = false
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        try KeyListing.print(store, prefix: prefix, fields: .value, format)
+        try KeyListing.print(store, prefix: prefix, fields: decode ? [.value, .record] : .value, format)
     }
 }
 
@@ -106,6 +108,8 @@ struct KeyListing {
         let rawValue: Int
         static let crc = Fields(rawValue: 1)
         static let value = Fields(rawValue: 2)
+        /// The decoded value. In plain text it replaces the hex dump.
+        static let record = Fields(rawValue: 4)
     }
 
     let reader: any KeyValueReader
@@ -145,7 +149,9 @@ struct KeyListing {
                 try output.write("\t\(Self.crc(prefix, key, value, seed: 0))")
             }
             try output.write("\n")
-            if fields.contains(.value) {
+            if fields.contains(.record), let text = try Self.decoded(prefix, key, value, &output) {
+                try output.write(text)
+            } else if fields.contains(.value) {
                 try HexDump.write(value, to: &output)
                 try output.write("\n")
             }
@@ -164,7 +170,13 @@ struct KeyListing {
                     item.string("key", String(cephBytes: key))
                     item.int("size", value.count)
                     if fields.contains(.crc) { item.int("crc", Self.crc(prefix, key, value, seed: 0)) }
-                    if fields.contains(.value) { item.string("value", Hexadecimal.string(value)) }
+                    let name = StoreKey(String(cephBytes: prefix), String(cephBytes: key))
+                    if fields.contains(.record), StoredValues.type(prefix: name.prefix, key: name.key) != nil
+                    {
+                        DecodedTransaction.dump(ByteBuffer(bytes: value), of: name, to: &item)
+                    } else if fields.contains(.value) {
+                        item.string("value", Hexadecimal.string(value))
+                    }
                 }
                 try output.write(list.drain())
                 return true
@@ -172,6 +184,25 @@ struct KeyListing {
         }
         try output.write(formatter.drain())
         if style != .jsonPretty { try output.line("") }
+    }
+
+    /// A value's type and contents; nil if it has no known type, or after a line that says why it cannot be decoded.
+    private static func decoded(
+        _ prefix: UnsafeRawBufferPointer, _ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer,
+        _ output: inout Output
+    ) throws -> String? {
+        let record: (any CephRecord)?
+        do {
+            record = try StoredValues.decode(
+                ByteBuffer(bytes: value), prefix: String(cephBytes: prefix), key: String(cephBytes: key))
+        } catch {
+            try output.line("cannot decode: \(error)")
+            return nil
+        }
+        guard let record else { return nil }
+        var formatter = CephFormatter.strict(.jsonPretty)
+        formatter.dump("value", record)
+        return "\(type(of: record).cephTypeName) \(formatter.text)\n"
     }
 
     private static func crc(

@@ -9,7 +9,7 @@ import StoreAnalysis
 import SystemSupport
 
 /// `monmap`
-struct Monmap: ParsableCommand {
+struct Monmap: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "monmap",
         abstract: "Shows the monmap of a store, or edits it while the monitor is stopped.",

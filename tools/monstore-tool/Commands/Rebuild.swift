@@ -9,7 +9,7 @@ import StoreAnalysis
 import SystemSupport
 
 /// `rebuild`
-struct Rebuild: ParsableCommand {
+struct Rebuild: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebuild",
         abstract: "Rebuilds a store from OSD maps, like ceph-monstore-tool. Prefer 'rescue'.",
@@ -69,7 +69,7 @@ struct Rebuild: ParsableCommand {
         }
         let standard = "/etc/ceph/ceph.conf"
         guard
-            let path = conf ?? Invocation.environment["CEPH_CONF"]
+            let path = conf ?? Invocation.cephConfiguration
                 ?? (FileSystem.exists(standard) ? standard : nil)
         else {
             throw ValidationError(
@@ -82,7 +82,7 @@ struct Rebuild: ParsableCommand {
 }
 
 /// `rewrite-crush`
-struct RewriteCrush: ParsableCommand {
+struct RewriteCrush: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rewrite-crush",
         abstract: "Replaces a bad CRUSH map in all OSD maps after a good epoch.",

@@ -8,7 +8,7 @@ import StoreAnalysis
 import SystemSupport
 
 /// `repair`
-struct Repair: ParsableCommand {
+struct Repair: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "repair", abstract: "Writes a repaired copy of a store. The original is never changed.",
         discussion: """

@@ -83,7 +83,7 @@ struct Report: ParsableCommand {
                 "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html"
             )
         }
-        let site = try ArchiveSite(ArchiveOptions.location(store.path), log: Terminal.note)
+        let site = try ArchiveSite(ArchiveOptions.location(store.path), log: { Terminal.note($0) })
         let server: WebServer
         do {
             server = try site.open(address, isPublic: statusPage).wait()

@@ -3,12 +3,13 @@ import CephEncoding
 import CephTypes
 import DatabaseReader
 import FoundationEssentials
+import Glibc
 import MonitorStore
 import NIOCore
 import SystemSupport
 
 /// `store-copy`: copies a data directory like ceph-monstore-tool, or a database like ceph-kvstore-tool.
-struct StoreCopy: ParsableCommand {
+struct StoreCopy: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "store-copy", abstract: "Copies all keys to a new store.",
         discussion: """
@@ -55,6 +56,9 @@ struct StoreCopy: ParsableCommand {
         var copy = StoreCopier(
             writesDataDirectory: isDataDirectory, keysPerTransaction: keysPerTransaction,
             reportsProgress: reportsProgress)
+        // The copy has the cluster's keys, and lacks the directories that protect the original.
+        let mask = umask(0o077)
+        defer { umask(mask) }
         try Interruption.whileCatching {
             if isDataDirectory, let source = directory.path {
                 try copyDataDirectory(source, cursor, to: target, engine, &copy, &output)
@@ -62,8 +66,24 @@ struct StoreCopy: ParsableCommand {
                 try copy.run(from: cursor, to: target, engine, output: &output)
             }
         }
+        try copyAccess(of: directory, to: target, isDataDirectory: isDataDirectory)
         try MonitorDirectory.sync(path: target)
         return copy
+    }
+
+    private static func copyAccess(of directory: MonitorDirectory, to target: String, isDataDirectory: Bool)
+        throws
+    {
+        let access = try StoreAccess(ofDatabase: directory.database)
+        guard isDataDirectory, let source = directory.path else {
+            try access.apply(toDatabase: target)
+            return try StoreAccess.copy(from: directory.database, to: target, isOutermost: true)
+        }
+        try access.apply(toDatabase: "\(target)/store.db")
+        for name in MonitorDirectory.smallFiles where FileSystem.exists("\(source)/\(name)") {
+            try StoreAccess.copy(from: "\(source)/\(name)", to: "\(target)/\(name)")
+        }
+        try StoreAccess.copy(from: source, to: target, isOutermost: true)
     }
 
     /// Copies a data directory. A failed copy is removed, because it could be mistaken for a complete store.
@@ -127,6 +147,8 @@ struct StoreCopier {
     let writesDataDirectory: Bool
     let keysPerTransaction: Int
     let reportsProgress: Bool
+    /// The free space that the copy must leave on its disk.
+    var headroom: UInt64 = 0
     private var keys: UInt64 = 0
     private var bytes: UInt64 = 0
     private var transactions: UInt64 = 0
@@ -147,9 +169,16 @@ struct StoreCopier {
         from cursor: any StoreCursor, to database: String, _ engine: StoreEngine, output: inout Output
     ) throws {
         let builder = try engine.build(database, options: StoreSettings.shared.options)
+        var nextCheck: UInt64 = 0
         try cursor.seekToFirst()
         repeat {
             try Interruption.check()
+            if headroom > 0, bytes >= nextCheck {
+                guard try FileSystemSpace(of: FileSystem.parent(of: database)).available >= headroom else {
+                    throw SystemError("write", database, .noSpace)
+                }
+                nextCheck = bytes + 1 << 20
+            }
             var count = 0
             while cursor.isValid && count < keysPerTransaction {
                 let (key, value) = (cursor.rawKey, cursor.rawValue)

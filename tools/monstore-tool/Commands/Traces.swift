@@ -52,7 +52,7 @@ struct DumpTrace: ParsableCommand {
 }
 
 /// `replay-trace`
-struct ReplayTrace: ParsableCommand {
+struct ReplayTrace: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay-trace", abstract: "Applies the transactions of a trace file.",
         discussion: "To undo a command that was killed, replay the file undo-N.trace.part that it left.")

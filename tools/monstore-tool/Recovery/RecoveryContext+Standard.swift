@@ -5,7 +5,7 @@ import SystemSupport
 extension RecoveryContext {
     /// The context that the global options select. It prints messages on stderr.
     static var standard: RecoveryContext {
-        var context = RecoveryContext(report: Terminal.note)
+        var context = RecoveryContext(report: { Terminal.note($0) })
         context.storeOptions = StoreSettings.shared.options
         context.newEngine = StoreSettings.shared.engineOfNew
         context.openArchive = ArchiveOptions.archive

@@ -140,7 +140,8 @@ public struct CephFormatter {
 
     @usableFromInline mutating func unsigned(_ name: String, _ number: UInt64) {
         guard json == nil else {
-            json?.number(fieldName(name), number)
+            let name = fieldName(name)
+            json?.number(name, number)
             return
         }
         write(name, .number) { $0.append(decimal: number) }

@@ -33,6 +33,8 @@ public protocol ConsensusEnvironment: AnyObject {
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void)
     /// Frees the space of overwritten and erased values, of some prefixes or of the whole store.
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void)
+    /// Whether a compaction has recently stopped for lack of space.
+    var lacksSpaceToCompact: Bool { get }
     /// The sizes of the store and of its disk.
     func dataStatistics() -> DataStats
     /// The timing of the store's recent writes.
@@ -87,6 +89,7 @@ extension ConsensusEnvironment {
     public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     public var storeForCopies: any KeyValueReader { store }
     public var repairObstacle: String? { nil }
+    public var lacksSpaceToCompact: Bool { false }
     public var diskActivity: DiskActivity { DiskActivity() }
 
     public func restart(for change: StoreChange) {

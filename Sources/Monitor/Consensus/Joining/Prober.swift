@@ -62,7 +62,11 @@ package final class Prober: MemberComponent {
         environment.compact(prefixes: nil) { [self, member] error in
             guard member.state == .probing else { return }
             member.turn {
-                if let error { return member.fail("cannot compact the store: \(error)") }
+                // A compaction changes no value. If the disk has failed, the next write ends the monitor.
+                if let error {
+                    environment.log(0, .mon, "bootstrap -- compaction stopped: \(error)")
+                    return findQuorum()
+                }
                 let after = environment.dataStatistics().storeStats.bytesTotal
                 let seconds = (environment.monotonicTime - began).inSeconds
                 environment.log(

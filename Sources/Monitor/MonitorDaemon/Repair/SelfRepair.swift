@@ -72,7 +72,7 @@ final class SelfRepair {
     /// A copy needs space for its compactions too, and must leave the 5 % without which a monitor does not start.
     static func lackOfSpace(_ stats: DataStats, in directory: String) -> String? {
         let size = stats.storeStats.bytesTotal
-        let needed = size &+ size / 2 &+ max(stats.bytesTotal / 20, DiskWatch.least)
+        let needed = size &+ size / 2 &+ max(stats.bytesTotal / 20, 32 << 20)
         guard stats.bytesTotal > 0, stats.bytesAvailable < needed else { return nil }
         return
             "a copy needs \(CephUnits.bytes(needed)) of free space in \(directory), which has \(CephUnits.bytes(stats.bytesAvailable))"

@@ -32,7 +32,9 @@ enum StoreVerification {
     {
         do {
             guard let logs = try LogReplayCheck.run(on: directory.database) else {
-                let missing = StoreError(.notAStore, "\(directory.database)/CURRENT is missing")
+                let missing =
+                    directory.unfinishedMkfs
+                    ?? StoreError(.notAStore, "\(directory.database)/CURRENT is missing")
                 if directory.canBeSalvaged(after: missing),
                     StoreGeneration(ofDatabase: directory.database) == nil
                 {

@@ -12,7 +12,14 @@ enum StoreTasks {
     /// every start.
     static func makeStore(_ configuration: DaemonConfiguration, _ log: FileLog) throws {
         let directory = configuration.dataDirectory
+        try discardUnfinishedStore(in: directory, log)
         if FileSystem.exists("\(directory)/store.db") {
+            guard FileSystem.exists("\(directory)/store.db/CURRENT") else {
+                // The monitor can still copy a peer's store when it starts, so this is not an error.
+                return log.note(
+                    "\(directory)/store.db has data but no CURRENT file; nothing was changed. "
+                        + "Run 'monstore-tool \(directory) check'", level: -1)
+            }
             return log.note(
                 "'\(directory)' already exists and is not empty: monitor may already exist; nothing was changed",
                 level: -1)
@@ -35,6 +42,21 @@ enum StoreTasks {
             try writeOrigin(isInstalled ? configuration.version : .typical(of: map.level), to: directory)
         }
         log.note("created monfs at \(directory) for mon.\(configuration.id)")
+    }
+
+    /// Removes a database without any key, which an interrupted `--mkfs` has left.
+    private static func discardUnfinishedStore(in directory: String, _ log: FileLog) throws {
+        let database = "\(directory)/store.db"
+        guard DatabaseDirectory.isUnfinished(database) || isEmpty(database) else { return }
+        guard try FileStatus(notFollowing: database).isDirectory, try StoreHolder.find(of: database) == nil
+        else { return }
+        log.note("\(database) is unfinished and has no keys; creating it again", level: -1)
+        try FileSystem.removeTree(database)
+    }
+
+    private static func isEmpty(_ database: String) -> Bool {
+        guard let snapshot = try? SnapshotStore(path: database).snapshot else { return false }
+        return snapshot.lastSequence == 0 && snapshot.tableFiles.isEmpty
     }
 
     /// The engine that `mon_keyvaluedb` names. By default that is LevelDB, unless the store may have to go back to a
@@ -89,7 +111,9 @@ enum StoreTasks {
     static func open(_ configuration: DaemonConfiguration) throws -> any DatabaseStore {
         let directory = configuration.dataDirectory
         try requireStore(in: directory)
-        let store = try MonitorDirectory(path: directory).open(options: StoreOptions(configuration.options))
+        let files = try MonitorDirectory(path: directory)
+        if let error = files.unfinishedMkfs { throw error }
+        let store = try files.open(options: StoreOptions(configuration.options))
         try requireMagic(in: store, of: directory)
         return store
     }
@@ -98,7 +122,7 @@ enum StoreTasks {
         guard let magic = try store.value(of: StoreKey("monitor", "magic")) else {
             throw UsageError(
                 "\(directory) has a database, but not a monitor store (monitor/magic is missing): --mkfs was interrupted; "
-                    + "remove the directory and run it again")
+                    + "run it again")
         }
         guard magic == CephEncoder.encode(StoredText.monitorMagic) else {
             throw UsageError(
@@ -158,8 +182,7 @@ enum StoreTasks {
         throw UsageError(
             "the file system of \(directory) has only \(stats.availablePercent)% free "
                 + "(\(CephUnits.bytes(stats.bytesAvailable))), and a full disk would prevent repairs. Free some space: "
-                + "'monstore-tool \(directory) compact' reclaims unused space in the store, and "
-                + "'monstore-tool \(directory) store-copy PATH' copies the store to another disk. "
+                + "'monstore-tool \(directory) compact' reclaims unused space in the store. "
                 + "To start anyway, pass --mon-data-avail-crit=0",
             status: Errno.noSpace.rawValue)
     }

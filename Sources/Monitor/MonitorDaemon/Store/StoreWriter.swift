@@ -63,8 +63,10 @@ final class StoreWriter: Sendable {
             store.counters.queuedCompactions.subtract()
             done(
                 StoreWriter.catching {
-                    guard let prefixes else { return try store.compactAll() }
-                    for prefix in prefixes { try store.compact(prefix: prefix) }
+                    guard let prefixes else { return try store.compactWithinFreeSpace(from: nil, to: nil) }
+                    for range in prefixes.map(StoreKey.range) {
+                        try store.compactWithinFreeSpace(from: range.from, to: range.to)
+                    }
                 })
         }
     }
@@ -123,10 +125,12 @@ final class StoreWriter: Sendable {
 
     private func compactNext() {
         store.counters.queuedCompactions.subtract()
-        guard let range = ranges.withLockedValue({ $0.next() }) else { return }
+        // Each attempt would add a table to level 0, and too many of them stop all writes.
+        guard let range = ranges.withLockedValue({ $0.next() }), !store.counters.compactionSpace.isShort
+        else { return }
         let began = ContinuousClock.now
         // A compaction changes no value. If the disk has failed, the next write reports the error.
-        _ = StoreWriter.catching { try store.compact(from: range.from, to: range.to) }
+        _ = StoreWriter.catching { try store.compactWithinFreeSpace(from: range.from, to: range.to) }
         ranges.withLockedValue { $0.noteCompaction(from: began, to: .now) }
     }
 

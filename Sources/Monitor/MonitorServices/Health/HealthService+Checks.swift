@@ -10,7 +10,7 @@ extension HealthService {
         let rank = Int32(clamping: context.rank)
         var next = HealthCheckMap()
         checkRepairs(&next)
-        checkDisk(&next)
+        DiskHealth(context: context).check(&next)
         checkOptions(&next)
         context.checkFormerAddresses(&next)
         checkStoreEngine(&next)
@@ -24,35 +24,6 @@ extension HealthService {
         }
         quorumChecks.checks[rank] = next
         return true
-    }
-
-    private func checkDisk(_ next: inout HealthCheckMap) {
-        let stats = environment.dataStatistics()
-        let options = context.options
-        // An environment that cannot measure its disk reports 0.
-        if stats.bytesTotal > 0 {
-            let percent = Int(stats.availablePercent)
-            let detail = ["mon.\(context.name) has \(percent)% avail"]
-            if percent <= options.int(.mon_data_avail_crit) {
-                next.add(
-                    "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
-                    count: 1, detail: detail)
-            } else if percent <= options.int(.mon_data_avail_warn) {
-                next.add(
-                    "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space",
-                    count: 1, detail: detail)
-            }
-        }
-        let limit: UInt64 = options.int(.mon_data_size_warn)
-        let size = stats.storeStats.bytesTotal
-        if size >= limit {
-            let detail =
-                "mon.\(context.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn"
-                + " (\(CephUnits.bytes(limit)))"
-            next.add(
-                "MON_DISK_BIG", .warning, "mon%plurals% %names% %isorare% using a lot of disk space",
-                count: 1, detail: [detail])
-        }
     }
 
     private func checkOptions(_ next: inout HealthCheckMap) {

@@ -18,7 +18,10 @@ struct MaskedCommand {
             // The first word may be an assignment to a variable.
             self.init(leading: words.prefix(1).map { String($0.prefix { $0 != "=" }) }, of: words)
         case (.ceph, nil): self.init(leading: Self.commandWords(in: words), of: words)
-        case (.ceph, let arguments?): self.init(words, hiding: Self.secrets(in: arguments))
+        case (.ceph, let arguments?):
+            // The whole command may be quoted as one word.
+            let words = (words.first ?? "").split(separator: " ").map(String.init) + words.dropFirst()
+            self.init(words, hiding: Self.secrets(in: arguments))
         }
     }
 

@@ -62,7 +62,8 @@ public struct StoreGrowth {
             " since \($0.modified.toTheSecond.prefix(10))"
         }
         let map = record("osdmap", "full_\(last)", as: OSDMap.self)
-        let why = creatingPools(map) ?? uncleanPools(map)
+        let causes = [creatingPools(map) ?? uncleanPools(map), map?.osdsThatBlockTrimming].compactMap(\.self)
+        let why = causes.isEmpty ? nil : causes.joined(separator: "; ")
         reasons.append(
             Reason(
                 sentence:

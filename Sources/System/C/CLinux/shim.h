@@ -10,3 +10,11 @@ int renameat2(int oldFolder, const char *old, int newFolder, const char *new_, u
 
 /// Queries the system's DNS resolver, using its search domains (resolver(3)).
 int res_search(const char *name, int class_, int type, unsigned char *answer, int length);
+
+// setfsuid and setfsgid
+#include <sys/fsuid.h>
+#include <linux/capability.h>
+
+/// glibc has these system calls, but no header for them (capget(2)).
+int capget(cap_user_header_t header, cap_user_data_t data);
+int capset(cap_user_header_t header, const struct __user_cap_data_struct *data);

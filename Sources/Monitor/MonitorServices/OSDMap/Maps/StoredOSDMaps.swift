@@ -63,6 +63,14 @@ final class StoredOSDMaps: OSDMapComponent {
         return floor > service.firstCommitted ? floor : 0
     }
 
+    /// What keeps old epochs, as far as every monitor knows it; nil if nothing is known or few are kept.
+    var trimObstacle: String? {
+        guard service.lastCommitted - service.firstCommitted > settings.minOSDMapEpochs else { return nil }
+        if settings.blocksTrim { return "mon_debug_block_osdmap_trim is set" }
+        if !service.pgCreation.creating.pgs.isEmpty { return "PGs are still being created" }
+        return map.osdsThatBlockTrimming
+    }
+
     /// The oldest epoch that may still be needed: by a PG that has not been clean since, or by an OSD that is up. An
     /// OSD that is down catches up when it boots.
     var minLastEpochClean: UInt32 {

@@ -1,0 +1,62 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+
+/// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
+struct DiskHealth {
+    let context: any ServiceContext
+
+    func check(_ next: inout HealthCheckMap) {
+        let stats = context.environment.dataStatistics()
+        checkFreeSpace(stats, &next)
+        let (size, limit) = (stats.storeStats.bytesTotal, context.options.int(.mon_data_size_warn) as UInt64)
+        guard size >= limit else { return }
+        let detail =
+            "mon.\(context.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn (\(CephUnits.bytes(limit)))"
+        next.add(
+            "MON_DISK_BIG", .warning, "mon%plurals% %names% %isorare% using a lot of disk space", count: 1,
+            detail: [detail + (causeOfGrowth.map { "; \($0)" } ?? "")])
+    }
+
+    private func checkFreeSpace(_ stats: DataStats, _ next: inout HealthCheckMap) {
+        // An environment that cannot measure its disk reports 0.
+        guard stats.bytesTotal > 0 else { return }
+        let (percent, isShort) = (Int(stats.availablePercent), context.environment.lacksSpaceToCompact)
+        let detail =
+            "mon.\(context.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
+            + "\(Self.rounded(stats.storeStats.bytesTotal)))"
+            + (isShort ? "; a compaction has stopped for lack of space" : "")
+        if percent <= context.options.int(.mon_data_avail_crit) {
+            next.add(
+                "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
+                count: 1, detail: [detail])
+        } else if isShort || percent <= context.options.int(.mon_data_avail_warn) {
+            next.add(
+                "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space", count: 1,
+                detail: [detail])
+        }
+    }
+
+    /// At least whole MiB. Each change of a detail is a commit, which would itself change a finer figure again.
+    private static func rounded(_ bytes: UInt64) -> String {
+        bytes < 1 << 20 ? "under 1 MiB" : CephUnits.bytes((bytes >> 20) << 20)
+    }
+
+    /// The prefix with the most bytes in tables, and what keeps it from shrinking.
+    private var causeOfGrowth: String? {
+        let sizes = (context.services.map(\.name) + ["paxos", KeyValueService.valuePrefix, "osd_snap"]).map {
+            prefix in
+            let range = StoreKey.range(of: prefix)
+            return (
+                prefix, (try? context.environment.store.approximateSize(from: range.from, to: range.to)) ?? 0
+            )
+        }
+        guard let (prefix, size) = sizes.max(by: { $0.1 < $1.1 }), size > 0 else { return nil }
+        let share = "\(prefix) holds \(Self.rounded(size))"
+        if prefix == "osdmap", let obstacle = context.service(OSDMapService.self).history.trimObstacle {
+            return "\(share), and cannot be trimmed: \(obstacle)"
+        }
+        return
+            "\(share), including deleted values; 'monstore-tool DIR summary' on its host shows what is live"
+    }
+}

@@ -1,0 +1,67 @@
+import CLinux
+import Glibc
+import SystemSupport
+
+/// The owner and modes of a store. The monitor runs as that owner, while its tools usually run as root.
+package struct StoreAccess {
+    private let directory: FileStatus
+    private let fileMode: UInt32
+
+    package init(ofDatabase path: String) throws {
+        directory = try translated { try FileStatus(of: path) }
+        fileMode = (try? FileStatus(of: "\(path)/CURRENT").mode) ?? directory.mode & 0o644
+    }
+
+    /// Makes this thread, and the threads that it starts, create files with the store's owner and modes. Root keeps its access.
+    ///
+    /// The engines create files at any time, so a change of owner at the end would not cover a command that is killed.
+    package func adoptForNewFiles() {
+        umask(~(fileMode | directory.mode & 0o111) & 0o077)
+        var header = __user_cap_header_struct(version: UInt32(_LINUX_CAPABILITY_VERSION_3), pid: 0)
+        var capabilities = [__user_cap_data_struct(), __user_cap_data_struct()]
+        guard geteuid() == 0, capget(&header, &capabilities) == 0 else { return }
+        setfsgid(directory.owner.group)
+        setfsuid(directory.owner.user)
+        // The kernel has dropped the capabilities that override file permissions.
+        capset(&header, capabilities)
+    }
+
+    /// Gives a closed database and its files this owner and these modes.
+    package func apply(toDatabase path: String) throws {
+        try translated {
+            let database = try OpenFile(directory: path)
+            for name in try database.names() {
+                // Closing the lock file would release a lock that this process holds on it.
+                if name == "LOCK", try StoreHolder.find(of: path) != nil { continue }
+                guard let file = try? OpenFile(notFollowing: name, in: database.raw),
+                    try file.status().isRegularFile
+                else { continue }
+                try Self.set(directory.owner, fileMode, of: file)
+            }
+            try Self.set(directory.owner, directory.mode, of: database)
+        }
+    }
+
+    /// Gives a copy the owner and mode of its original.
+    /// - Parameter isOutermost: whether the copy lacks the directories that protect the original. If they keep other users
+    ///   out, so does the copy.
+    package static func copy(from original: String, to copy: String, isOutermost: Bool = false) throws {
+        try translated {
+            let status = try FileStatus(of: original)
+            let isOpen = !isOutermost || FileSystem.isReadableByOthers(original)
+            try set(status.owner, isOpen ? status.mode : status.mode & 0o770, of: OpenFile(reading: copy))
+        }
+    }
+
+    /// Only root can give files away, and some file systems have no modes. The file then stays private to this user.
+    private static func set(_ owner: FileOwner, _ mode: UInt32, of file: borrowing OpenFile)
+        throws(SystemError)
+    {
+        do {
+            if try file.status().owner != owner { try file.setOwner(owner) }
+            try file.setMode(mode)
+        } catch {
+            guard [.notPermitted, .notSupported, .invalidArgument].contains(error.code) else { throw error }
+        }
+    }
+}

@@ -1,0 +1,40 @@
+#pragma once
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#ifdef __cplusplus
+extern "C" {
+#endif
+
+/// File access for one RocksDB database that keeps compactions from filling the disk.
+///
+/// RocksDB checks the free space only after a write has failed, and by then a commit may have failed too. Here a
+/// compaction, requested or automatic, fails as soon as its output would take space that commits need. RocksDB then deletes
+/// that output, and writes continue.
+typedef struct rocksdb_files rocksdb_files;
+
+/// The database's view of its disk. RocksDB calls both functions from its own threads.
+typedef struct {
+    void *context;
+    /// The bytes that compactions may still write.
+    uint64_t (*available)(void *context);
+    /// Reports that a compaction has stopped for lack of space.
+    void (*refused)(void *context);
+} rocksdb_files_disk;
+
+/// Makes a database use this file access. `options` is a `rocksdb_options_t`.
+rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk);
+
+/// Call this only after the database is closed.
+void rocksdb_files_destroy(rocksdb_files *files);
+
+/// Like `rocksdb_compact_range`, which drops the result. `database` is a `rocksdb_t`.
+/// Returns null, or an error message that the caller frees.
+char *rocksdb_files_compact(
+    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount);
+
+#ifdef __cplusplus
+}
+#endif

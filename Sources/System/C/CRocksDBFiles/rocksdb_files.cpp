@@ -1,0 +1,155 @@
+// RocksDB's C interface has neither file systems nor event listeners, so this part is C++.
+#include "CRocksDBFiles.h"
+
+#include <rocksdb/db.h>
+#include <rocksdb/file_system.h>
+#include <rocksdb/listener.h>
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+#include <cstring>
+#include <utility>
+
+using namespace rocksdb;
+
+namespace {
+
+/// Decides whether a compaction may write more.
+class Guard {
+public:
+    explicit Guard(rocksdb_files_disk disk) : disk(disk) {}
+
+    /// Returns how many bytes may be written before the next call; 0 if fewer than `needed` are available.
+    uint64_t grant(uint64_t needed) {
+        // RocksDB repeats a failed compaction every second, and each attempt would rewrite all the free space.
+        if (Clock::now() < retryAt.load()) return 0;
+        uint64_t available = disk.available(disk.context);
+        if (available >= needed) return std::max(needed, std::min<uint64_t>(available, 1 << 20));
+        retryAt = Clock::now() + std::chrono::minutes(1);
+        disk.refused(disk.context);
+        return 0;
+    }
+
+    void allowRetry() { retryAt = Clock::time_point(); }
+
+private:
+    using Clock = std::chrono::steady_clock;
+
+    const rocksdb_files_disk disk;
+    std::atomic<Clock::time_point> retryAt{};
+};
+
+/// A table that a compaction writes.
+class Output final : public FSWritableFileOwnerWrapper {
+public:
+    Output(std::unique_ptr<FSWritableFile> file, Guard &guard) : FSWritableFileOwnerWrapper(std::move(file)), guard(guard) {}
+
+    IOStatus Append(const Slice &data, const IOOptions &options, IODebugContext *debug) override {
+        if (granted < data.size()) granted = guard.grant(data.size());
+        if (granted < data.size()) return IOStatus::NoSpace("the remaining space is kept for commits");
+        granted -= data.size();
+        return target()->Append(data, options, debug);
+    }
+
+    IOStatus Append(
+        const Slice &data, const IOOptions &options, const DataVerificationInfo &, IODebugContext *debug) override {
+        return Append(data, options, debug);
+    }
+
+    // RocksDB would allocate the whole table at once.
+    void SetPreallocationBlockSize(size_t) override {}
+
+private:
+    Guard &guard;
+    uint64_t granted = 0;
+};
+
+/// RocksDB's info log, which drops lines on a full disk. Debian's RocksDB aborts at the next line after a failed one.
+class InfoLog final : public FSWritableFileOwnerWrapper {
+public:
+    using FSWritableFileOwnerWrapper::FSWritableFileOwnerWrapper;
+
+    IOStatus Append(const Slice &data, const IOOptions &options, IODebugContext *debug) override {
+        target()->Append(data, options, debug).PermitUncheckedError();
+        return IOStatus::OK();
+    }
+
+    IOStatus Append(
+        const Slice &data, const IOOptions &options, const DataVerificationInfo &, IODebugContext *debug) override {
+        return Append(data, options, debug);
+    }
+};
+
+/// The purpose of the next file that this thread creates. RocksDB announces it, but does not pass it along.
+enum class Purpose { other, compaction, infoLog };
+thread_local Purpose nextFile = Purpose::other;
+
+class Listener final : public EventListener {
+public:
+    void OnTableFileCreationStarted(const TableFileCreationBriefInfo &info) override {
+        nextFile = info.reason == TableFileCreationReason::kCompaction ? Purpose::compaction : Purpose::other;
+    }
+
+    // A compaction that fails before it writes to the MANIFEST has changed nothing. RocksDB would still refuse writes.
+    void OnBackgroundError(BackgroundErrorReason reason, Status *error) override {
+        if (reason == BackgroundErrorReason::kCompaction && error->IsNoSpace()) *error = Status::OK();
+    }
+};
+
+class Files final : public FileSystemWrapper {
+public:
+    explicit Files(Guard &guard) : FileSystemWrapper(FileSystem::Default()), guard(guard) {}
+
+    const char *Name() const override { return "swift-ceph-mon"; }
+
+    IOStatus NewWritableFile(
+        const std::string &path, const FileOptions &options, std::unique_ptr<FSWritableFile> *result,
+        IODebugContext *debug) override {
+        Purpose purpose = std::exchange(nextFile, Purpose::other);
+        IOStatus status = target()->NewWritableFile(path, options, result, debug);
+        if (!status.ok()) return status;
+        if (purpose == Purpose::compaction) *result = std::make_unique<Output>(std::move(*result), guard);
+        if (purpose == Purpose::infoLog) *result = std::make_unique<InfoLog>(std::move(*result));
+        return status;
+    }
+
+    IOStatus NewLogger(
+        const std::string &path, const IOOptions &options, std::shared_ptr<Logger> *result, IODebugContext *debug) override {
+        nextFile = Purpose::infoLog;
+        return FileSystem::NewLogger(path, options, result, debug);
+    }
+
+private:
+    Guard &guard;
+};
+
+}  // namespace
+
+struct rocksdb_files {
+    explicit rocksdb_files(rocksdb_files_disk disk) : guard(disk), env(NewCompositeEnv(std::make_shared<Files>(guard))) {}
+
+    Guard guard;
+    const std::unique_ptr<Env> env;
+};
+
+rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
+    auto files = new rocksdb_files(disk);
+    // A rocksdb_options_t is a struct whose only member is the rocksdb::Options (db/c.cc).
+    auto native = static_cast<Options *>(options);
+    native->env = files->env.get();
+    native->listeners.push_back(std::make_shared<Listener>());
+    return files;
+}
+
+void rocksdb_files_destroy(rocksdb_files *files) { delete files; }
+
+char *rocksdb_files_compact(
+    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount) {
+    files->guard.allowRetry();
+    Slice first(from, fromCount), last(to, toCount);
+    // A rocksdb_t is a struct whose only member points to the rocksdb::DB.
+    Status status =
+        (*static_cast<DB **>(database))->CompactRange(CompactRangeOptions(), from ? &first : nullptr, to ? &last : nullptr);
+    return status.ok() ? nullptr : strdup(status.ToString().c_str());
+}

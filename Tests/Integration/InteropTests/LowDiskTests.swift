@@ -1,0 +1,85 @@
+import DamagedStores
+import Foundation
+import MonitorStore
+import TestSupport
+import Testing
+
+/// A monitor on a nearly full disk, or on the remains of an interrupted `--mkfs`.
+@Suite(.tier(.ceph), .serialized) struct LowDiskTests {
+    private func monctl(_ cluster: OwnCluster, _ words: String...) throws -> ProgramResult {
+        try Program.run(Program.built("monctl"), ["-c", cluster.configuration, "--timeout", "30"] + words)
+    }
+
+    /// Starts the monitor on a store with 24 MiB of live data, written three times.
+    private func start(_ cluster: OwnCluster, on disk: SmallDisk, free: Int, _ option: String) throws {
+        cluster.stop()
+        let store = try disk.directory.copy(of: cluster.dataDirectory(), as: "mon")
+        try BloatedStore.fill(store, live: 24)
+        try disk.fill(leaving: free << 20)
+        try cluster.start(
+            "a", "--mon-data", store, "--mon-data-avail-crit=0", "--mon-data-avail-warn=1", option)
+    }
+
+    @Test(
+        .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"), arguments: ["leveldb", "rocksdb"],
+        ["start", "bootstrap", "tell"])
+    func `A compaction that does not fit stops with a warning, and succeeds once it fits`(
+        engine: String, way: String
+    ) throws {
+        let (disk, cluster) = (try SmallDisk(megabytes: 160), try OwnCluster(engine: engine))
+        defer { cluster.stop() }
+        try start(
+            cluster, on: disk, free: 12,
+            way == "tell" ? "--mon-compact-on-start=false" : "--mon-compact-on-\(way)=true")
+        if way == "tell" {
+            #expect(try monctl(cluster, "tell", "mon.a", "compact").errorText.contains("No space left"))
+        }
+        #expect(
+            try monctl(cluster, "config-key", "set", "k", "v").status == 0, "\(cluster.log().suffix(2000))")
+        try waitUntil("the health warning") {
+            try monctl(cluster, "health", "detail").text.contains("compaction has stopped")
+        }
+        try FileManager.default.removeItem(atPath: "\(disk.path)/filler")
+        #expect(try monctl(cluster, "tell", "mon.a", "compact").status == 0)
+        #expect(DatabaseDirectory.size(of: "\(disk.path)/mon/store.db") < 30 << 20)
+        #expect(try monctl(cluster, "config-key", "get", "bloat/95").output.count >= 256 << 10)
+    }
+
+    @Test(.enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"))
+    func `RocksDB's own compaction leaves space for commits, and only a failed commit ends the monitor`()
+        throws
+    {
+        let (disk, cluster) = (try SmallDisk(megabytes: 160), try OwnCluster(engine: "rocksdb"))
+        defer { cluster.stop() }
+        try start(
+            cluster, on: disk, free: 20,
+            "--mon-rocksdb-options=level0_file_num_compaction_trigger=2,allow_fallocate=false")
+        try waitUntil("the log line") { cluster.log().contains("a compaction has stopped") }
+        #expect(try monctl(cluster, "config-key", "set", "k", "v").status == 0)
+        try Program.run("sh", ["-c", "cat /dev/zero > $0/more", disk.path])
+        _ = try? Program.run(
+            Program.built("monctl"),
+            [
+                "-c", cluster.configuration, "--timeout", "3", "config-key", "set", "k",
+                String(repeating: "v", count: 60_000),
+            ])
+        #expect(cluster.exitStatus("a") == 28)
+        #expect(cluster.log().contains("mon compact'"))
+    }
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `An interrupted mkfs is explained, and a second mkfs completes it`(engine: String) throws {
+        let cluster = try OwnCluster(engine: engine)
+        cluster.stop()
+        try Program.run(
+            "sh", ["-c", "cd $0/store.db; rm *; touch LOCK LOG MANIFEST-000001", cluster.dataDirectory()])
+        let started = try Program.run(OwnCluster.executable, ["-c", cluster.configuration, "-i", "a", "-f"])
+        let checked = try Program.run(Program.built("monstore-tool"), [cluster.dataDirectory(), "check"])
+        #expect(
+            [started, checked].allSatisfy { $0.status != 0 && $0.errorText.contains("--mkfs again") },
+            "\(started.errorText)")
+        try cluster.makeStore("a")
+        try cluster.start("a")
+        #expect(try monctl(cluster, "fsid").status == 0)
+    }
+}

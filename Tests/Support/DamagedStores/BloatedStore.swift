@@ -1,0 +1,27 @@
+import Foundation
+import MonitorStore
+import NIOCore
+
+/// Adds overwritten values to a store, as a monitor does while it cannot compact.
+public enum BloatedStore {
+    /// - Parameters:
+    ///   - live: the MiB of incompressible values that remain.
+    ///   - rounds: how often they are written. LevelDB leaves up to three overlapping tables alone.
+    public static func fill(_ path: String, live: Int, rounds: Int = 3) throws {
+        let random = try FileHandle(forReadingFrom: URL(filePath: "/dev/urandom"))
+        var options = StoreOptions()
+        options.leveldb.writeBufferSize = 256 << 20
+        options.rocksdb.settings += ",write_buffer_size=268435456,disable_auto_compactions=true"
+        for _ in 0..<rounds {
+            let store = try MonitorDirectory(path: path).open(options: options)
+            for key in 0..<live * 4 {
+                var transaction = StoreTransaction()
+                transaction.put(
+                    "mon_config_key", "bloat/\(key)", ByteBuffer(bytes: random.readData(ofLength: 256 << 10)))
+                try store.apply(transaction, sync: false)
+            }
+        }
+        // Opening turns the last log into a table.
+        _ = try MonitorDirectory(path: path).open(options: options)
+    }
+}

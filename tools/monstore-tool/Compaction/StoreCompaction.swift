@@ -1,0 +1,188 @@
+import CephEncoding
+import CephTypes
+import MonitorStore
+import SystemSupport
+
+/// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, as a copy by way of
+/// another disk, or in steps by the engine.
+///
+/// A sorted copy writes each live key once, while the engine rewrites it once per level.
+struct StoreCompaction {
+    private static let reason = "compaction"
+
+    private let directory: MonitorDirectory
+    private let scratch: String?
+    private let yes: Bool
+
+    /// - Parameter scratch: a directory on another disk.
+    /// - Parameter yes: whether the operator accepts a scratch directory that a reboot erases.
+    init(_ given: MonitorDirectory, scratch: String?, yes: Bool) throws {
+        // A `store.db` that the operator has linked to another disk stays there.
+        let isLinked =
+            try !FileStatus(notFollowing: given.database).isDirectory
+            && ScratchDetour.unfinishedCopy(of: given.database) == nil
+        directory =
+            try isLinked
+            ? MonitorDirectory(path: FileSystem.resolved(given.database) ?? given.database) : given
+        (self.scratch, self.yes) = (scratch, yes)
+    }
+
+    func run() throws {
+        if FileSystem.exists("\(database).detour") || ScratchDetour.unfinishedCopy(of: database) != nil {
+            try moveBack(ScratchDetour(database: database))
+        }
+        if try fits(copyInPlace) == true { return }
+        if let scratch { return try copy(through: scratch) }
+        guard try fits(compactInSteps) == nil else { return }
+        throw try shortage(live: liveBytes())
+    }
+
+    private var database: String { directory.database }
+
+    /// - Returns: nil if the disk is too full.
+    private func fits<Result>(_ attempt: () throws -> Result) throws -> Result? {
+        do {
+            return try translated(attempt)
+        } catch let error as StoreError where error.isOutOfSpace {
+            return nil
+        }
+    }
+
+    /// - Returns: false, with nothing changed, if the engine has to compact this store itself.
+    private func copyInPlace() throws -> Bool {
+        guard directory.engine == .rocksdb else {
+            return try LevelDBStore.compactClosed(
+                path: database, options: StoreSettings.shared.options.leveldb)
+        }
+        let exchange: StoreExchange
+        do {
+            // Remove the leftovers of a compaction that was killed after the exchange.
+            if try StoreHolder.find(of: database) == nil {
+                for old in StoreExchange.kept(of: directory, reason: Self.reason) {
+                    StoreExchange.discard(old)
+                }
+            }
+            exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
+        } catch let error as StoreError where error.kind == .unsupported {
+            return false
+        }
+        try copyLiveData(to: exchange.newDatabase)
+        try exchange.run()
+        StoreExchange.discard(exchange.oldDatabase)
+        return true
+    }
+
+    private func compactInSteps() throws {
+        // Opening turns the logs into tables.
+        let space = CompactionSpace(database: database)
+        guard space.available > 0 else { throw SystemError("open", database, .noSpace) }
+        try directory.open(options: StoreSettings.shared.options).compactWithinFreeSpace(from: nil, to: nil)
+    }
+
+    private func copyLiveData(to path: String) throws {
+        var output = Output()
+        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 16, reportsProgress: false)
+        copier.headroom = CompactionSpace.headroom
+        try Interruption.whileCatching {
+            try copier.run(
+                from: SnapshotStore(path: database).makeCursor(), to: path, directory.engine, output: &output)
+        }
+    }
+
+    // MARK: Another disk
+
+    private func copy(through scratch: String) throws {
+        try confirmIfVolatile(scratch)
+        let detour = try ScratchDetour(database: database)
+        let holder = try FileSystem.makeTemporaryDirectory(
+            prefix: "\(FileSystem.absolute(scratch))/\(ScratchDetour.directoryPrefix)")
+        defer { if ScratchDetour.unfinishedCopy(of: database) == nil { try? FileSystem.removeTree(holder) } }
+        let copy = "\(holder)/store.db"
+        guard try fits({ try copyLiveData(to: copy) }) != nil else {
+            throw failure(
+                "\(scratch) has too little space for \(CephUnits.bytes(try liveBytes())) of live data")
+        }
+        let size = DatabaseDirectory.size(of: copy)
+        guard size + CompactionSpace.headroom <= detour.spaceWithoutDatabase else {
+            throw try shortage(live: size)
+        }
+        try StoreAccess(ofDatabase: database).apply(toDatabase: copy)
+        for path in [copy, holder, scratch] { try FileSystem.syncDirectory(path) }
+        Terminal.endProgress()
+        Terminal.note(
+            "moving the store by way of \(holder); if this is interrupted, keep that directory and run compact again"
+        )
+        try detour.leave(for: copy)
+        try moveBack(detour)
+    }
+
+    private func moveBack(_ detour: ScratchDetour) throws {
+        do {
+            try detour.finish()
+        } catch let error as StoreError {
+            guard let copy = ScratchDetour.unfinishedCopy(of: database) else { throw error }
+            throw StoreError(
+                error.kind,
+                "\(error); the store is intact in \(copy), to which \(database) links. Free some space and run compact again"
+            )
+        }
+    }
+
+    /// For a moment the scratch directory has the only copy of the store.
+    private func confirmIfVolatile(_ scratch: String) throws {
+        guard !yes, try Self.isInMemory(scratch), try !Self.isInMemory(database),
+            Confirmation.ask(
+                "\(scratch) is in memory, so a reboot during the compaction would lose the store. Continue?")
+                != .given
+        else { return }
+        throw ToolError(
+            status: 1,
+            description:
+                "nothing changed: a reboot would erase \(scratch); choose a directory on a disk, or pass --yes"
+        )
+    }
+
+    private static func isInMemory(_ path: String) throws -> Bool {
+        let device = try FileStatus(of: path).identity.device
+        return
+            (FileSystem.contents(ofRegularFile: "/proc/self/mounts").map { String(cephBytes: $0).byteLines }
+            ?? []).contains { line in
+                let fields = line.split(separator: " ").map(String.init)
+                return fields.count > 2 && ["tmpfs", "ramfs"].contains(fields[2])
+                    && (try? FileStatus(of: fields[1]).identity.device) == device
+            }
+    }
+
+    // MARK: Advice
+
+    private func liveBytes() throws -> UInt64 {
+        var bytes: UInt64 = 0
+        try SnapshotStore(path: database).forEach { prefix, key, value in
+            bytes += UInt64(prefix.count + key.count + value.count)
+            return true
+        }
+        return min(bytes, DatabaseDirectory.size(of: database))
+    }
+
+    private func shortage(live: UInt64) throws -> ToolError {
+        let (size, free) = (DatabaseDirectory.size(of: database), DiskSpace(of: database)?.free ?? 0)
+        let facts =
+            "the store has \(CephUnits.bytes(size)), of which \(CephUnits.bytes(live)) is live, and \(CephUnits.bytes(free)) is free"
+        let path = Escape.shellWord(directory.path ?? database)
+        guard scratch != nil || live + CompactionSpace.headroom > size + free else {
+            return failure(
+                "\(facts). Run `monstore-tool \(path) compact --scratch DIR`, with that much space on another disk"
+            )
+        }
+        return failure(
+            "\(facts), so it needs a larger disk. To move it: (1) monstore-tool \(path) store-copy NEW; "
+                + "(2) mount --bind NEW \(path), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
+        )
+    }
+
+    private func failure(_ reason: String) -> ToolError {
+        ToolError(
+            status: 74,
+            description: "cannot compact \(database): \(Errno.noSpace); no value was changed: \(reason)")
+    }
+}
