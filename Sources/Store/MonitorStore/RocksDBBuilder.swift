@@ -28,6 +28,8 @@ public final class RocksDBBuilder: DatabaseBuilder {
         directory = try UnfinishedDirectory(for: path)
         var options = options
         options.createIfMissing = true
+        // Two of these buffers are in memory at a time. Sorted keys need no large ones.
+        options.settings += ",write_buffer_size=\(16 << 20)"
         store = try RocksDBStore(path: directory.path, options: options)
     }
 
