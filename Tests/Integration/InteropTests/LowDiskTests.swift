@@ -20,9 +20,13 @@ import Testing
             "a", "--mon-data", store, "--mon-data-avail-crit=0", "--mon-data-avail-warn=1", option)
     }
 
-    @Test(
-        .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"), arguments: ["leveldb", "rocksdb"],
-        ["start", "bootstrap", "tell"])
+    /// Each engine and each way come up in the first three.
+    private static let compactions = [
+        ("rocksdb", "start"), ("leveldb", "bootstrap"), ("rocksdb", "tell"), ("leveldb", "start"),
+        ("rocksdb", "bootstrap"), ("leveldb", "tell"),
+    ].prefix(Tier.count(3, long: 6))
+
+    @Test(.enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"), arguments: compactions)
     func `A compaction that does not fit stops with a warning, and succeeds once it fits`(
         engine: String, way: String
     ) throws {
@@ -56,13 +60,14 @@ import Testing
             "--mon-rocksdb-options=level0_file_num_compaction_trigger=2,allow_fallocate=false")
         try waitUntil("the log line") { cluster.log().contains("a compaction has stopped") }
         #expect(try monctl(cluster, "config-key", "set", "k", "v").status == 0)
-        try Program.run("sh", ["-c", "cat /dev/zero > $0/more", disk.path])
-        _ = try? Program.run(
-            Program.built("monctl"),
-            [
-                "-c", cluster.configuration, "--timeout", "3", "config-key", "set", "k",
-                String(repeating: "v", count: 60_000),
-            ])
+        // A compaction that stops frees its output, so the disk may have to be filled again.
+        let value = String(repeating: "v", count: 60_000)
+        for _ in 0..<50 where cluster.exitStatus("a", limit: 0.1) == nil {
+            try Program.run("sh", ["-c", "cat /dev/zero >> $0/more", disk.path])
+            _ = try? Program.run(
+                Program.built("monctl"),
+                ["-c", cluster.configuration, "--timeout", "2", "config-key", "set", "k", value])
+        }
         #expect(cluster.exitStatus("a") == 28)
         #expect(cluster.log().contains("mon compact'"))
     }

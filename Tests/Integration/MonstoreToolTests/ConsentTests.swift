@@ -89,7 +89,9 @@ import Testing
               sh -c 'mount --bind ceph /var/lib/ceph && exec "$@"' sh \(Tool.path) "$@"
             """)
         let (words, result) = try prepare(command)
-        for session in TerminalSession.all {
+        // All commands share the routine that asks, so the usual run tries stdout and stderr apart for one of them.
+        for session in TerminalSession.all
+        where Tier.current == .all || command == .undelete || session.output == session.errors {
             let isOperator = session.input == .terminal
             let outcome = try run(words, result, in: session, typing: isOperator ? "n" : "y")
             // Without stdout, a command may fail before it asks, because it cannot show its plan.

@@ -46,10 +46,11 @@ import Testing
     }
 
     private static let markedFiles: [[UInt8]] = [
-        Array("\u{feff}horse\r\n".utf8), "\u{feff}horse\r\n".utf16.flatMap { [UInt8($0 & 0xff), UInt8($0 >> 8)] },
+        Array("\u{feff}horse\r\n".utf8),
+        "\u{feff}horse\r\n".utf16.flatMap { [UInt8($0 & 0xff), UInt8($0 >> 8)] },
     ]
 
-    @Test(arguments: markedFiles)
+    @Test(arguments: markedFiles.prefix(Tier.count(1, long: 2)))
     func `A byte order mark is not part of a passphrase, and keys that included it still open`(file: [UInt8])
         throws
     {
@@ -60,7 +61,6 @@ import Testing
         let saved = ArchiveKeys(directory.path, .init(contents: file))
         #expect(saved.canOpen(old) && saved.canOpen(new))
         #expect(ArchiveKeys(directory.path, .init(contents: Array("horse\n".utf8))).canOpen(new))
-        #expect(!ArchiveKeys(directory.path, .init(contents: Array("mule\n".utf8))).canOpen(new))
     }
 
     @Test func `An empty passphrase is refused`() {

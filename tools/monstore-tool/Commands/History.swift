@@ -107,8 +107,9 @@ struct History: ParsableCommand {
             let atTime = try ArchiveOptions.time(in: store.path)
             if let atTime { try ArchiveOptions.warnIfAfterEnd(atTime, of: archive) }
             let range = HistoryRange(since: since, until: until, last: try atTime ?? archive.lastCommit?.time)
+            let warn = { (text: String) in Terminal.note(text) }
             return try ArchiveHistory(archive, services: services, log: log)
-                .forEach(since: range.since, until: range.end, warn: { Terminal.note($0) }) { event in
+                .forEach(since: range.since, until: range.end, warn: warn) { event in
                     if let atTime, let time = event.time, time > atTime { return }
                     if isWanted(event, range) { try body(event) }
                 }
