@@ -80,9 +80,12 @@ public final class Connection: Sendable {
             let known = state.isLossy && state.phase == .ready ? state.features : nil
             return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
         }
+        // One message may exceed the limit, such as a manager's keys. The total backlog bounds a peer that keeps reading.
+        let limits = messenger.configuration
         let isTooMuch =
-            count >= messenger.configuration.maximumQueuedMessages
-            || bytes >= messenger.configuration.maximumQueuedBytes
+            count >= limits.maximumQueuedMessages
+            || bytes >= limits.maximumQueuedBytes
+                && state.withLockedValue { $0.isStalled(for: limits.slowPeerTimeout) }
         guard !isLossy || !isTooMuch else {
             messenger.log(
                 0, "closing \(self): the peer is not reading; \(count) messages (\(bytes) bytes) are queued")

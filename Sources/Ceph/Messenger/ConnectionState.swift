@@ -76,13 +76,16 @@ struct ConnectionState: Sendable {
         isV2 = addresses.preferred.kind != .legacy
     }
 
+    /// Whether the socket has not taken its last batch for that long.
+    func isStalled(for age: TimeAmount) -> Bool { inSocket.map { .now() - $0.written >= age } ?? false }
+
     /// The backlog that the peer of a lossy connection is failing to read: its socket is full or has long been stalled.
     /// Recent messages do not count, because a large message takes time even when the peer is reading.
     func unreadBytes(olderThan age: TimeAmount) -> Int {
         guard isLossy else { return 0 }
         let now = NIODeadline.now()
         var bytes = 0
-        if let inSocket, now - inSocket.written >= age { bytes += inSocket.bytes }
+        if let inSocket, isStalled(for: age) { bytes += inSocket.bytes }
         guard let oldest = session.queue.oldest else { return bytes }
         let isWritable = transport?.channel.isWritable ?? false
         return isWritable && now - oldest < age ? bytes : bytes + session.queue.bytes

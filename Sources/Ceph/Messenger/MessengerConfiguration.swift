@@ -29,7 +29,8 @@ public struct MessengerConfiguration: Sendable {
     public var maximumMessageSize: UInt64 = 256 << 20
     /// A lossy connection is closed when more messages than this are queued for its peer.
     public var maximumQueuedMessages = 20_000
-    /// A lossy connection is also closed when its queued messages exceed this many bytes.
+    /// A lossy connection is also closed when its queued messages exceed this many bytes and its socket has
+    /// stalled for ``slowPeerTimeout``.
     public var maximumQueuedBytes = 64 << 20
     /// The limit on the bytes queued on all lossy connections. Above it, the largest backlog's connection is closed.
     public var maximumQueuedBytesOfAll = 256 << 20

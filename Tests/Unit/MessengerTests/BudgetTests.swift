@@ -35,6 +35,9 @@ import Testing
         // The peer announces 100 MB, and is closed before it sends any of them.
         let boaster = client.connect(to: legacy, type: .mon)
         try await served.wait { $0.ready == 1 }
+        try await eventually("the peer has its socket") {
+            boaster.state.withLockedValue { $0.transport } != nil
+        }
         let channel = try #require(boaster.state.withLockedValue { $0.transport }?.channel)
         try await channel.writeAndFlush(beginning(ofMessageOf: 100 << 20))
         try await ended(boaster)
@@ -242,6 +245,44 @@ import Testing
         try await served.wait { $0.resets.count == 3 }
         #expect(monitor.outgoing.waitingBytes <= 20 << 20)
         for client in slow { await client.shutdown() }
+        await monitor.shutdown()
+    }
+
+    @Test func `a peer that reads is not closed for a message above its limit`() async throws {
+        let network = TestNetwork(modes: [.crc])
+        let (served, heard) = (Recorder(), Recorder())
+        let monitor = try await network.monitor(0, served) { $0.maximumQueuedBytes = 1 << 20 }
+        let client = network.client(heard)
+        _ = client.connect(to: monitor.ownAddresses, type: .mon)
+        try await served.wait { $0.ready == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        let loop = try #require(connection.state.withLockedValue { $0.transport }?.channel.eventLoop)
+        try await loop.submit { for tid in 1...4 { connection.send(ping(UInt64(tid), size: 2 << 20)) } }.get()
+        try #require(!connection.isClosed)
+        try await heard.wait { $0.tids.count == 4 }
+        await client.shutdown()
+        await monitor.shutdown()
+    }
+
+    @Test func `a peer above its limit is closed once its socket has stalled`() async throws {
+        let network = TestNetwork(modes: [.crc])
+        let served = Recorder()
+        let monitor = try await network.monitor(0, served) {
+            ($0.maximumQueuedBytes, $0.maximumQueuedBytesOfAll) = (1 << 20, .max)
+            $0.slowPeerTimeout = .milliseconds(100)
+        }
+        let slow = network.client(Recorder(keepsReservations: true)) {
+            $0.dispatchThrottle = MessageThrottle(name: "slow", maximumBytes: 10_000)
+        }
+        _ = slow.connect(to: monitor.ownAddresses, type: .mon)
+        try await served.wait { $0.ready == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        for _ in 0..<2000 where !connection.isClosed {
+            connection.send(ping(1, size: connection.waitingBytes < 4 << 20 ? 1 << 20 : 10))
+            try await Task.sleep(nanoseconds: 10_000_000)
+        }
+        #expect(connection.isClosed)
+        await slow.shutdown()
         await monitor.shutdown()
     }
 
