@@ -25,6 +25,8 @@ import Testing
 
     @Test(arguments: [5, 50])
     func `sustained changes share epochs, and a failure does not wait for them`(perSecond: Int) throws {
+        // Use up the burst.
+        for number in 0..<40 { try requestTemporary(number, wait: .milliseconds(50)) }
         let first = world.map.epoch
         for number in 0...perSecond * 10 { try requestTemporary(number, wait: .seconds(1) / perSecond) }
         #expect((10...17).contains(world.map.epoch - first))

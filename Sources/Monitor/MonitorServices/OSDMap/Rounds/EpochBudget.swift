@@ -2,7 +2,7 @@ import CephMessages
 
 /// Makes sustained changes share epochs. Every OSD must store each epoch, and none is trimmed until all PGs are clean.
 ///
-/// An epoch may always follow one interval after the previous one, as in Ceph. An earlier one takes a token. Each cause has
+/// An epoch may always follow about one interval after the previous one, as in Ceph. An earlier one takes a token. Each cause has
 /// tokens of its own, so that a backfill does not delay a command or a failure.
 struct EpochBudget {
     /// The reasons for an epoch, most urgent first.
@@ -18,25 +18,16 @@ struct EpochBudget {
         }
     }
 
-    /// The limits for a cluster.
+    /// The limits for a cluster. An epoch costs more, the more OSDs must apply it.
     struct Terms {
         /// `paxos_propose_interval`
         let interval: Duration
         let upOSDs: Int
 
-        /// Epochs cost a handful of OSDs little, and scripts wait for each command.
-        fileprivate func spacing(for cause: Cause) -> Duration {
-            cause == .peering ? interval : upOSDs < 10 ? .zero : interval * min(upOSDs, 100) / 100
-        }
-
-        fileprivate func tokens(for cause: Cause) -> Double {
-            switch cause {
-            case .failure: 2
-            case .command: 5
-            // The requests of many OSDs arrive over a whole interval, so more epochs would not end their peering sooner.
-            case .peering: upOSDs < 100 ? 4 : 1
-            }
-        }
+        /// The time between epochs under sustained change. Even three OSDs fall behind at much more than Ceph's pace.
+        fileprivate var spacing: Duration { interval * upOSDs / (upOSDs + 1) }
+        /// The epochs of a burst: about 30 for a few OSDs, so that a short script never waits, and 2 for thousands.
+        fileprivate var tokens: Double { 2 + 600 / Double(20 + upOSDs) }
     }
 
     /// Under sustained change, a token returns after this many intervals.
@@ -50,15 +41,10 @@ struct EpochBudget {
         defer { lastEpoch = now }
         guard let lastEpoch, terms.interval > .zero else { return }
         let gap = now - lastEpoch
-        let early = Cause.allCases.filter {
-            causes.contains($0) && gap + VersionPace.shortestWait < terms.spacing(for: $0)
-        }
-        if early.count == causes.count, let payer = early.first(where: { hasToken(for: $0, terms) }) {
+        if gap + VersionPace.shortestWait < terms.spacing,
+            let payer = Cause.allCases.first(where: { causes.contains($0) && hasToken(for: $0, terms) })
+        {
             spent[payer, default: 0] += 1
-        }
-        // I/O waits for the peering that the first failure or command in a while causes.
-        if causes.contains(where: { $0 != .peering && spent[$0] ?? 0 <= 1 }) {
-            spent[.peering] = min(spent[.peering] ?? 0, terms.tokens(for: .peering) - 1)
         }
         let intervals = gap / terms.interval
         spent = spent.mapValues { max($0 - intervals / Self.refillIntervals - max(intervals - 2, 0), 0) }
@@ -66,10 +52,10 @@ struct EpochBudget {
 
     func delay(for cause: Cause, at now: Duration, _ terms: Terms) -> Duration {
         guard let lastEpoch, !hasToken(for: cause, terms) else { return .zero }
-        return max(lastEpoch + terms.spacing(for: cause) - now, .zero)
+        return max(lastEpoch + terms.spacing - now, .zero)
     }
 
     private func hasToken(for cause: Cause, _ terms: Terms) -> Bool {
-        (spent[cause] ?? 0) + 1 <= terms.tokens(for: cause)
+        (spent[cause] ?? 0) + 1 <= terms.tokens
     }
 }
