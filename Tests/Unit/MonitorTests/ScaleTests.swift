@@ -109,7 +109,9 @@ import Testing
     func `requests that a commit wakes are answered in order, in short turns`(count: UInt64) throws {
         let session = client()
         try world.environment.advance(by: .seconds(2))
-        send(#"{"prefix":"osd set","key":"pause"}"#, from: client(), tid: 0)
+        try #require(try world.monitor.ask("osd pool create", ["pool": "a", "pg_num": .int(1)]).code == 0)
+        world.environment.sent = []
+        send(#"{"prefix":"osd pool rename","srcpool":"a","destpool":"b"}"#, from: client(), tid: 0)
         for tid in 1...count {
             send(#"{"prefix":"osd pool rename","srcpool":"a","destpool":"b"}"#, from: session, tid: tid)
         }
@@ -128,7 +130,7 @@ import Testing
         )
     }
 
-    @Test(arguments: [300, 3000], EpochBudget.Cause.allCases)
+    @Test(arguments: [3, 300, 3000], EpochBudget.Cause.allCases)
     func `a minute of changes makes about as many epochs as in Ceph, and delays no other cause`(
         osds: Int, cause: EpochBudget.Cause
     ) {
@@ -139,7 +141,7 @@ import Testing
             budget.spend(on: [cause], at: now, terms)
             epochs += 1
         }
-        #expect((60...72).contains(epochs))
+        #expect((60...(osds == 3 ? 120 : 72)).contains(epochs))
         for other in EpochBudget.Cause.allCases where other != cause {
             #expect(budget.delay(for: other, at: now, terms) == .zero)
         }

@@ -41,7 +41,7 @@ final class RequestGate: MonitorComponent {
             guard monitor.isLeader else { return .forward }
             guard service.isWriteable else { return .retry(.whenWriteable(service)) }
             guard try service.mayChange(request) else { return .later }
-            return try change()
+            return try service.change(request, change)
         }
     }
 

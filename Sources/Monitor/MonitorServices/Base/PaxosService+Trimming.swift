@@ -45,7 +45,7 @@ extension PaxosService {
             transaction.erase(name, String(version))
             let full = fullKey(version)
             // Reading hundreds of large maps only to see that they exist would stall the monitor.
-            if try isLarge || value(full) != nil { transaction.erase(name, full) }
+            if try storesFullVersions || value(full) != nil { transaction.erase(name, full) }
         }
         if context.tunables.compactOnTrim {
             transaction.compact(name, from: String(from &- 1), to: String(to))

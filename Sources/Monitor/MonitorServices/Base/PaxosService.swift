@@ -62,7 +62,9 @@ public protocol PaxosService: ServiceState {
     var publishingCost: Duration { get }
     /// Whether the service's replies are large enough to be rendered off the monitor's thread and cached
     /// (``Documents``).
-    var isLarge: Bool { get }
+    var hasLargeReplies: Bool { get }
+    /// Whether each version is also stored in full.
+    var storesFullVersions: Bool { get }
     /// Whether further changes may join a pending state that is already due to be proposed.
     var gathersChanges: Bool { get }
     /// The oldest version to keep; 0 to trim nothing (`get_trim_to`).
@@ -97,6 +99,8 @@ public protocol PaxosService: ServiceState {
     /// On the leader: whether a request may change the pending state now. The service either queues the
     /// request and returns false, or throws to refuse it.
     func mayChange(_ request: Request) throws -> Bool
+    /// Runs the handler of a command or message that may change the pending state.
+    func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome
     /// Handles a message on the leader, where it may change the pending state.
     func prepare(_ request: Request) throws -> RequestOutcome
 
@@ -130,7 +134,8 @@ extension PaxosService {
     public func proposalDelay() -> Duration? { gatheringDelay }
     public var isAwaited: Bool { true }
     public var publishingCost: Duration { .zero }
-    public var isLarge: Bool { false }
+    public var hasLargeReplies: Bool { false }
+    public var storesFullVersions: Bool { false }
     public var gathersChanges: Bool { true }
     public func trimTarget() throws -> UInt64 { 0 }
     public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
@@ -143,6 +148,9 @@ extension PaxosService {
     public func preprocess(_ request: Request) throws -> Bool { false }
     public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? { nil }
     public func mayChange(_ request: Request) throws -> Bool { true }
+    public func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
+        try handler()
+    }
     public func prepare(_ request: Request) throws -> RequestOutcome { .replied }
     public func healthChecks() -> HealthCheckMap { storedHealth }
     public func dumpReport(to formatter: inout CephFormatter) {}

@@ -117,7 +117,7 @@ public final class LogService: ServiceState, PaxosService {
 
     public func proposalDelay() -> Duration? {
         // More versions mean more trims of the Paxos log, whose compactions rewrite a large cluster's osdmaps.
-        let batch = Self.mostLinesAtOnce * (context.service(OSDMapService.self).isLarge ? 8 : 1)
+        let batch = Self.mostLinesAtOnce + Int(context.service(OSDMapService.self).map.maxOSD) / 3
         if pending.count >= batch, !context.tunables.proposeIntervalIsSet { return .zero }
         let most = context.tunables.mostLogEntriesAtOnce
         return most > 0 && pending.count >= most ? .zero : gatheringDelay

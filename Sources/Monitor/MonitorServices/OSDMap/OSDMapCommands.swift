@@ -68,7 +68,7 @@ extension OSDMapCommands {
     func removeFromMap(_ osd: Int32) -> Bool {
         guard !map.isUp(osd) else { return false }
         pending.removeOSD(osd, from: map)
-        service.metadataStore.remove(osd)
+        service.drafts.ifKept { [service] in service.metadataStore.remove(osd) }
         return true
     }
 
@@ -81,7 +81,7 @@ extension OSDMapCommands {
             service.setPendingCrush(crush)
             return .propose(status)
         } catch let unchanged as CrushUnchanged {
-            return unchanged.isPending ? .propose(unchanged.status) : .reply(unchanged.status)
+            return .reply(unchanged.status)
         }
     }
 

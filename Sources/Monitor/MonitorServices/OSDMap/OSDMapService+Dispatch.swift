@@ -83,10 +83,10 @@ extension OSDMapService {
 
     // MARK: Replies
 
-    /// Proposes, and sends the maps since `epoch` after the commit. The sender has that epoch, so a large cluster omits it.
+    /// Proposes, and sends the maps since `epoch` after the commit. The sender has that epoch, so it is omitted.
     func changed(replyingTo request: Request, withMapsFrom epoch: UInt32) -> RequestOutcome {
         .changed { [self] in
-            let omitsFirst = isLarge && epoch > 0 && epoch < map.epoch
+            let omitsFirst = epoch > 0 && epoch < map.epoch
             try publisher.sendLatest(request, from: omitsFirst ? epoch + 1 : epoch)
         }
     }

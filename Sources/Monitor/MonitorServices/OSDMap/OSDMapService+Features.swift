@@ -2,7 +2,7 @@ import CephEncoding
 import CephTypes
 
 extension OSDMapService {
-    /// Checks that the monitors, and all OSDs that are up or about to be, have these features
+    /// Checks that the monitors, and all OSDs that are up, have these features
     /// (`check_cluster_features`).
     func checkClusterFeatures(_ features: CephFeatures) throws {
         var lacking: [String] = []
@@ -17,10 +17,5 @@ extension OSDMapService {
                 .notSupported,
                 "features \(features.rawValue) unsupported by: \(lacking.joined(separator: ", "))")
         }
-        let isMissing = pending.newXInfo.contains {
-            pending.newUpClient.contains($0.key)
-                && !CephFeatures(rawValue: $0.value.features).contains(features)
-        }
-        if isMissing { throw Retry.whenCommitted }
     }
 }

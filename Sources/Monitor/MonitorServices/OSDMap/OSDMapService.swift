@@ -13,12 +13,11 @@ import NIOCore
 /// The service holds the committed and the pending map. Its components (``OSDMapComponent``) keep their
 /// own state, and the hooks delegate to them.
 public final class OSDMapService: ServiceState, PaxosService {
-    /// The committed map.
+    /// The committed map; for the handler of a client's change, the map after the pending changes (``DraftRunner``).
     public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
     /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
     var pending = PendingOSDMap(epoch: 0, fsid: .zero)
     private var knownFacts: MapFacts?
-    private var pendingClaims = PendingClaims()
     private var budget = EpochBudget()
 
     /// The features that each peer type needs in order to use the map.
@@ -41,6 +40,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     private(set) lazy var overrides = OverrideCleaner(service: self)
     private(set) lazy var pgCreation = PGCreation(service: self)
     private(set) lazy var snapshots = RemovedSnapshots(service: self)
+    private(set) lazy var drafts = DraftRunner(service: self)
     private(set) lazy var stretch = StretchMode(service: self)
 
     var poolCreation: PoolCreation { PoolCreation(service: self) }
@@ -73,7 +73,9 @@ public final class OSDMapService: ServiceState, PaxosService {
         return facts
     }
 
-    public var isLarge: Bool { map.maxOSD >= 200 }
+    public var hasLargeReplies: Bool { map.maxOSD >= 200 }
+
+    public var storesFullVersions: Bool { true }
 
     func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
 
@@ -117,7 +119,6 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     public func createPending() throws {
         pending = PendingOSDMap(epoch: map.epoch &+ 1, fsid: context.monmap.fsid)
-        pendingClaims = PendingClaims()
         metadataStore.createPending()
         snapshots.createPending()
         pgCreation.createPending()
@@ -125,15 +126,13 @@ public final class OSDMapService: ServiceState, PaxosService {
         if map.backfillFullRatio <= 0 { pending.setRatio(.backfillFull, to: settings.backfillFullRatio) }
         if map.fullRatio <= 0 { pending.setRatio(.full, to: settings.fullRatio) }
         if map.nearFullRatio <= 0 { pending.setRatio(.nearFull, to: settings.nearFullRatio) }
+        drafts.createPending()
     }
 
     public func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
 
     /// The map with the pending changes applied.
     public func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
-
-    /// Whether the next epoch changes the CRUSH map.
-    var hasPendingCrush: Bool { pending.crush.readableBytes > 0 }
 
     /// The CRUSH map with the pending changes applied.
     public func pendingCrush() throws -> CrushMap {
@@ -151,32 +150,38 @@ public final class OSDMapService: ServiceState, PaxosService {
         pending.withPool(number, of: map, body)
     }
 
+    /// Runs `body` with another map and other pending changes, and then restores both.
+    func substituting<Result>(_ other: OSDMap?, _ changes: PendingOSDMap, _ body: () -> Result) -> Result {
+        let earlier = pending
+        pending = changes
+        defer { pending = earlier }
+        guard let other else { return body() }
+        let committed = (map, knownFacts)
+        map = other
+        defer {
+            map = committed.0
+            knownFacts = committed.1
+        }
+        return body()
+    }
+
     // MARK: Admitting requests
 
     public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
         storeGuard.outcome(of: request, thatHasSeen: version)
     }
 
-    public func mayChange(_ request: Request) throws -> Bool {
-        guard try storeGuard.admits(request) else { return false }
-        if let claim = RoundClaim(request) { try admit(claim) }
-        return true
-    }
+    public func mayChange(_ request: Request) throws -> Bool { try storeGuard.admits(request) }
 
-    /// Defers a request to the next round if its claim conflicts with a pending change.
-    private func admit(_ claim: RoundClaim) throws(Retry) {
-        pendingClaims.update(with: changers)
-        guard pendingClaims.conflicts(with: claim) else { return }
-        // Ceph would put both requests into one epoch, so the second must not wait for two intervals.
-        propose(after: gatheringDelay)
-        // These waiters are woken in order and before later arrivals, so none of them starves.
-        throw .whenReadable(self, lastCommitted + 1)
+    /// The messages of daemons change the pending map directly: their handlers allow for pending changes.
+    public func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
+        try request.command != nil || request.message.body is MPoolOp ? drafts.run(handler) : handler()
     }
 
     /// For commands of other services that validate against the committed pools, and then change them.
     func mustHaveSettledPools() throws(Retry) {
         try mustBeWriteable()
-        try admit(.parts([]))
+        try drafts.reserveRound()
     }
 
     // MARK: Proposals

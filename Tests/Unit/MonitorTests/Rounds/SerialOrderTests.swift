@@ -86,13 +86,15 @@ import Testing
         return ["\(path) = \("\(value)".hasPrefix("2023-") ? "a time" : value)"]
     }
 
+    private static func orders(_ items: [Int]) -> [[Int]] {
+        guard items.count > 1 else { return [items] }
+        return items.flatMap { first in orders(items.filter { $0 != first }).map { [first] + $0 } }
+    }
+
     private func expectSerial(_ commands: [String]) throws {
         let together = try run(commands, rounds: [Array(commands.indices)]).outcome
-        let orders =
-            commands.count == 2
-            ? [[0, 1], [1, 0]] : [[0, 1, 2], [0, 2, 1], [1, 0, 2], [1, 2, 0], [2, 0, 1], [2, 1, 0]]
         var differences: [String] = []
-        for order in orders {
+        for order in Self.orders(Array(commands.indices)) {
             let serial = try run(commands, rounds: order.map { [$0] }).outcome
             if serial == together { return }
             let lines = Set(serial.state).symmetricDifference(together.state).sorted().prefix(4)
@@ -113,12 +115,12 @@ import Testing
         }
     }
 
-    @Test func `random pairs and triples equal a serial order`() throws {
+    @Test func `random batches equal a serial order`() throws {
         for seed in 0..<(Tier.count(UInt64(25), long: 10_000)) {
             var random = SeededRandom(seed: seed)
             let group = try #require(
                 (Commands.groups + [Commands.groups.flatMap(\.self)]).randomElement(using: &random))
-            try expectSerial(Array(group.shuffled(using: &random).prefix(seed % 2 == 0 ? 2 : 3)))
+            try expectSerial(Array(group.shuffled(using: &random).prefix(2 + Int(seed % 4))))
         }
     }
 

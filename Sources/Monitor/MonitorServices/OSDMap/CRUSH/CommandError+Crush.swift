@@ -1,9 +1,8 @@
 import CephTypes
 
-/// Ends a CRUSH edit with a reply and no change. A reply that refers to pending changes waits for their commit.
+/// Ends a CRUSH edit with a reply and no change.
 struct CrushUnchanged: Error {
     let status: String
-    var isPending = false
 }
 
 extension CommandError {

@@ -31,7 +31,7 @@ struct CrushBucketCommands: OSDMapCommands {
         return try changeCrush { crush in
             guard crush.item(named: name) == nil else {
                 throw CrushUnchanged(
-                    status: "bucket '\(name)' already exists", isPending: service.hasPendingCrush)
+                    status: "bucket '\(name)' already exists")
             }
             guard let type = crush.type(named: typeName) else {
                 throw CommandError(.invalid, "type '\(typeName)' does not exist")
@@ -116,7 +116,7 @@ struct CrushBucketCommands: OSDMapCommands {
                 throw CommandError(.noEntry, "item \(name) does not exist")
             }
             guard crush.weight(of: id, at: location) == nil else {
-                throw CrushUnchanged(status: "no need to move \(subject(id)) in crush map", isPending: true)
+                throw CrushUnchanged(status: "no need to move \(subject(id)) in crush map")
             }
             try withCrushErrors({ _ in "cannot link \(subject(id))" }) {
                 try crush.linkBucket(id, to: location)
@@ -156,13 +156,11 @@ struct CrushBucketCommands: OSDMapCommands {
 
     private func removeItem(_ call: CommandCall, unlinkOnly: Bool) throws -> RequestOutcome {
         let name = try call.arguments.string("name") ?? ""
-        let isUnknown = "device '\(name)' does not appear in the crush map"
-        guard map.crush.item(named: name) != nil else { return .reply(isUnknown) }
+        guard let id = map.crush.item(named: name) else {
+            return .reply("device '\(name)' does not appear in the crush map")
+        }
         var removed: Int32?
         let outcome = try changeCrush { crush in
-            guard let id = crush.item(named: name) else {
-                throw CrushUnchanged(status: isUnknown, isPending: true)
-            }
             var ancestor: Int32?
             if let above = try call.arguments.string("ancestor") {
                 guard let found = crush.item(named: above) else {

@@ -14,7 +14,7 @@ struct CrushClassCommands: OSDMapCommands {
             return try handler.changeCrush { crush in
                 guard crush.deviceClass(named: name) == nil else {
                     throw CrushUnchanged(
-                        status: "class '\(name)' already exists", isPending: handler.service.hasPendingCrush)
+                        status: "class '\(name)' already exists")
                 }
                 let id = try withPlainCrushErrors { try crush.classID(makingIfNeeded: name) }
                 return "created class \(name) with id \(id) to crush map"
@@ -97,7 +97,7 @@ struct CrushClassCommands: OSDMapCommands {
                     try crush.setDeviceClass(of: osd, to: name)
                 }
                 if !changed { status += "osd.\(osd) already set to class \(name). " }
-                if changed || service.hasPendingCrush {
+                if changed {
                     updated.insert(osd)
                 } else if !isAll {
                     status +=
@@ -147,9 +147,8 @@ struct CrushClassCommands: OSDMapCommands {
 
     private func removeClass(_ call: CommandCall) throws -> RequestOutcome {
         guard let name = try call.arguments.string("class") else { throw CommandError.plain(.invalid) }
-        guard map.crush.deviceClass(named: name) != nil else { return .reply("") }
+        guard let id = map.crush.deviceClass(named: name) else { return .reply("") }
         return try changeCrush { crush in
-            guard let id = crush.deviceClass(named: name) else { throw Retry.whenCommitted }
             let rules = crush.rules(usingClass: id)
             guard rules.isEmpty else {
                 let names = rules.map { "'\(crush.ruleNames[Int32($0)] ?? "")'" }.joined(separator: ",")
@@ -172,11 +171,9 @@ struct CrushClassCommands: OSDMapCommands {
         }
     }
 
-    /// Names of the erasure code profiles, pending ones included, that use a device class.
+    /// Names of the erasure code profiles that use a device class.
     private func profiles(withClass name: String) -> [String] {
-        var all = map.erasureCodeProfiles
-        for (profile, fields) in pending.newErasureCodeProfiles { all[profile] = fields }
-        return all.filter { $0.value["crush-device-class"] == name }.keys
+        map.erasureCodeProfiles.filter { $0.value["crush-device-class"] == name }.keys
     }
 
     private func renameClass(_ call: CommandCall) throws -> RequestOutcome {

@@ -59,7 +59,7 @@ struct CrushDeviceCommands: OSDMapCommands {
                     return "add \(subject) to crush map"
                 }
                 let changed = try crush.updateItem(osd, weight: Float(weight), name: name, at: location)
-                guard changed || service.hasPendingCrush else {
+                guard changed else {
                     throw CrushUnchanged(status: "set \(subject): no change")
                 }
                 return "set \(subject) to crush map"

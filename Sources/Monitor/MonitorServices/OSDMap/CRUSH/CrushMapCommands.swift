@@ -18,7 +18,8 @@ struct CrushMapCommands: OSDMapCommands {
     ]
 
     func setCrushMap(_ call: CommandCall) throws -> RequestOutcome {
-        guard !service.hasPendingCrush else { return .retry(.whenCommitted) }
+        // The CRUSH version counts epochs, and the reply states it.
+        try service.drafts.reserveRound()
         let crush = try Self.parse(call.input)
         if let prior = try call.arguments.int("prior_version") {
             // This may be a retry of the last change.

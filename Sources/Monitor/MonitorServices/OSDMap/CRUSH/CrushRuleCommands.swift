@@ -61,12 +61,8 @@ struct CrushRuleCommands: OSDMapCommands {
         let name = try call.arguments.string("name") ?? ""
         let root = try call.arguments.string("root") ?? ""
         let type = try call.arguments.string("type") ?? ""
-        let exists = "rule \(name) already exists"
-        guard map.crush.rule(named: name) == nil else { return .reply(exists) }
+        guard map.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
         return try changeCrush { crush in
-            guard crush.rule(named: name) == nil else {
-                throw CrushUnchanged(status: exists, isPending: true)
-            }
             guard mode == "firstn" || mode == "indep" else {
                 throw CommandError(.invalid, "unknown mode \(mode)")
             }
@@ -88,28 +84,19 @@ struct CrushRuleCommands: OSDMapCommands {
         let given = try call.arguments.string("profile") ?? ""
         let profile = given.isEmpty ? "default" : given
         if profile == "default", !map.erasureCodeProfiles.contains(profile) {
-            if !pending.incremental.addsProfile(profile) {
-                let fields = try service.erasureCodes.code(of: try service.erasureCodes.defaultProfile)
-                    .profile
-                service.erasureCodes.addProfile(profile, fields)
-            }
+            let fields = try service.erasureCodes.code(of: try service.erasureCodes.defaultProfile).profile
+            service.erasureCodes.addProfile(profile, fields)
             throw Retry.whenCommitted
         }
-        let exists = "rule \(name) already exists"
-        guard map.crush.rule(named: name) == nil else { return .reply(exists) }
-        guard try service.pendingCrush().rule(named: name) == nil else { return .propose(exists) }
+        guard map.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
         let number = try service.poolRules.makeErasureRule(named: name, profile: profile)
         return .propose("created rule \(name) at \(number)")
     }
 
     private func removeRule(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.string("name") ?? ""
-        let isUnknown = "rule \(name) does not exist"
-        guard map.crush.rule(named: name) != nil else { return .reply(isUnknown) }
+        guard let number = map.crush.rule(named: name) else { return .reply("rule \(name) does not exist") }
         return try changeCrush { crush in
-            guard let number = crush.rule(named: name) else {
-                throw CrushUnchanged(status: isUnknown, isPending: true)
-            }
             guard !map.pools.contains(where: { Int($0.value.crushRule) == number }) else {
                 let rule = call.release >= .reef ? "rule \(name) (\(number))" : "ruleset \(name) \(number)"
                 throw CommandError(.busy, "crush \(rule) is in use")

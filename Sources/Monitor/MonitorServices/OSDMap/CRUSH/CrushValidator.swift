@@ -24,8 +24,6 @@ struct CrushValidator: OSDMapComponent {
             try service.checkClusterFeatures(features)
         } catch let error as CommandError {
             throw CommandError(.invalid, "Could not change CRUSH: \(error.status)")
-        } catch is Retry {
-            throw CommandError(.invalid, "Could not change CRUSH: ")
         }
     }
 
@@ -34,8 +32,8 @@ struct CrushValidator: OSDMapComponent {
 
     /// Tries all rules of a new map, each with the size of its largest pool.
     func smokeTest(_ crush: CrushMap) throws {
-        let pools = Array(map.pools.values) + Array(pending.newPools.values)
-        let sizes = Dictionary(pools.map { (Int($0.crushRule), Int($0.size)) }, uniquingKeysWith: max)
+        let sizes = Dictionary(
+            map.pools.values.map { (Int($0.crushRule), Int($0.size)) }, uniquingKeysWith: max)
         let trials = crush.rules.indices.filter { crush.rule($0) != nil }.map {
             (rule: $0, devices: max(sizes[$0] ?? 0, Self.usualDevices))
         }

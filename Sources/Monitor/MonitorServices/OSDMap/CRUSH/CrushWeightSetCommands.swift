@@ -53,8 +53,7 @@ struct CrushWeightSetCommands: OSDMapCommands {
     }
 
     private func createWeightSet(_ call: CommandCall, isCompat: Bool) throws -> RequestOutcome {
-        guard !service.hasPendingCrush else { return .retry(.whenCommitted) }
-        return try changeCrush { crush in
+        try changeCrush { crush in
             guard !crush.hasNonStraw2Buckets else {
                 throw CommandError(
                     .operationNotPermitted,

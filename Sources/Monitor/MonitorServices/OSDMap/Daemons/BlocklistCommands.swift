@@ -44,10 +44,8 @@ struct BlocklistCommands: OSDMapCommands {
 
     private func remove(_ address: EntityAddress, isRange: Bool) -> RequestOutcome {
         let isListed = isRange ? map.rangeBlocklist.contains(address) : map.blocklist.contains(address)
-        let isPending =
-            isRange ? pending.newRangeBlocklist.contains(address) : pending.newBlocklist.contains(address)
-        guard isListed || isPending else { return .reply("\(address) isn't blocklisted") }
-        pending.unblocklist(address, isRange: isRange, in: map)
+        guard isListed else { return .reply("\(address) isn't blocklisted") }
+        pending.unblocklist(address, isRange: isRange)
         return .propose("un-blocklisting \(address)")
     }
 

@@ -125,6 +125,8 @@ package struct OSDBootHandler: OSDMapComponent {
             return .retry(.whenCommitted)
         }
         if pending.newUpClient.contains(osd) { return .retry(.whenCommitted) }
+        // The boot was checked against the committed map.
+        guard pending.incremental.admitsBoot(of: osd, on: map) else { throw service.drafts.nextRound() }
         markUp(osd, message, request)
         let (name, addresses) = (request.session.name, request.session.addresses)
         return .changed { [self] in

@@ -157,7 +157,6 @@ struct OSDLifecycleCommands: OSDMapCommands {
     /// The existing OSD that matches the request (`validate_osd_create`).
     private func existingOSD(_ id: Int32?, _ uuid: CephUUID, mustNotExist: Bool) throws -> Int32? {
         guard !uuid.isZero else { return nil }
-        if pending.incremental.osd(withUUID: uuid) != nil { throw Retry.whenCommitted }
         if let existing = map.osd(withUUID: uuid) {
             if let id, id != existing {
                 throw CommandError(.exists, "uuid \(uuid) already in use for different id \(existing)")
@@ -165,7 +164,6 @@ struct OSDLifecycleCommands: OSDMapCommands {
             return existing
         }
         guard let id else { return nil }
-        if pending.newState.contains(id) { throw Retry.whenCommitted }
         if mustNotExist, map.exists(id) {
             throw CommandError(.invalid, "id \(id) already in use and does not match uuid \(uuid)")
         }
@@ -175,11 +173,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
     /// The lowest free OSD id (`_allocate_osd_id`).
     private func allocateID() -> Int32 {
         let map = map
-        let free = map.osdNumbers.first { osd in
-            !map.exists(osd) && pending.newUpClient[osd] == nil
-                && !(pending.newState[osd]?.contains(.exists) ?? false) && pending.newWeight[osd] == nil
-        }
-        return free ?? (pending.newMaxOSD < 0 ? map.maxOSD : pending.newMaxOSD)
+        return map.osdNumbers.first { !map.exists($0) } ?? map.maxOSD
     }
 
     private func add(_ osd: Int32, _ uuid: CephUUID) throws -> Int32 {

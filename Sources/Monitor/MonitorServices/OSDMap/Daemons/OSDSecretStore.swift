@@ -26,16 +26,20 @@ struct OSDSecretStore: OSDMapComponent {
 
     func addSecrets(_ secrets: OSDSecrets) throws {
         guard !secrets.isEmpty else { return }
-        for keeper in secretKeepers {
-            try keeper.addOSDSecrets(secrets)
-            keeper.proposeNow()
+        service.drafts.ifKept {
+            for keeper in secretKeepers {
+                try keeper.addOSDSecrets(secrets)
+                keeper.proposeNow()
+            }
         }
     }
 
     func removeSecrets(of osd: Int32, uuid: CephUUID) throws {
         for keeper in secretKeepers { try keeper.mustBeWriteable() }
-        for keeper in secretKeepers {
-            if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { keeper.proposeNow() }
+        service.drafts.ifKept {
+            for keeper in secretKeepers {
+                if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { keeper.proposeNow() }
+            }
         }
     }
 }

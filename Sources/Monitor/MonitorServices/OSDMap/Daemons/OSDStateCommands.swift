@@ -101,7 +101,7 @@ struct OSDStateCommands: OSDMapCommands {
             let span = environment.now.since(service.timeouts.downTime(of: osd) ?? .zero)
             line += ", after it was down for \(span.components.seconds) seconds"
         }
-        context.clusterLog(.info, line)
+        service.drafts.ifKept { [context] in context.clusterLog(.info, line) }
     }
 
     private func markIn(_ osd: Int32, _ batch: inout Batch) {
@@ -184,8 +184,7 @@ struct OSDStateCommands: OSDMapCommands {
             }
             parsed[osd] = weight
         }
-        // A pending weight takes precedence.
-        for (osd, weight) in parsed where pending.newWeight[osd] == nil {
+        for (osd, weight) in parsed {
             pending.setWeight(of: osd, to: weight)
         }
         return .propose("")

@@ -22,6 +22,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                         + " backfilling is complete. Pass --yes-i-really-mean-it to proceed.")
             }
             try handler.context.service(MonMapService.self).mustBeWriteable()
+            try handler.service.drafts.reserveRound()
             handler.service.stretch.endStretchRecovery()
             return .reply("Triggering healthy stretch mode")
         },
@@ -33,6 +34,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                         + " buckets (probably two data centers or availability zones?) and should have"
                         + " happened automaticallyPass --yes-i-really-mean-it to proceed.")
             }
+            try handler.service.drafts.reserveRound()
             try handler.service.stretch.forceStretchRecovery()
             return .reply("Triggering recovery stretch mode")
         },

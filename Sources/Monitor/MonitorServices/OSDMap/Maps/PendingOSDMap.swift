@@ -13,6 +13,8 @@ struct PendingOSDMap {
         incremental[keyPath: field]
     }
 
+    mutating func merge(_ later: PendingOSDMap) { incremental.merge(later.incremental) }
+
     // MARK: Cluster settings
 
     enum Ratio { case full, backfillFull, nearFull }
@@ -216,19 +218,16 @@ struct PendingOSDMap {
         }
     }
 
-    mutating func unblocklist(_ address: EntityAddress, isRange: Bool, in map: OSDMap) {
-        switch isRange {
-        case true where map.rangeBlocklist.contains(address): incremental.oldRangeBlocklist.append(address)
-        case false where map.blocklist.contains(address): incremental.oldBlocklist.append(address)
-        case true: incremental.newRangeBlocklist[address] = nil
-        case false: incremental.newBlocklist[address] = nil
+    mutating func unblocklist(_ address: EntityAddress, isRange: Bool) {
+        if isRange {
+            incremental.oldRangeBlocklist.append(address)
+        } else {
+            incremental.oldBlocklist.append(address)
         }
     }
 
     mutating func clearBlocklist(of map: OSDMap) {
-        incremental.newBlocklist.removeAll()
         incremental.oldBlocklist += map.blocklist.map(\.address)
-        incremental.newRangeBlocklist.removeAll()
         incremental.oldRangeBlocklist += map.rangeBlocklist.keys
     }
 

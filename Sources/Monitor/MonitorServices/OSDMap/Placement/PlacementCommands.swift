@@ -12,7 +12,6 @@ struct PlacementCommands: OSDMapCommands {
         write("osd rm-pg-upmap") { handler, call in
 
             let pg = try handler.upmapPG(call)
-            try handler.checkNothingPending(pg, items: false)
             handler.pending.removeUpmap(of: pg)
             return .propose("clear \(pg) pg_upmap mapping")
         },
@@ -20,7 +19,6 @@ struct PlacementCommands: OSDMapCommands {
         write("osd rm-pg-upmap-items") { handler, call in
 
             let pg = try handler.upmapPG(call)
-            try handler.checkNothingPending(pg, items: true)
             handler.pending.removeUpmapItems(of: pg)
             return .propose("clear \(pg) pg_upmap_items mapping")
         },
@@ -44,7 +42,6 @@ struct PlacementCommands: OSDMapCommands {
 
     private func setPGTemp(_ call: CommandCall) throws -> RequestOutcome {
         let (pg, pool) = try existingPG(call)
-        guard pending.newPGTemp[pg] == nil else { throw Retry.whenCommitted }
         let osds = try call.arguments.has("id") ? call.osds() : []
         if osds.isEmpty {
             pending.setPGTemp(of: pg, to: [])
@@ -83,24 +80,11 @@ struct PlacementCommands: OSDMapCommands {
                     + " Try 'ceph osd set-require-min-compat-client luminous' before using the new interface")
         }
         try service.checkClusterFeatures(.osdMapPGUpmap)
-        let pg = try existingPG(call).pg
-        guard !pending.oldPools.contains(pg.pool) else {
-            throw CommandError(.noEntry, "pool of \(pg) is pending removal")
-        }
-        return pg
-    }
-
-    private func checkNothingPending(_ pg: PGID, items: Bool) throws {
-        let isPending =
-            items
-            ? pending.newPGUpmapItems.contains(pg) || pending.oldPGUpmapItems.contains(pg)
-            : pending.newPGUpmap.contains(pg) || pending.oldPGUpmap.contains(pg)
-        if isPending { throw Retry.whenCommitted }
+        return try existingPG(call).pg
     }
 
     private func setUpmap(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try upmapPG(call)
-        try checkNothingPending(pg, items: false)
         let wanted = try call.osds()
         if let pool = map.pools[pg.pool] { try checkCount(wanted.count, pool) }
         var osds: [Int32] = []
@@ -122,7 +106,6 @@ struct PlacementCommands: OSDMapCommands {
 
     private func setUpmapItems(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try upmapPG(call)
-        try checkNothingPending(pg, items: true)
         let osds = try call.osds()
         guard osds.count % 2 == 0 else {
             throw CommandError(.invalid, "you must specify pairs of osd ids to be remapped")
@@ -172,6 +155,7 @@ struct PlacementCommands: OSDMapCommands {
                     + " that the data is permanently destroyed.  Pass --yes-i-really-mean-it to proceed.")
         }
         guard service.pgCreation.creating.pgs[pg] == nil else { return .reply("pg \(pg) already creating") }
+        try service.drafts.reserveRound()
         service.pgCreation.force(pg)
         // OSDs must not ignore the PG, and the pool's pg_num must not change until the PG exists.
         service.withPendingPool(pg.pool) { $0.flags.insert(.creating) }

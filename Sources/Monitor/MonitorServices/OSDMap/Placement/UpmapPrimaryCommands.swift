@@ -12,7 +12,6 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             let pg = try handler.existingPG(call).pg
             // An existing entry can be removed even from an erasure coded pool.
             if handler.map.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
-            try handler.checkNoPrimaryPending(pg)
             handler.pending.removeUpmapPrimary(of: pg)
             return .propose("clear \(pg) pg_upmap_primary mapping")
         },
@@ -40,17 +39,10 @@ struct UpmapPrimaryCommands: OSDMapCommands {
         }
     }
 
-    private func checkNoPrimaryPending(_ pg: PGID) throws {
-        guard pending.newPGUpmapPrimary[pg] == nil, !pending.oldPGUpmapPrimary.contains(pg) else {
-            throw Retry.whenCommitted
-        }
-    }
-
     private func setPrimary(_ call: CommandCall) throws -> RequestOutcome {
         try checkClientsKnowPrimaries()
         let (pg, pool) = try existingPG(call)
         try checkIsReplicated(pg)
-        try checkNoPrimaryPending(pg)
         let osd = try call.requiredOSD()
         try checkExists(osd)
         let placement = map.placement(of: pg)

@@ -17,7 +17,10 @@ struct ECOptimizations: OSDMapComponent {
         }
         let hadThem = pool.allowsECOptimizations
         try optimize(&pool, try service.erasureCodes.erasureCode(pool.erasureCodeProfile))
-        if !hadThem { reorderTemporaries(of: pool, number) }
+        guard !hadThem else { return }
+        // A draft does not see pending pg_temp entries.
+        try service.drafts.reserveRound()
+        reorderTemporaries(of: pool, number)
     }
 
     /// Gives a new pool the optimizations if options ask for them and it can have them.
@@ -54,11 +57,8 @@ struct ECOptimizations: OSDMapComponent {
 
     /// pg_temp entries from before the change are in the order of the shards.
     private func reorderTemporaries(of pool: PGPool, _ number: Int64) {
-        for (pg, osds) in map.pgTemp where pg.pool == number && !pending.newPGTemp.contains(pg) {
-            pending.setPGTemp(of: pg, to: osds)
-        }
-        for (pg, osds) in pending.newPGTemp where pg.pool == number {
-            pending.setPGTemp(of: pg, to: osds.isEmpty ? [] : pool.leadersFirst(pool.resized(osds)))
+        for (pg, osds) in map.pgTemp where pg.pool == number {
+            pending.setPGTemp(of: pg, to: pool.leadersFirst(pool.resized(osds)))
         }
     }
 }

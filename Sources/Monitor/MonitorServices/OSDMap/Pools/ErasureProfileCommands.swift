@@ -42,7 +42,6 @@ struct ErasureProfileCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "erasure-code-profile \(wanted.inBraces) must contain a plugin entry")
         }
-        if pending.incremental.addsProfile(name) { throw Retry.whenCommitted }
         let profile = try normalized(wanted, isForced: isForced)
         // Ceph mentions that it loads a plug-in, once for each.
         let status = service.erasureCodes.noteUse(ofPlugin: plugin) ? "load: \(plugin) " : ""
@@ -81,7 +80,7 @@ struct ErasureProfileCommands: OSDMapCommands {
             profile.filter { !$0.key.hasPrefix("crush-") }
         }
         guard coding(existing) != coding(profile) else { return }
-        let pools = usersOfProfile(name, in: map.pools)
+        let pools = usersOfProfile(name)
         guard pools.isEmpty else {
             throw CommandError(
                 .busy,
@@ -90,8 +89,8 @@ struct ErasureProfileCommands: OSDMapCommands {
         }
     }
 
-    private func usersOfProfile(_ name: String, in pools: CephMap<Int64, PGPool>) -> [Int64] {
-        pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
+    private func usersOfProfile(_ name: String) -> [Int64] {
+        map.pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
     }
 
     /// Parses words such as `k=2 m=1`, on top of the default profile unless another plug-in is named.
@@ -140,8 +139,7 @@ struct ErasureProfileCommands: OSDMapCommands {
 
     private func removeProfile(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.required("name")
-        guard usersOfProfile(name, in: pending.newPools).isEmpty else { throw Retry.whenCommitted }
-        let present = usersOfProfile(name, in: map.pools)
+        let present = usersOfProfile(name)
         guard present.isEmpty else {
             throw CommandError(
                 .busy,

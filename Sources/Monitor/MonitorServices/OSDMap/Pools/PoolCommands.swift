@@ -73,9 +73,7 @@ struct PoolCommands: OSDMapCommands {
         if wanted.isErasure {
             if wanted.profile.isEmpty { wanted.profile = "default" }
             if wanted.profile == "default", map.erasureCodeProfiles["default"] == nil {
-                if !pending.incremental.addsProfile("default") {
-                    service.erasureCodes.addProfile("default", try service.erasureCodes.defaultProfile)
-                }
+                service.erasureCodes.addProfile("default", try service.erasureCodes.defaultProfile)
                 throw Retry.whenCommitted
             }
             if wanted.ruleName.isEmpty {
@@ -134,14 +132,6 @@ struct PoolCommands: OSDMapCommands {
                 "pool '\(source)' does not exist; pool '\(target)' does -- assuming successful rename")
         }
         guard !targetExists else { throw CommandError(.exists, "pool '\(target)' already exists") }
-        func failed(_ number: ErrorNumber) -> CommandError {
-            let reason = CommandError.plain(number).status
-            return CommandError(number, "failed to rename pool '\(source)' to '\(target)': \(reason)")
-        }
-        if pending.oldPools.contains(number) { throw failed(.noEntry) }
-        if pending.newPoolNames.contains(where: { $0.value == target && $0.key != number }) {
-            throw failed(.exists)
-        }
         pending.setName(of: number, to: target)
         return .propose("pool '\(source)' renamed to '\(target)'")
     }

@@ -32,9 +32,9 @@ struct PoolCreation: OSDMapComponent {
 
     /// Adds a pool to the pending incremental (`prepare_new_pool`).
     /// - Throws: ``CommandError`` or ``Retry`` (its CRUSH rule must be committed first).
-    /// - Returns: its number, or nil if a pool of that name is pending.
+    /// - Returns: its number.
     @discardableResult
-    func addPool(_ wanted: NewPool) throws -> Int64? {
+    func addPool(_ wanted: NewPool) throws -> Int64 {
         guard !wanted.name.isEmpty else { throw CommandError.plain(.invalid) }
         let isCrimson =
             wanted.isCrimson || context.release >= .reef && context.options.bool(.osd_pool_default_crimson)
@@ -50,7 +50,6 @@ struct PoolCreation: OSDMapComponent {
         let (size, minSize) = try sizes(of: wanted, code)
         try checkPGNum(nil, pgNum, size: size, rule: rule)
         try service.poolRules.checkRule(rule, isErasure: wanted.isErasure, size: size)
-        if pending.newPoolNames.contains(where: { $0.value == wanted.name }) { return nil }
         var pool = PGPool()
         pool.type = (wanted.isErasure ? PGPool.Kind.erasure : .replicated).rawValue
         pool.size = size
@@ -134,7 +133,7 @@ struct PoolCreation: OSDMapComponent {
         let limit = settings.maxPGPerOSD.multipliedReportingOverflow(by: osds).partialValue
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in allPools {
+        for (number, other) in map.pools {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected > limit else { return }
@@ -145,11 +144,6 @@ struct PoolCreation: OSDMapComponent {
                 + " (mon_max_pg_per_osd \(settings.maxPGPerOSD) * num_in_osds \(osds))")
     }
 
-    /// The committed pools, and those that the next epoch creates.
-    private var allPools: some Sequence<(key: Int64, value: PGPool)> {
-        [map.pools.elements, pending.newPools.elements.filter { !map.pools.contains($0.key) }].joined()
-    }
-
     private func checkPGNumByRule(_ pool: Int64?, _ pgNum: UInt32, size: UInt8, rule: UInt8) throws {
         let crush = try service.pendingCrush()
         let devices = crush.rule(Int(rule))?.takenItems.reduce(into: Set<Int32>()) { all, root in
@@ -158,7 +152,7 @@ struct PoolCreation: OSDMapComponent {
         let osds = UInt64(max(devices?.count ?? 0, 3))
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in allPools where other.crushRule == rule {
+        for (number, other) in map.pools where other.crushRule == rule {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected / osds > settings.maxPGPerOSD else { return }

@@ -53,29 +53,22 @@ struct PoolOpHandler: OSDMapComponent {
             reply(message, request, .invalid)
             return true
         }
-        if operation == .create {
-            guard map.pool(named: message.name) != nil else { return false }
-            reply(message, request)
-            return true
-        }
-        let number = Int64(message.pool)
-        guard let pool = map.pools[number] else {
-            reply(message, request, operation == .delete ? nil : .noEntry)
-            return true
-        }
-        if let result = try settled(operation, message, number, pool) {
-            reply(message, request, result.error)
-            return true
-        }
-        return false
+        guard let result = try settled(operation, message) else { return false }
+        reply(message, request, result.error)
+        return true
     }
 
     private struct Settled { var error: ErrorNumber? }
 
     /// The reply to a request that is fulfilled already, or impossible.
-    private func settled(
-        _ operation: MPoolOp.Op, _ message: MPoolOp, _ number: Int64, _ pool: PGPool
-    ) throws -> Settled? {
+    private func settled(_ operation: MPoolOp.Op, _ message: MPoolOp) throws -> Settled? {
+        guard operation != .create else {
+            return map.pool(named: message.name).map { _ in Settled(error: nil) }
+        }
+        let number = Int64(message.pool)
+        guard let pool = map.pools[number] else {
+            return Settled(error: operation == .delete ? nil : .noEntry)
+        }
         let exists = pool.snapshot(named: message.name) != nil
         switch operation {
         case .createSnap:
@@ -96,7 +89,11 @@ struct PoolOpHandler: OSDMapComponent {
 
     func prepare(_ message: MPoolOp, _ request: Request) throws -> RequestOutcome {
         guard let operation = MPoolOp.Op(rawValue: message.op) else { return .replied }
-        let number = Int64(message.pool)
+        let (number, epoch) = (Int64(message.pool), pending.epoch)
+        // The pending changes may have settled the request.
+        if let result = try settled(operation, message) {
+            return .changed { [self] in reply(message, request, result.error, epoch: epoch) }
+        }
         var error: ErrorNumber?
         var response: ByteBuffer?
         do {
@@ -116,7 +113,6 @@ struct PoolOpHandler: OSDMapComponent {
         } catch let failure as CommandError {
             error = ErrorNumber(rawValue: -failure.code) ?? .invalid
         }
-        let epoch = pending.epoch
         return .changed { [self] in reply(message, request, error, epoch: epoch, response) }
     }
 
@@ -168,11 +164,6 @@ struct PoolOpHandler: OSDMapComponent {
         guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
             return .invalid
         }
-        if try service.snapshots.isRemovedSnapshot(number, snap)
-            || service.snapshots.isPendingRemovedSnapshot(number, snap)
-        {
-            return nil
-        }
         guard snap <= pool.snapSeq else { return .noEntry }
         let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
         let consumesID = service.snapshots.removalConsumesID
@@ -183,7 +174,7 @@ struct PoolOpHandler: OSDMapComponent {
         pending.removeSnapshot(snap, of: number)
         // The id that this operation consumed is not a snapshot. Recording it as purged leaves no gap.
         if consumesID, let sequence = pending.newPools[number]?.snapSeq {
-            service.snapshots.noteUnused(sequence, in: number)
+            service.drafts.ifKept { service.snapshots.noteUnused(sequence, in: number) }
         }
         return nil
     }

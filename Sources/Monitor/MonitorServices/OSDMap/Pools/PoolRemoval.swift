@@ -9,10 +9,6 @@ struct PoolRemoval: OSDMapComponent {
     func removePool(_ number: Int64, withoutFaking: Bool) throws {
         guard let pool = map.pools[number] else { return }
         try checkRemovable(number, pool)
-        if let changed = pending.newPools[number] {
-            do { try checkRemovable(number, changed) } catch { throw Retry.whenCommitted }
-        }
-        guard !pending.oldPools.contains(number) else { return }
         if settings.fakesPoolDelete, !withoutFaking {
             pending.setName(of: number, to: "\(service.poolName(number)).\(number).DELETED")
             return
@@ -28,9 +24,7 @@ struct PoolRemoval: OSDMapComponent {
         let hasWeights = crush.chooseArgs.contains(number)
         crush.chooseArgs[number] = nil
         let rule = pool.crushRule
-        let isShared =
-            map.pools.contains { $0.key != number && $0.value.crushRule == rule }
-            || pending.newPools.contains { $0.key != number && $0.value.crushRule == rule }
+        let isShared = map.pools.contains { $0.key != number && $0.value.crushRule == rule }
         let losesRule =
             context.release >= .tentacle && pool.isErasure && !isShared && crush.rule(Int(rule)) != nil
         if losesRule { try crush.removeRule(Int(rule)) }

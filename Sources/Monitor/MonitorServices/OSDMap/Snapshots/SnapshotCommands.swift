@@ -26,9 +26,6 @@ struct SnapshotCommands: OSDMapCommands {
                 .notSupported,
                 "pool-level snapshots have been disabled for pools attached to an fs - poolid:\(number)")
         }
-        if pending.incremental.pool(number, in: map)?.snapshot(named: snapshot) != nil {
-            return .propose("pool \(name) snap \(snapshot) already exists")
-        }
         let (stamp, epoch) = (environment.now, pending.epoch)
         service.withPendingPool(number) {
             $0.addSnapshot(snapshot, stamp: stamp)

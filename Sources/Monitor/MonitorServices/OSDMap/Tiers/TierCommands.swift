@@ -137,11 +137,6 @@ struct TierCommands: OSDMapCommands {
                 .busy,
                 "tier pool '\(tierName)' is the overlay for '\(name)'; please remove-overlay first")
         }
-        guard let pendingBase = pending.incremental.pool(number, in: map),
-            let pendingTier = pending.incremental.pool(tierNumber, in: map),
-            pendingBase.tiers.contains(tierID),
-            pendingTier.tierOf == number, pendingBase.readTier != tierNumber
-        else { throw Retry.whenCommitted }
         service.withPendingPool(number) { $0.tiers.remove(tierID) }
         service.withPendingPool(tierNumber) { $0.clearTier() }
         return .propose(done)
@@ -249,8 +244,7 @@ struct TierCommands: OSDMapCommands {
         }
         try checkSupported(mode, isSure: call.isSure())
         let done = "set cache-mode for pool '\(name)' to \(mode.name)"
-        let isPending = pending.newPools[number].map { $0.cacheMode != pool.cacheMode } ?? false
-        if pool.cacheMode == mode.rawValue, !isPending { return .reply(done) }
+        if pool.cacheMode == mode.rawValue { return .reply(done) }
         try checkTransition(from: pool, to: mode, number, name)
         service.withPendingPool(number) {
             $0.cacheMode = mode.rawValue

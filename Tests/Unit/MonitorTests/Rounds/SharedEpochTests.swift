@@ -1,0 +1,113 @@
+import CephEncoding
+import CephMessages
+import CephTypes
+import MonitorHarness
+import Testing
+
+@testable import CephCommands
+@testable import Monitor
+@testable import MonitorServices
+
+/// Counts the epochs that bursts and streams of requests make in a cluster of four OSDs.
+@Suite struct SharedEpochTests {
+    private let world: OSDMapMessageTests.World
+    private let session: Session
+
+    init() throws {
+        world = try OSDMapMessageTests.World(osds: 4)
+        session = world.session(EntityName(.client, 9), OSDMapMessageTests.World.addresses(9, 9000))
+        try #require(try world.monitor.ask(json: RoundCommands.createPool("a")).code == 0)
+        try world.environment.advance(by: .seconds(60))
+        world.environment.sent = []
+    }
+
+    private func send(_ message: any CephMessage) {
+        world.monitor.receive(MessageEnvelope(message, tid: 1), on: session.connection)
+    }
+
+    private func send(_ commands: [String]) {
+        world.monitor.turn {
+            for json in commands { send(MMonCommand(fsid: world.map.fsid, command: [json])) }
+        }
+    }
+
+    private var codes: [Int32] {
+        world.environment.sent.compactMap { ($0.message.body as? MMonCommandAck)?.result }
+    }
+
+    /// - Returns: the number of epochs.
+    private func commit(_ commands: [String]) throws -> UInt32 {
+        let first = world.map.epoch
+        send(commands)
+        try world.environment.advance(by: .seconds(3))
+        return world.map.epoch - first
+    }
+
+    @Test func `commands of any kind share an epoch, also if they build on each other`() throws {
+        let commands =
+            (0..<4).map { RoundCommands.state("add-noout", $0) } + [
+                #"{"prefix":"osd crush rule create-replicated","name":"r","root":"default","type":"osd"}"#,
+                RoundCommands.createPool("n", #","rule":"r""#), RoundCommands.setPool("a", "size", "3"),
+                RoundCommands.setPool("a", "min_size", "3"),
+            ]
+        #expect(try commit(commands) == 1)
+        #expect(codes == commands.map { _ in 0 })
+        #expect(world.map.pools[1]?.minSize == 3 && world.map.pools.count == 2)
+    }
+
+    @Test func `clients that blocklist the same address share an epoch`() throws {
+        #expect(try commit(Array(repeating: RoundCommands.blocklist("add", 1), count: 30)) == 1)
+        #expect(codes.count == 30)
+    }
+
+    @Test func `a blocklist entry is in one map before it is removed`() throws {
+        #expect(try commit([RoundCommands.blocklist("add", 1), RoundCommands.blocklist("rm", 1)]) == 2)
+    }
+
+    @Test func `a pool's name passes to another pool only in a later epoch`() throws {
+        #expect(try commit([RoundCommands.removePool("a"), RoundCommands.createPool("a")]) == 2)
+        #expect(world.map.poolNames.keys == [2])
+    }
+
+    @Test func `only a reply that depends on pending changes waits for their commit`() throws {
+        let epoch = world.map.epoch
+        world.monitor.turn {
+            send([
+                RoundCommands.removePool("a"), RoundCommands.setPool("a", "size", "3"),
+                RoundCommands.setPool("x", "size", "3"),
+            ])
+            #expect(codes == [-2] && world.map.epoch == epoch)
+        }
+        try world.environment.advance(by: .seconds(3))
+        #expect(codes == [-2, 0, -2])
+    }
+
+    @Test func `a command that waits for the next round has no effect in this one`() throws {
+        #expect(try commit([RoundCommands.state("add-noout", 3), RoundCommands.state("out", 3)]) == 2)
+        let log = String(buffer: try world.monitor.ask("log last", ["num": .int(100)]).output)
+        #expect(log.ranges(of: "marked osd.3 out").count == 1)
+    }
+
+    @Test func `twenty commands in a row finish within a second`() throws {
+        for number in 0..<20 {
+            send([RoundCommands.blocklist("add", number + 1)])
+            try world.environment.advance(by: .milliseconds(45))
+            #expect(codes.count == number + 1)
+        }
+    }
+
+    @Test func `a stream of snapshots shares epochs`() throws {
+        let first = world.map.epoch
+        for _ in 0..<500 {
+            send(
+                MPoolOp(
+                    fsid: world.map.fsid, pool: 1, op: MPoolOp.Op.createUnmanagedSnap.rawValue, snapID: 0,
+                    name: ""))
+            try world.environment.advance(by: .milliseconds(50))
+        }
+        try world.environment.advance(by: .seconds(1))
+        let ids = world.environment.sent.compactMap { ($0.message.body as? MPoolOpReply)?.response }
+        #expect(Set(ids).count == 500)
+        #expect(world.map.epoch - first <= 75)
+    }
+}
