@@ -42,8 +42,8 @@ package final class ArchiveKeys {
             Array(bytes.prefix { $0 != 0x0a && $0 != 0x0d })
         }
 
-        /// Also tries what earlier versions made of a file: they kept a byte order mark, took UTF-16 for a binary
-        /// key, and at first used only the first line of a binary key.
+        /// Also tries the passphrases with which existing archives may be encrypted: with a byte order mark, a whole
+        /// UTF-16 file, or only the first line of a binary key.
         fileprivate func open(_ sealed: ByteBuffer) throws -> ByteBuffer {
             let (current, earlier): ([UInt8], [[UInt8]])
             switch self {

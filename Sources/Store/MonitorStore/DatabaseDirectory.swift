@@ -15,7 +15,9 @@ package enum DatabaseDirectory {
     /// Whether the directory lacks `CURRENT` and has no keys in any file, as an interrupted `--mkfs` leaves it.
     package static func isUnfinished(_ path: String) -> Bool {
         guard let names = try? namesOfFiles(in: path), !names.contains("CURRENT") else { return false }
-        return [".log", ".ldb", ".sst"].allSatisfy { size(of: path, suffix: $0) == 0 }
+        // A file whose size cannot be read may have keys.
+        return names.filter { [".log", ".ldb", ".sst"].contains(where: $0.hasSuffix) }
+            .allSatisfy { (try? FileStatus(of: "\(path)/\($0)").size) == 0 }
     }
 
     /// Whether RocksDB's newest record of its options says that it compresses tables with Snappy.

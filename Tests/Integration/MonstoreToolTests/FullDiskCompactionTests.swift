@@ -86,7 +86,7 @@ struct FullDiskCompactionTests {
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `A detour that is killed before any step leaves an intact store, and compact finishes it`(
+    func `A move that is killed before any step leaves an intact store, and compact finishes it`(
         engine: StoreEngine
     ) throws {
         let expected = try makeStore(engine, live: 1)
@@ -100,16 +100,16 @@ struct FullDiskCompactionTests {
             let frozen = "\(scratch.path)/frozen"
             var count = 0
             do {
-                let detour = try ScratchDetour(database: database)
-                detour.willStep = {
+                let move = try ScratchMove(database: database)
+                move.willStep = {
                     defer { count += 1 }
                     guard count == steps else { return }
                     // A killed process does not clean up, so the state is saved before the error unwinds.
                     try Program.run("cp", ["-a", store, frozen])
                     throw Killed()
                 }
-                try detour.leave(for: "\(holder)/store.db")
-                try detour.finish()
+                try move.leave(for: "\(holder)/store.db")
+                try move.finish()
                 #expect(steps > 10)
                 break
             } catch {

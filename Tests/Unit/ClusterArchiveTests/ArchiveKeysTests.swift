@@ -61,6 +61,7 @@ import Testing
         let saved = ArchiveKeys(directory.path, .init(contents: file))
         #expect(saved.canOpen(old) && saved.canOpen(new))
         #expect(ArchiveKeys(directory.path, .init(contents: Array("horse\n".utf8))).canOpen(new))
+        #expect(!ArchiveKeys(directory.path, .init(contents: Array("mule\n".utf8))).canOpen(new))
     }
 
     @Test func `An empty passphrase is refused`() {

@@ -206,6 +206,14 @@ import Testing
         }
     }
 
+    @Test func `A database with a table that cannot be examined is not taken for an unfinished one`() throws {
+        let directory = try TemporaryDirectory()
+        try Program.run("touch", ["\(directory.path)/000003.log"])
+        #expect(DatabaseDirectory.isUnfinished(directory.path))
+        try Program.run("ln", ["-s", "unmounted/000005.sst", directory.path])
+        #expect(!DatabaseDirectory.isUnfinished(directory.path))
+    }
+
     @Test func `A store with an unsupported backend is rejected with the backend's name`() throws {
         let directory = try TemporaryDirectory()
         _ = try MonitorDirectory.create(path: "\(directory.path)/mon.a")

@@ -3,7 +3,7 @@ import CephTypes
 import MonitorStore
 import SystemSupport
 
-/// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, as a copy by way of
+/// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, as a copy through
 /// another disk, or in steps by the engine.
 ///
 /// A sorted copy writes each live key once, while the engine rewrites it once per level.
@@ -20,7 +20,7 @@ struct StoreCompaction {
         // A `store.db` that the operator has linked to another disk stays there.
         let isLinked =
             try !FileStatus(notFollowing: given.database).isDirectory
-            && ScratchDetour.unfinishedCopy(of: given.database) == nil
+            && ScratchMove.unfinishedCopy(of: given.database) == nil
         directory =
             try isLinked
             ? MonitorDirectory(path: FileSystem.resolved(given.database) ?? given.database) : given
@@ -28,8 +28,8 @@ struct StoreCompaction {
     }
 
     func run() throws {
-        if FileSystem.exists("\(database).detour") || ScratchDetour.unfinishedCopy(of: database) != nil {
-            try moveBack(ScratchDetour(database: database))
+        if ScratchMove.wasInterrupted(for: database) {
+            try moveBack(ScratchMove(database: database))
         }
         if try fits(copyInPlace) == true { return }
         if let scratch { return try copy(through: scratch) }
@@ -93,34 +93,34 @@ struct StoreCompaction {
 
     private func copy(through scratch: String) throws {
         try confirmIfVolatile(scratch)
-        let detour = try ScratchDetour(database: database)
+        let move = try ScratchMove(database: database)
         let holder = try FileSystem.makeTemporaryDirectory(
-            prefix: "\(FileSystem.absolute(scratch))/\(ScratchDetour.directoryPrefix)")
-        defer { if ScratchDetour.unfinishedCopy(of: database) == nil { try? FileSystem.removeTree(holder) } }
+            prefix: "\(FileSystem.absolute(scratch))/\(ScratchMove.directoryPrefix)")
+        defer { if ScratchMove.unfinishedCopy(of: database) == nil { try? FileSystem.removeTree(holder) } }
         let copy = "\(holder)/store.db"
         guard try fits({ try copyLiveData(to: copy) }) != nil else {
             throw failure(
                 "\(scratch) has too little space for \(CephUnits.bytes(try liveBytes())) of live data")
         }
         let size = DatabaseDirectory.size(of: copy)
-        guard size + CompactionSpace.headroom <= detour.spaceWithoutDatabase else {
+        guard size + CompactionSpace.headroom <= move.spaceWithoutDatabase else {
             throw try shortage(live: size)
         }
         try StoreAccess(ofDatabase: database).apply(toDatabase: copy)
         for path in [copy, holder, scratch] { try FileSystem.syncDirectory(path) }
         Terminal.endProgress()
         Terminal.note(
-            "moving the store by way of \(holder); if this is interrupted, keep that directory and run compact again"
+            "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
         )
-        try detour.leave(for: copy)
-        try moveBack(detour)
+        try move.leave(for: copy)
+        try moveBack(move)
     }
 
-    private func moveBack(_ detour: ScratchDetour) throws {
+    private func moveBack(_ move: ScratchMove) throws {
         do {
-            try detour.finish()
+            try move.finish()
         } catch let error as StoreError {
-            guard let copy = ScratchDetour.unfinishedCopy(of: database) else { throw error }
+            guard let copy = ScratchMove.unfinishedCopy(of: database) else { throw error }
             throw StoreError(
                 error.kind,
                 "\(error); the store is intact in \(copy), to which \(database) links. Free some space and run compact again"

@@ -62,7 +62,7 @@ package final class Prober: MemberComponent {
         environment.compact(prefixes: nil) { [self, member] error in
             guard member.state == .probing else { return }
             member.turn {
-                // A compaction changes no value. If the disk has failed, the next write ends the monitor.
+                // A compaction changes no value. If the disk has failed, the monitor exits at the next write.
                 if let error {
                     environment.log(0, .mon, "bootstrap -- compaction stopped: \(error)")
                     return findQuorum()

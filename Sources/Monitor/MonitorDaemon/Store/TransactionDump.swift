@@ -15,16 +15,10 @@ final class TransactionDump {
         // Transactions contain the cluster's keys.
         file = try TextLogFile(options.string(.mon_debug_dump_location), mode: 0o600)
         isJSON = options.bool(.mon_debug_dump_json)
-        if isJSON {
-            file.write("[\n".cephBytes)
-        }
+        if isJSON { file.write("[\n".utf8) }
     }
 
-    deinit {
-        if isJSON {
-            file.write("]\n".cephBytes)
-        }
-    }
+    deinit { if isJSON { file.write("]\n".utf8) } }
 
     func append(_ transaction: StoreTransaction) {
         guard isJSON else { return file.write(CephEncoder.encode(transaction).readableBytesView) }

@@ -37,12 +37,12 @@ struct DiskHealth {
         }
     }
 
-    /// At least whole MiB. Each change of a detail is a commit, which would itself change a finer figure again.
+    /// Rounds down to whole MiB. Each change of a detail is a commit, which would change a finer figure again.
     private static func rounded(_ bytes: UInt64) -> String {
         bytes < 1 << 20 ? "under 1 MiB" : CephUnits.bytes((bytes >> 20) << 20)
     }
 
-    /// The prefix with the most bytes in tables, and what keeps it from shrinking.
+    /// Names the prefix with the most bytes in tables, and the reason why it is not trimmed.
     private var causeOfGrowth: String? {
         let sizes = (context.services.map(\.name) + ["paxos", KeyValueService.valuePrefix, "osd_snap"]).map {
             prefix in

@@ -8,13 +8,15 @@ import SystemSupport
 /// 2. ``finish()`` copies the files into the space that is now free, exchanges the symlink with them, and deletes the copy.
 ///
 /// Each database is locked for as long as `store.db` leads to it.
-package final class ScratchDetour {
+package final class ScratchMove {
     /// The start of the name of the directory that holds the copy, which marks a symlink as this type's.
     package static let directoryPrefix = "monstore-compact"
 
+    private static let suffix = ".moving"
+
     private let database: String
-    /// The name of whatever is exchanged with `store.db`.
-    private var counterpart: String { "\(database).detour" }
+    /// The symlink or directory that is exchanged with `store.db`.
+    private var counterpart: String { database + Self.suffix }
     private var lock: DatabaseLock
     /// Called before every step. Tests copy the directories here, to see what a kill would leave.
     package var willStep: () throws -> Void = {}
@@ -26,7 +28,12 @@ package final class ScratchDetour {
         lock = try StoreExchange.lock(database)
     }
 
-    /// The copy that `store.db` leads to after an interrupted detour; nil if there was none.
+    /// Whether ``finish()`` has work to do.
+    package static func wasInterrupted(for database: String) -> Bool {
+        FileSystem.exists(database + suffix) || unfinishedCopy(of: database) != nil
+    }
+
+    /// The copy that `store.db` leads to after an interrupted move; nil if there was none.
     package static func unfinishedCopy(of database: String) -> String? {
         guard (try? FileStatus(notFollowing: database).isDirectory) == false,
             let target = FileSystem.resolved(database),
@@ -43,8 +50,8 @@ package final class ScratchDetour {
         }
     }
 
-    /// Deletes what an interrupted detour has left on the store's disk.
-    package func tidy() { try? FileSystem.removeTree(counterpart) }
+    /// Deletes the remains of an interrupted move from the store's disk.
+    private func tidy() { try? FileSystem.removeTree(counterpart) }
 
     /// - Parameter copy: the absolute path of a complete, closed and synced copy of the database.
     package func leave(for copy: String) throws {
@@ -84,7 +91,7 @@ package final class ScratchDetour {
         try step { try FileSystem.removeTree(FileSystem.parent(of: copy)) }
     }
 
-    /// Makes the counterpart the store, and deletes what `store.db` was once that is durable.
+    /// Makes the counterpart the store, and deletes the former `store.db` once the exchange is durable.
     private func exchange(lockedBy next: DatabaseLock) throws {
         let parent = FileSystem.parent(of: database)
         try step { try FileSystem.syncDirectory(parent) }
