@@ -292,11 +292,3 @@ extension CephSet: CephEncodable where Element: CephEncodable {
         for element in self { element.encode(into: &encoder) }
     }
 }
-
-extension CephMap where Value == String {
-    /// The highest key whose name has the same bytes.
-    package func lastKey(named name: String) -> Key? {
-        let name = String(cephText: name)
-        return storage.last { $0.value == name }?.key
-    }
-}

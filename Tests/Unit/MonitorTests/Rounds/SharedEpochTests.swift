@@ -60,6 +60,15 @@ import Testing
         #expect(codes.count == 30)
     }
 
+    @Test func `a change that merging would drop is not merged`() {
+        let empty = OSDMap.Incremental(epoch: world.map.epoch + 1, fsid: world.map.fsid)
+        var later = empty
+        later.newWeight[0] = 1
+        #expect(empty.canMerge(later, on: world.map))
+        later.clusterSnapshot = "s"
+        #expect(!empty.canMerge(later, on: world.map))
+    }
+
     @Test func `a blocklist entry is in one map before it is removed`() throws {
         #expect(try commit([RoundCommands.blocklist("add", 1), RoundCommands.blocklist("rm", 1)]) == 2)
     }
@@ -86,6 +95,14 @@ import Testing
         #expect(try commit([RoundCommands.state("add-noout", 3), RoundCommands.state("out", 3)]) == 2)
         let log = String(buffer: try world.monitor.ask("log last", ["num": .int(100)]).output)
         #expect(log.ranges(of: "marked osd.3 out").count == 1)
+    }
+
+    @Test func `a command sees an OSD as up while its boot is pending`() throws {
+        #expect(try commit([RoundCommands.state("down", 3)]) == 1)
+        world.environment.sent = []
+        OSDBootHandler(service: world.monitor.service(OSDMapService.self)).simulateBoot(of: 3)
+        _ = try commit([RoundCommands.state("down", 3)])
+        #expect(codes == [0] && world.map.isDown(3) && world.map.osdInfos[3].downAt == world.map.epoch)
     }
 
     @Test func `twenty commands in a row finish within a second`() throws {

@@ -13,14 +13,7 @@ package struct OSDStatePolicy: OSDMapComponent {
     /// (`OSDMap::is_nodown` and the like).
     /// - Parameter map: the committed map, passed in so that a loop over many OSDs reads it only once.
     func isForbidden(_ osd: Int32, _ state: OSDState, _ flag: OSDMapFlags, in map: OSDMap) -> Bool {
-        if map.flags.contains(flag) || map.state(of: osd).contains(state) { return true }
-        if !map.crushNodeFlags.isEmpty {
-            if map.crushNodeFlags[osd]?.contains(state) ?? false { return true }
-            for bucket in service.facts.parents.ancestors(of: osd)
-            where map.crushNodeFlags[bucket.id]?.contains(state) ?? false { return true }
-        }
-        guard let number = map.crush.itemClasses[osd] else { return false }
-        return map.deviceClassFlags[number]?.contains(state) ?? false
+        map.source(of: state, flag, for: osd, parents: service.facts.parents) != nil
     }
 
     package func mayMarkDown(_ osd: Int32) -> Bool {

@@ -177,14 +177,7 @@ struct PendingOSDMap {
         incremental.setProfile(name, profile)
     }
 
-    /// - Returns: false if the profile is neither committed nor pending.
-    mutating func removeProfile(_ name: String, from map: OSDMap) -> Bool {
-        guard map.erasureCodeProfiles.contains(name) else {
-            return incremental.newErasureCodeProfiles.removeValue(forKey: name) != nil
-        }
-        incremental.oldErasureCodeProfiles.append(name)
-        return true
-    }
+    mutating func removeProfile(_ name: String) { incremental.oldErasureCodeProfiles.append(name) }
 
     // MARK: Overrides of PGs
 

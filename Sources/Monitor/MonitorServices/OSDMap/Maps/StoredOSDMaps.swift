@@ -63,7 +63,7 @@ final class StoredOSDMaps: OSDMapComponent {
         return floor > service.firstCommitted ? floor : 0
     }
 
-    /// What keeps old epochs, as far as every monitor knows it; nil if nothing is known or few are kept.
+    /// The reason why old epochs are not trimmed; nil if this monitor knows none, or if few epochs are kept.
     var trimObstacle: String? {
         guard service.lastCommitted - service.firstCommitted > settings.minOSDMapEpochs else { return nil }
         if settings.blocksTrim { return "mon_debug_block_osdmap_trim is set" }

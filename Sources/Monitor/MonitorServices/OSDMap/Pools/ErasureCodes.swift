@@ -10,9 +10,8 @@ final class ErasureCodes: OSDMapComponent {
 
     init(service: OSDMapService) { self.service = service }
 
-    /// The erasure code of a committed profile. A pending one has to wait for its commit.
+    /// The erasure code of a profile.
     func erasureCode(_ profile: String) throws -> ErasureCode {
-        if pending.incremental.addsProfile(profile) { throw Retry.whenCommitted }
         let fields = map.erasureCodeProfiles[profile] ?? [:]
         guard fields.contains("plugin") else {
             throw CommandError(

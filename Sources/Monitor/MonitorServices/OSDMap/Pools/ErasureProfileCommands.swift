@@ -146,9 +146,10 @@ struct ErasureProfileCommands: OSDMapCommands {
                 present.map { service.poolName($0) + " " }.joined()
                     + "pool(s) are using the erasure code profile '\(name)'")
         }
-        guard pending.removeProfile(name, from: map) else {
+        guard map.erasureCodeProfiles.contains(name) else {
             return .reply("erasure-code-profile \(name) does not exist")
         }
+        pending.removeProfile(name)
         return .propose("")
     }
 }

@@ -36,7 +36,7 @@ struct PoolApplicationCommands: OSDMapCommands {
         try body(&committed)
         guard committed.changes else { return .reply(committed.status) }
         var change = ApplicationChange(
-            pool: pending.newPools[number] ?? pool, poolName: name, app: app, key: key)
+            pool: pool, poolName: name, app: app, key: key)
         try body(&change)
         if change.changes {
             change.pool.lastChange = pending.epoch

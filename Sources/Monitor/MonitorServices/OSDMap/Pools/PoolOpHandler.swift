@@ -103,11 +103,11 @@ struct PoolOpHandler: OSDMapComponent {
                 wanted.rule = UInt8(exactly: message.crushRule)
                 try service.poolCreation.addPool(wanted)
             case .delete: try PoolRemoval(service: service).removePool(number, withoutFaking: false)
-            case .createSnap: error = try makeSnapshot(message.name, number)
-            case .deleteSnap: error = try removeSnapshot(message.name, number)
+            case .createSnap: error = makeSnapshot(message.name, number)
+            case .deleteSnap: error = removeSnapshot(message.name, number)
             case .createUnmanagedSnap: (error, response) = makeUnmanagedSnapshot(number)
             case .deleteUnmanagedSnap:
-                error = try removeUnmanagedSnapshot(message.snapID, number)
+                error = removeUnmanagedSnapshot(message.snapID, number)
             case .authUIDChange: error = .notSupported
             }
         } catch let failure as CommandError {
@@ -116,12 +116,8 @@ struct PoolOpHandler: OSDMapComponent {
         return .changed { [self] in reply(message, request, error, epoch: epoch, response) }
     }
 
-    private func makeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
-            return .invalid
-        }
+    private func makeSnapshot(_ name: String, _ number: Int64) -> ErrorNumber? {
         if service.isUsedByFileSystem(number) { return .notSupported }
-        guard pool.snapshot(named: name) == nil else { return nil }
         let (stamp, epoch) = (environment.now, pending.epoch)
         service.withPendingPool(number) {
             $0.addSnapshot(name, stamp: stamp)
@@ -130,11 +126,8 @@ struct PoolOpHandler: OSDMapComponent {
         return nil
     }
 
-    private func removeSnapshot(_ name: String, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.incremental.pool(number, in: map), !pool.isUnmanagedSnapsMode else {
-            return .invalid
-        }
-        guard let snap = pool.snapshot(named: name) else { return nil }
+    private func removeSnapshot(_ name: String, _ number: Int64) -> ErrorNumber? {
+        guard let snap = map.pools[number]?.snapshot(named: name) else { return nil }
         let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
         service.withPendingPool(number) {
             $0.removeSnapshot(snap, takesNumber: consumesID)
@@ -147,9 +140,6 @@ struct PoolOpHandler: OSDMapComponent {
     private var hasLegacySnaps: Bool { map.requireOSDRelease < .octopus }
 
     private func makeUnmanagedSnapshot(_ number: Int64) -> (ErrorNumber?, ByteBuffer?) {
-        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
-            return (.invalid, nil)
-        }
         if service.isUsedByFileSystem(number) { return (.notSupported, nil) }
         var snap: UInt64 = 0
         let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
@@ -160,11 +150,8 @@ struct PoolOpHandler: OSDMapComponent {
         return (nil, CephEncoder.encode(snap))
     }
 
-    private func removeUnmanagedSnapshot(_ snap: UInt64, _ number: Int64) throws -> ErrorNumber? {
-        guard let pool = pending.incremental.pool(number, in: map), !pool.isPoolSnapsMode else {
-            return .invalid
-        }
-        guard snap <= pool.snapSeq else { return .noEntry }
+    private func removeUnmanagedSnapshot(_ snap: UInt64, _ number: Int64) -> ErrorNumber? {
+        guard let pool = map.pools[number], snap <= pool.snapSeq else { return .noEntry }
         let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
         let consumesID = service.snapshots.removalConsumesID
         service.withPendingPool(number) {

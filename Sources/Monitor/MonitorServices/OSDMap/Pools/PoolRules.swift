@@ -35,10 +35,9 @@ struct PoolRules: OSDMapComponent {
             .noEntry, "No suitable CRUSH rule exists, check 'osd pool default crush *' config options")
     }
 
-    /// The number of a committed rule. A pending one has to wait for its commit (`get_crush_rule`).
+    /// The number of a rule (`get_crush_rule`).
     func rule(named name: String) throws -> UInt8 {
         if let number = map.crush.rule(named: name) { return UInt8(truncatingIfNeeded: number) }
-        guard try service.pendingCrush().rule(named: name) == nil else { throw Retry.whenCommitted }
         throw CommandError(.noEntry, "specified rule \(name) doesn't exist")
     }
 
@@ -55,9 +54,7 @@ struct PoolRules: OSDMapComponent {
 
     private func erasureRule(named name: String, profile: String) throws -> UInt8 {
         if let number = map.crush.rule(named: name), let rule = map.crush.rule(number) { return rule.ruleset }
-        if try service.pendingCrush().rule(named: name) == nil {
-            _ = try makeErasureRule(named: name, profile: profile)
-        }
+        _ = try makeErasureRule(named: name, profile: profile)
         throw Retry.whenCommitted
     }
 

@@ -11,11 +11,11 @@ struct PoolSetCommand: OSDMapCommands {
     private var options: PoolOptionSetter { PoolOptionSetter(service: service) }
 
     private func setPoolVariable(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, committed, name) = try pool(call)
+        let (number, current, name) = try pool(call)
         let change = PoolChange(
             try call.arguments.required("var"), try call.arguments.required("val"),
             isSure: try call.isSure(), at: call.release)
-        var pool = pending.newPools[number] ?? committed
+        var pool = current
         // Every pool shows use_gmt_hitset, but only a tier can set it.
         if !pool.isTier,
             PoolVariable.named(change.variable)?.scope == .tiers || change.variable == "use_gmt_hitset"

@@ -100,14 +100,19 @@ final class DraftRunner: OSDMapComponent {
     /// The map after the pending changes. It keeps the committed epoch, because the draft is for the next one.
     private func expectedMap() throws -> OSDMap {
         var changes = pending.incremental
-        // Peering changes these by the thousand, and no handler's verdict depends on them.
-        (changes.newPGTemp, changes.newUpThru) = ([:], [:])
+        // No handler reads pg_temp, up_thru or an OSD's addresses, and applying them would copy the largest parts of the map.
+        (changes.newPGTemp, changes.newUpThru, changes.newUpClient, changes.newUpCluster) = (
+            [:], [:], [:], [:]
+        )
         // A snapshot counts as removed until the store has the record of its purge.
         changes.newPurgedSnaps = [:]
         changes.modified = environment.now
         changes.newState.removeAll { $0.value.isEmpty }
         changes.propagateToTiers(of: map)
         var expected = try map.applying(changes)
+        for osd in pending.newUpClient.keys {
+            expected.osdStates[Int(osd)] = expected.state(of: osd).union([.exists, .up]).subtracting(.stop)
+        }
         expected.epoch = map.epoch
         return expected
     }

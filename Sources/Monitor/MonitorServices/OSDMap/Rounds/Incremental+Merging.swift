@@ -8,8 +8,8 @@ extension OSDMap.Incremental {
     /// Whether one incremental can hold these changes followed by `later`.
     /// - Parameter map: the map to which these changes apply.
     func canMerge(_ later: Self, on map: OSDMap) -> Bool {
-        guard !convertsMap(ofMaxOSD: map.maxOSD), !later.convertsMap(ofMaxOSD: max(map.maxOSD, newMaxOSD)),
-            !changeStretchMode, !later.changeStretchMode
+        guard !convertsMap(ofMaxOSD: map.maxOSD), !changeStretchMode, later.hasOnlyMergedFields,
+            !later.convertsMap(ofMaxOSD: max(map.maxOSD, newMaxOSD))
         else { return false }
         return !later.changedOSDs.contains(where: changes(osd:))
             && later.changedPGs.allSatisfy { map.pgExists($0) && !changes(pg: $0) }
@@ -23,7 +23,14 @@ extension OSDMap.Incremental {
         !convertsMap(ofMaxOSD: map.maxOSD) && !changes(osd: osd)
     }
 
-    /// These changes convert or discard other parts of the map.
+    /// Whether ``merge(_:)`` copies all of these changes. It omits those that need an epoch of their own, such as stretch mode.
+    private var hasOnlyMergedFields: Bool {
+        var copy = Self(epoch: epoch, fsid: fsid)
+        copy.merge(self)
+        return copy == self
+    }
+
+    /// Whether these changes convert or discard other parts of the map.
     private func convertsMap(ofMaxOSD maxOSD: Int32) -> Bool {
         fullMap.readableBytes > 0 || newRequireOSDRelease != .unchanged || (0..<maxOSD).contains(newMaxOSD)
     }

@@ -40,11 +40,8 @@ struct SnapshotCommands: OSDMapCommands {
         if pool.isUnmanagedSnapsMode {
             throw CommandError(.invalid, "pool \(name) is in unmanaged snaps mode")
         }
-        guard pool.snapshot(named: snapshot) != nil else {
+        guard let snap = pool.snapshot(named: snapshot) else {
             return .reply("pool \(name) snap \(snapshot) does not exist")
-        }
-        guard let snap = pending.incremental.pool(number, in: map)?.snapshot(named: snapshot) else {
-            return .propose("already removed pool \(name) snap \(snapshot)")
         }
         let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
         service.withPendingPool(number) {

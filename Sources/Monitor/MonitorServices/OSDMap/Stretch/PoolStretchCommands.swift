@@ -45,8 +45,7 @@ struct PoolStretchCommands: OSDMapCommands {
     }
 
     private func stretchPool(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, committed, name) = try pool(call)
-        let pool = pending.incremental.pool(number, in: map) ?? committed
+        let (number, pool, name) = try pool(call)
         let count = try bucketCount(call, "peering_crush_bucket_count")
         let target = try bucketCount(call, "peering_crush_bucket_target")
         let barrier = try barrier(call)
@@ -69,8 +68,7 @@ struct PoolStretchCommands: OSDMapCommands {
     }
 
     private func unstretchPool(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, committed, name) = try pool(call)
-        let pool = pending.incremental.pool(number, in: map) ?? committed
+        let (number, pool, name) = try pool(call)
         guard pool.isStretchPool else { throw CommandError(.noEntry, "pool \(name) is not a stretch pool") }
         let copies = try copies(call, of: pool)
         service.withPendingPool(number) {

@@ -49,16 +49,11 @@ struct TierCommands: OSDMapCommands {
                 "tier pool '\(tierName)' has snapshot state; it cannot be added as a tier without breaking"
                     + " the pool")
         }
-        try link(tierNumber, to: number)
+        link(tierNumber, to: number)
         return .propose("pool '\(tierName)' is now (or already was) a tier of '\(name)'")
     }
 
-    /// Makes a pool a tier, unless a pending change affects one of the two.
-    private func link(_ tierNumber: Int64, to number: Int64) throws {
-        guard let base = pending.incremental.pool(number, in: map),
-            let tier = pending.incremental.pool(tierNumber, in: map),
-            !base.tiers.contains(UInt64(bitPattern: tierNumber)), !tier.isTier
-        else { throw Retry.whenCommitted }
+    private func link(_ tierNumber: Int64, to number: Int64) {
         let epoch = pending.epoch
         service.withPendingPool(number) {
             $0.tiers.insert(UInt64(bitPattern: tierNumber))
@@ -176,8 +171,7 @@ struct TierCommands: OSDMapCommands {
         guard base.readTier >= 0 else { return .reply(status) }
         try checkRemovesTier(number, base, nil)
         let epoch = pending.epoch
-        let now = pending.incremental.pool(number, in: map) ?? base
-        for tier in [now.readTier, now.writeTier] where tier >= 0 {
+        for tier in [base.readTier, base.writeTier] where tier >= 0 {
             service.withPendingPool(tier) { $0.forceResend(epoch) }
         }
         service.withPendingPool(number) {
@@ -211,7 +205,7 @@ struct TierCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "osd tier cache default hit set type '\(typeName)' is not a known type")
         }
-        try link(tierNumber, to: number)
+        link(tierNumber, to: number)
         let epoch = pending.epoch
         service.withPendingPool(number) {
             $0.readTier = tierNumber

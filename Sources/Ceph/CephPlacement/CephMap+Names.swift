@@ -1,0 +1,10 @@
+import CephEncoding
+
+// This is in its callers' module, so that the compiler specializes the loop.
+extension CephMap where Value == String {
+    /// The highest key whose name has the same bytes.
+    func lastKey(named name: String) -> Key? {
+        let name = String(cephText: name)
+        return elements.last { $0.value == name }?.key
+    }
+}
