@@ -21,6 +21,8 @@ struct OutgoingBatch {
     let owesAcknowledgement: Bool
     /// The features that both sides support.
     let features: CephFeatures
+    /// The size of the next message, if it must wait in the ``MapSendQueue``.
+    var nextMapSize: Int?
 
     /// Whether there may be more messages.
     var isFull: Bool { messages.count >= Self.maximumMessages || bytes >= Self.maximumBytes }
@@ -203,7 +205,7 @@ extension Connection {
     }
 
     /// The next messages to send over this socket; nil if there are none.
-    func takeBatch(over transport: UInt64) -> OutgoingBatch? {
+    func takeBatch(over transport: UInt64, withLargeMaps: Bool = false) -> OutgoingBatch? {
         step(over: transport) { state -> OutgoingBatch? in
             state.isFlushing = false
             guard state.phase == .ready else { return nil }
@@ -211,14 +213,23 @@ extension Connection {
                 hasKeepalive: state.wantsKeepalive, inSeq: state.session.inSeq,
                 owesAcknowledgement: state.session.unacknowledged > 0, features: state.features)
             state.wantsKeepalive = false
-            while !batch.isFull, let next = state.session.next(isLossy: state.isLossy) { batch.append(next) }
+            while !batch.isFull {
+                if state.isLossy, !withLargeMaps, let item = state.session.queue.first,
+                    item.size > MapSendQueue.largeMessage, item.message.isShared
+                {
+                    batch.nextMapSize = item.size
+                    return batch
+                }
+                guard let next = state.session.next(isLossy: state.isLossy) else { break }
+                batch.append(next)
+            }
             return batch.messages.isEmpty && !batch.hasKeepalive ? nil : batch
         } ?? nil
     }
 
     /// Records that the socket is full and still buffers these messages.
-    func socketHolds(_ batch: OutgoingBatch, over transport: UInt64) {
-        _ = step(over: transport) { $0.inSocket = SocketLoad(batch) }
+    func socketHolds(_ load: SocketLoad, over transport: UInt64) {
+        _ = step(over: transport) { $0.inSocket = load }
     }
 
     /// Records that the socket's buffer has drained.

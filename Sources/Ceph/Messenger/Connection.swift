@@ -80,26 +80,20 @@ public final class Connection: Sendable {
             let known = state.isLossy && state.phase == .ready ? state.features : nil
             return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
         }
-        // One message may exceed the limit, such as a manager's keys. The total backlog bounds a peer that keeps reading.
-        let limits = messenger.configuration
-        let isTooMuch =
-            count >= limits.maximumQueuedMessages
-            || bytes >= limits.maximumQueuedBytes
-                && state.withLockedValue { $0.isStalled(for: limits.slowPeerTimeout) }
-        guard !isLossy || !isTooMuch else {
+        guard !isLossy || count < messenger.configuration.maximumQueuedMessages else {
             messenger.log(
                 0, "closing \(self): the peer is not reading; \(count) messages (\(bytes) bytes) are queued")
             return messenger.close(self, notifying: .lossy)
         }
         let message = QueuedMessage(envelope, madeFor: features)
         let size = message.size
-        let item = OutgoingQueue.Item(message, size: size, isLossy ? messenger.outgoing.charge(size) : nil)
+        let item = OutgoingQueue.Item(
+            message, size: size, isLossy ? messenger.outgoing.charge(size, isShared: message.isShared) : nil)
         act { state in
             guard state.phase != .closed else { return .none }
             state.session.queue.append(item, priority: envelope.priority)
             return state.work()
         }
-        if messenger.outgoing.isExceeded { messenger.closeSlowest() }
     }
 
     /// Sends a keepalive to the peer.

@@ -13,6 +13,7 @@ extension ConnectionHandler {
         guard !isMoving, let context, var bytes = wire.takeOutput() else { return }
         lastActivity = .now()
         counters.sentBytes.add(bytes.readableBytes)
+        writtenBytes += bytes.readableBytes
         // A direct write must not overtake pending writes. A closed socket's descriptor may have been reused.
         if unfinishedWrites == 0, let descriptor, context.channel.isActive {
             let sent = bytes.withUnsafeReadableBytes {

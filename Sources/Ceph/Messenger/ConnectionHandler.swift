@@ -44,6 +44,9 @@ final class ConnectionHandler: ChannelInboundHandler {
     let link = HandlerLink()
     /// The number of writes that the channel has not finished.
     var unfinishedWrites = 0
+    var writtenBytes = 0
+    var isBacklogWatched = false
+    var awaitsMapSlot = false
     /// Whether the peer has authenticated, or this side opened the connection.
     var isAuthenticated: Bool
     /// The number of bytes that the peer has sent before authenticating.
@@ -319,22 +322,29 @@ final class ConnectionHandler: ChannelInboundHandler {
     // MARK: outgoing messages
 
     /// Writes queued messages for as long as the socket is writable.
-    func flush() {
+    func flush(slot: MapSendQueue.Slot? = nil) {
         needsFlush = false
         guard !isDetached, !isMoving, let context else { return }
-        counters.sending.measure { flush(to: context) }
+        counters.sending.measure { flush(to: context, slot) }
     }
 
-    private func flush(to context: ChannelHandlerContext) {
+    private func flush(to context: ChannelHandlerContext, _ granted: MapSendQueue.Slot?) {
+        var granted = granted
         do {
             while context.channel.isWritable {
-                guard let batch = connection.takeBatch(over: id) else { break }
+                let slot = granted.take()
+                guard let batch = connection.takeBatch(over: id, withLargeMaps: slot != nil) else { break }
                 try write(batch)
                 writeOutput()
-                if !context.channel.isWritable { connection.socketHolds(batch, over: id) }
+                guard context.channel.isWritable else {
+                    connection.socketHolds(SocketLoad(batch, slot), over: id)
+                    break
+                }
+                if let size = batch.nextMapSize { return requestMapSlot(size: size, context) }
                 // A message queued from now on triggers another flush.
-                if !batch.isFull { break }
+                if !batch.isFull { return }
             }
+            if !context.channel.isWritable { watchBacklog() }
         } catch {
             fail(error)
         }

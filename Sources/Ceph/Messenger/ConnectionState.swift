@@ -2,18 +2,13 @@ import CephAuth
 import CephEncoding
 import NIOCore
 
-/// The last batch written to a socket, tracked until the peer has read nearly all of it.
+/// Keeps the last batch written to a socket counted in the budgets, until the peer has read nearly all of it.
 struct SocketLoad: Sendable {
-    let bytes: Int
-    let written = NIODeadline.now()
-    /// Keeps the batch counted in the outgoing budget.
     private let charges: [OutgoingBudget.Charge]
+    private let slot: MapSendQueue.Slot?
 
-    /// - Returns: nil if no budget counts any message of the batch.
-    init?(_ batch: OutgoingBatch) {
-        charges = batch.messages.compactMap(\.item.charge)
-        guard !charges.isEmpty else { return nil }
-        bytes = batch.bytes
+    init(_ batch: OutgoingBatch, _ slot: MapSendQueue.Slot?) {
+        (charges, self.slot) = (batch.messages.compactMap(\.item.charge), slot)
     }
 }
 
@@ -74,21 +69,6 @@ struct ConnectionState: Sendable {
         peerName = peer
         peerAddresses = addresses
         isV2 = addresses.preferred.kind != .legacy
-    }
-
-    /// Whether the socket has not taken its last batch for that long.
-    func isStalled(for age: TimeAmount) -> Bool { inSocket.map { .now() - $0.written >= age } ?? false }
-
-    /// The backlog that the peer of a lossy connection is failing to read: its socket is full or has long been stalled.
-    /// Recent messages do not count, because a large message takes time even when the peer is reading.
-    func unreadBytes(olderThan age: TimeAmount) -> Int {
-        guard isLossy else { return 0 }
-        let now = NIODeadline.now()
-        var bytes = 0
-        if let inSocket, isStalled(for: age) { bytes += inSocket.bytes }
-        guard let oldest = session.queue.oldest else { return bytes }
-        let isWritable = transport?.channel.isWritable ?? false
-        return isWritable && now - oldest < age ? bytes : bytes + session.queue.bytes
     }
 
     /// The work to do now that there is something to send.

@@ -150,22 +150,6 @@ extension Messenger {
         }
     }
 
-    /// Closes the lossy connection with the largest unread backlog.
-    func closeSlowest() {
-        let age = configuration.slowPeerTimeout
-        let backlogs = connections.map { connection in
-            (connection, connection.state.withLockedValue { $0.unreadBytes(olderThan: age) })
-        }
-        guard let (slowest, bytes) = backlogs.max(by: { $0.1 < $1.1 }), bytes > 0 else {
-            return outgoing.postponeSearch()
-        }
-        log(
-            0,
-            "closing \(slowest): the total send backlog is over its limit, and this peer has \(bytes) unread bytes"
-        )
-        close(slowest, notifying: .lossy)
-    }
-
     /// Closes a connection after flushing its queued messages. Later messages use a new connection.
     func retire(_ connection: Connection) {
         registry.withLockedValue { $0.remove(connection) }

@@ -27,6 +27,7 @@ public final class Messenger: Sendable {
     let sockets: SocketBudget
     let arrivals: ArrivalBudget
     let outgoing: OutgoingBudget
+    let mapSends: MapSendQueue
     /// The performance counters of each event loop.
     private let loops: [(loop: any EventLoop, counters: LoopCounters)]
 
@@ -87,6 +88,8 @@ public final class Messenger: Sendable {
         sockets = SocketBudget(configuration.sockets)
         arrivals = ArrivalBudget(maximumBytes: configuration.maximumArrivingBytes)
         outgoing = OutgoingBudget(maximumBytes: configuration.maximumQueuedBytesOfAll)
+        // A buffer may have twice the capacity that its contents need.
+        mapSends = MapSendQueue(maximumBytes: configuration.maximumQueuedBytesOfAll / 2)
         // Peers remember the last global sequence number seen from an address. Starting from the current time keeps the
         // number increasing across restarts.
         globalSeq = NIOLockedValueBox(UInt64(clamping: SystemClock.wall.seconds))
@@ -161,6 +164,7 @@ public final class Messenger: Sendable {
 
     /// Closes all listeners and connections without notifying the dispatcher.
     public func shutdown() async {
+        mapSends.removeAll()
         refuseNewPeers()
         let listeners = registry.withLockedValue { registry in
             registry.isShutDown = true

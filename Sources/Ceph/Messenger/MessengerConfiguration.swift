@@ -29,12 +29,11 @@ public struct MessengerConfiguration: Sendable {
     public var maximumMessageSize: UInt64 = 256 << 20
     /// A lossy connection is closed when more messages than this are queued for its peer.
     public var maximumQueuedMessages = 20_000
-    /// A lossy connection is also closed when its queued messages exceed this many bytes and its socket has
-    /// stalled for ``slowPeerTimeout``.
+    /// The backlog in bytes above which the peer of a lossy connection must catch up, or is closed.
     public var maximumQueuedBytes = 64 << 20
-    /// The limit on the bytes queued on all lossy connections. Above it, the largest backlog's connection is closed.
+    /// The backlog of all lossy connections above which those without progress are closed.
     public var maximumQueuedBytesOfAll = 256 << 20
-    /// How long a peer may take to read a message before it counts as slow.
+    /// The period over which a peer's progress is judged.
     public var slowPeerTimeout = TimeAmount.seconds(5)
     /// The number of unfinished requests at which this side stops reading from a peer.
     public var maximumRequests = 10_000

@@ -185,6 +185,7 @@ import Testing
         let monitor = try await network.monitor(0, served) {
             $0.maximumQueuedBytes = 16 << 20
             $0.maximumQueuedBytesOfAll = 18 << 20
+            $0.slowPeerTimeout = .milliseconds(100)
         }
         let slow = (0..<3).map { _ in
             network.client(Recorder(keepsReservations: true)) {
@@ -283,6 +284,27 @@ import Testing
         }
         #expect(connection.isClosed)
         await slow.shutdown()
+        await monitor.shutdown()
+    }
+
+    @Test func `a peer that reads is not closed while the total backlog is over its limit`() async throws {
+        let network = TestNetwork(modes: [.crc])
+        let (served, heard) = (Recorder(), Recorder())
+        let monitor = try await network.monitor(0, served) { $0.maximumQueuedBytesOfAll = 1 << 20 }
+        let client = network.client(heard)
+        _ = client.connect(to: monitor.ownAddresses, type: .mon)
+        try await served.wait { $0.ready == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        let transport = try #require(connection.state.withLockedValue { $0.transport })
+        try await transport.channel.eventLoop.submit {
+            for tid in 1...3 {
+                connection.send(ping(UInt64(tid), size: 16 << 20))
+                transport.run { $0.flush() }
+            }
+        }.get()
+        try #require(!connection.isClosed)
+        try await heard.wait { $0.tids.count == 3 }
+        await client.shutdown()
         await monitor.shutdown()
     }
 

@@ -29,7 +29,7 @@ struct MessengerSessionTests {
         var queue = OutgoingQueue()
         queue.append(Self.message(1, priority: 255))
         #expect(queue.popFirst()?.message.tid == 1)
-        #expect(queue.popFirst() == nil && queue.oldest == nil)
+        #expect(queue.popFirst() == nil && queue.first == nil)
         queue.append(Self.message(2, priority: 64))
         queue.append(Self.message(3, priority: 127))
         #expect([queue.popFirst(), queue.popFirst()].map { $0?.message.tid } == [3, 2])

@@ -1,36 +1,38 @@
 import CephTypes
-import NIOConcurrencyHelpers
-import NIOCore
 
-/// Limits the total size of the messages that are queued on lossy connections.
+/// Counts the messages that are queued on lossy connections, or buffered by their sockets.
 final class OutgoingBudget: Sendable {
     private let maximumBytes: Int
     private let bytes = AtomicCounter()
-    private let nextSearch = NIOLockedValueBox(NIODeadline.distantPast)
+    /// The part of ``bytes`` in osdmaps, which many queues share.
+    private let sharedBytes = AtomicCounter()
 
     init(maximumBytes: Int) { self.maximumBytes = maximumBytes }
 
     var waitingBytes: Int { Int(clamping: bytes.value) }
-    /// Whether the budget is exceeded and a search for the slowest peer to disconnect is due.
-    var isExceeded: Bool { waitingBytes > maximumBytes && nextSearch.withLockedValue { $0 <= .now() } }
 
-    /// Postpones the next search after one found no slow peer. Scanning thousands of connections for every further
-    /// message would take longer than draining their queues.
-    func postponeSearch() { nextSearch.withLockedValue { $0 = .now() + .milliseconds(10) } }
+    var isExceeded: Bool { waitingBytes > maximumBytes }
+
+    /// Whether the messages that take memory of their own exceed the budget.
+    var isExceededByCopies: Bool { waitingBytes - Int(clamping: sharedBytes.value) > maximumBytes }
 
     /// Counts a message against the budget until the returned charge is released.
-    func charge(_ size: Int) -> Charge { Charge(self, size) }
+    func charge(_ size: Int, isShared: Bool) -> Charge { Charge(self, size, isShared) }
 
     final class Charge: Sendable {
         private let budget: OutgoingBudget
         private let size: Int
+        private let isShared: Bool
 
-        fileprivate init(_ budget: OutgoingBudget, _ size: Int) {
-            self.budget = budget
-            self.size = size
+        fileprivate init(_ budget: OutgoingBudget, _ size: Int, _ isShared: Bool) {
+            (self.budget, self.size, self.isShared) = (budget, size, isShared)
             budget.bytes.add(size)
+            if isShared { budget.sharedBytes.add(size) }
         }
 
-        deinit { budget.bytes.subtract(size) }
+        deinit {
+            budget.bytes.subtract(size)
+            if isShared { budget.sharedBytes.subtract(size) }
+        }
     }
 }

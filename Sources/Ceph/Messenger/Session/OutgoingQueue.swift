@@ -16,6 +16,11 @@ enum QueuedMessage: Sendable {
         }
     }
 
+    /// Whether other peers' messages may have the same bytes.
+    var isShared: Bool {
+        if case .single(let envelope) = self { type(of: envelope.body) == MOSDMap.self } else { false }
+    }
+
     /// - Parameter features: the peer's features, used to encode the message now so that its queued size is known. OSD
     ///   maps stay as they are: they are already encoded, and may be shared by many peers.
     init(_ envelope: MessageEnvelope, madeFor features: CephFeatures?) {
@@ -84,8 +89,7 @@ struct OutgoingQueue: Sendable {
     private(set) var bytes = 0
 
     var isEmpty: Bool { count == 0 }
-    /// When the next message was queued.
-    var oldest: NIODeadline? { levels.first?.messages.first?.queued }
+    var first: Item? { levels.first?.messages.first }
 
     mutating func append(_ item: Item, priority: UInt16) {
         if isEmpty, !levels.isEmpty { levels[0].priority = priority }
