@@ -152,4 +152,17 @@ import Testing
             #expect(session.osdEpoch >= info.upFrom)
         }
     }
+
+    @Test func `an OSD gets the maps for a request that committed just before the leader was lost`() throws {
+        let cluster = try Cluster(osdsAt: 2)
+        let (session, epoch) = (cluster.osds[0], cluster.map.epoch)
+        cluster.quorum.loses = { $0 is MRoute }
+        let alive = MOSDAlive(paxos: PaxosServiceHeader(version: UInt64(epoch)), want: epoch)
+        cluster.monitor.receive(MessageEnvelope(alive), on: session.connection)
+        try cluster.quorum.advance(seconds: 2)
+        try #require(cluster.map.osdInfos[0].upThru == epoch && session.osdEpoch <= epoch)
+        cluster.quorum.isolated = 0
+        try cluster.quorum.advance(seconds: 10)
+        #expect(session.osdEpoch > epoch)
+    }
 }

@@ -191,8 +191,9 @@ final class RequestForwarder: MonitorComponent {
 
     // MARK: Marks
 
-    /// The mark by which a Paxos value names a request; nil for a request from within this process.
+    /// The mark by which a Paxos value names a request; nil if the request may run again, or is from within this process.
     func mark(for request: Request, _ answer: CommandReply?) -> RequestMark? {
+        guard request.runsOnlyOnce else { return nil }
         if let proxy = request.session.proxy {
             return request.session.proxyName.map {
                 RequestMark(monitor: $0, number: proxy.tid, reply: answer, request: request)
@@ -226,7 +227,7 @@ final class RequestForwarder: MonitorComponent {
     /// - Returns: whether the request is finished and must not be executed again.
     func answerIfApplied(_ request: Request) -> Bool {
         if monitor.member.hasFault(.applyForwardedTwice) { return false }
-        guard let number = request.number else { return false }
+        guard request.runsOnlyOnce, let number = request.number else { return false }
         guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }
             // The outcome is unknown, so close the connection and leave the retry to the client.
@@ -234,13 +235,14 @@ final class RequestForwarder: MonitorComponent {
             return true
         }
         environment.log(5, .mon, "request \(number) was executed by an earlier leader")
-        switch request.message.body {
-        case is MMonCommand: monitor.reply(to: request, mark.reply ?? CommandReply())
-        // These senders need a reply that only the old leader had, so the requests run again. That is safe:
-        // an existing object is not created twice, and a second snapshot ID only leaves the first one unused.
-        case is MPoolOp, is MRemoveSnaps, is MOSDMarkMeDown: return false
-        default: monitor.endWithoutReply(request)
-        }
+        monitor.reply(to: request, mark.reply ?? CommandReply())
+        monitor.endWithoutReply(request)
         return true
     }
+}
+
+extension Request {
+    /// Whether a second run would repeat the request's effect. All other messages run again after an election, as in Ceph: their
+    /// handlers recognize a change that is committed, and send the reply that the old leader owed.
+    fileprivate var runsOnlyOnce: Bool { command != nil || message.body is MLog }
 }

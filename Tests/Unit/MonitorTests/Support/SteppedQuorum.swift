@@ -17,6 +17,8 @@ final class SteppedQuorum {
     }
     /// Messages from and to this rank are lost.
     var isolated: Int?
+    /// Selects further messages between monitors that are lost.
+    var loses: (any CephMessage) -> Bool = { _ in false }
     /// The messages that the monitors have sent to peers other than monitors.
     private(set) var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     /// The messages between monitors, including the lost ones.
@@ -98,7 +100,7 @@ final class SteppedQuorum {
             (environment.sentToMonitors, environment.sent) = ([], [])
         }
         peerMessages += messages
-        for (message, from, to) in messages where from != isolated && to != isolated {
+        for (message, from, to) in messages where from != isolated && to != isolated && !loses(message.body) {
             let connection = ConnectionID(UInt64(from))
             if monitors[to].sessions[connection] == nil {
                 _ = open(connection, EntityName(.mon, Int64(from)), addresses[from], to)
