@@ -153,4 +153,26 @@ import Testing
         #expect([small.daemonBytes, small.unsentBytes, small.clientBytes] == [100 << 20, 64 << 20, 1000])
         #expect(MemoryBudget(MonitorOptions()).daemonBytes == 400 << 20)
     }
+
+    @Test(arguments: [
+        #""osd crush rm-device-class","ids":["all"]"#, #""osd crush class rm","class":"hdd""#,
+        #""osd crush reweight-subtree","name":"default","weight":2.0"#,
+    ])
+    func `a CRUSH command for all OSDs costs a small multiple of one for a single OSD`(command: String) throws
+    {
+        var crush = try CrushMap(text: LargeCrush(osds: 200).text)
+        crush.createChooseArgs(CrushChooseArgs.defaultIndex, positions: 1)
+        for osd: Int32 in 3..<200 {
+            service.pending.addOSD(osd, uuid: CephUUID(high: 7, low: UInt64(osd)), to: world.map)
+        }
+        service.setPendingCrush(crush)
+        try commitPending()
+        func cost(_ command: String) throws -> Duration {
+            let began = CPUTime.ofThread
+            try #require(try world.monitor.ask(json: #"{"prefix":\#(command)}"#).code == 0)
+            return CPUTime.ofThread - began
+        }
+        let single = try cost(#""osd crush rm-device-class","ids":["1"]"#)
+        #expect(try cost(command) < single * 5)
+    }
 }

@@ -33,7 +33,7 @@ public struct CrushChooseArgs: Hashable, Sendable {
     }
 
     /// The number of positions in the weight sets, taken from the first bucket that has any; 1 if none has.
-    public var positions: Int { buckets.values.first { !$0.weightSets.isEmpty }?.weightSets.count ?? 1 }
+    public var positions: Int { buckets.first { !$0.value.weightSets.isEmpty }?.value.weightSets.count ?? 1 }
 }
 
 extension CrushChooseArgs.Bucket: CephCodable {

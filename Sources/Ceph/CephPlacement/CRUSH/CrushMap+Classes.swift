@@ -26,12 +26,10 @@ extension CrushMap {
 
     /// Removes a tree's buckets, even if other buckets still refer to them.
     private mutating func removeTree(_ root: Int32) {
-        for id in subtree(of: root) where bucket(id) != nil {
-            buckets[-1 - Int(id)] = nil
-            itemNames[id] = nil
-            shadowBuckets[id] = nil
-            itemClasses[id] = nil
-        }
+        let removed = Set(subtree(of: root).filter { bucket($0) != nil })
+        for id in removed { buckets[-1 - Int(id)] = nil }
+        itemNames.removeAll { removed.contains($0.key) }
+        itemClasses.removeAll { removed.contains($0.key) }
         repairChooseArgs()
     }
 
@@ -40,7 +38,7 @@ extension CrushMap {
     mutating func makeShadowTrees(keeping old: CephMap<Int32, CephMap<Int32, Int32>>) throws {
         var builder = ShadowBuilder(map: self, old: old)
         // As in Ceph, trees built before a failure are kept.
-        defer { self = builder.map }
+        defer { self = builder.result }
         for root in nonShadowRoots {
             for deviceClass in classNames.keys { _ = try builder.clone(root, deviceClass, depth: 0) }
         }
@@ -49,14 +47,24 @@ extension CrushMap {
 
 /// Builds the shadow trees, one device class at a time.
 private struct ShadowBuilder {
-    var map: CrushMap
-    let old: CephMap<Int32, CephMap<Int32, Int32>>
+    private var map: CrushMap
+    private let old: CephMap<Int32, CephMap<Int32, Int32>>
     /// The previous ids of shadow buckets, which must not be assigned to other buckets.
     private let reserved: Set<Int32>
     private var itemsByName: [String: Int32]
     /// The sums of the weight sets, by choose_args key and shadow bucket.
     private var setWeights: [Int64: [Int32: [UInt32]]] = [:]
     private var lowestFree = 0
+    /// The names and classes of the new buckets. Inserting each into the map would move the entries of all devices.
+    private var names: [(key: Int32, value: String)] = []
+    private var classes: [(key: Int32, value: Int32)] = []
+
+    var result: CrushMap {
+        var result = map
+        result.itemNames = CephMap(inAnyOrder: map.itemNames.elements + names)
+        result.itemClasses = CephMap(inAnyOrder: map.itemClasses.elements + classes)
+        return result
+    }
 
     init(map: CrushMap, old: CephMap<Int32, CephMap<Int32, Int32>>) {
         self.map = map
@@ -97,8 +105,8 @@ private struct ShadowBuilder {
         }
         copy.id = old[id]?[deviceClass] ?? freeID()
         try map.insert(copy)
-        map.itemClasses[copy.id] = deviceClass
-        map.itemNames[copy.id] = copyName
+        classes.append((copy.id, deviceClass))
+        names.append((copy.id, copyName))
         itemsByName[copyName] = copy.id
         map.shadowBuckets[id, default: [:]][deviceClass] = copy.id
         copyArguments(of: original, to: copy, origins: origins)
@@ -118,8 +126,8 @@ private struct ShadowBuilder {
     /// Copies a bucket's weight sets to its shadow. An item that is itself a shadow bucket gets the sum of
     /// its own weight set.
     private mutating func copyArguments(of original: CrushBucket, to copy: CrushBucket, origins: [Int]) {
-        for (key, args) in map.chooseArgs {
-            let sets = args[bucket: original.id]?.weightSets ?? []
+        for key in map.chooseArgs.keys {
+            let sets = map.chooseArgs[key]?[bucket: original.id]?.weightSets ?? []
             guard !sets.isEmpty else { continue }
             var copies: [[UInt32]] = []
             var sums: [UInt32] = []
@@ -134,7 +142,8 @@ private struct ShadowBuilder {
                 sums[position] = weights.reduce(0, &+)
                 copies.append(weights)
             }
-            map.chooseArgs[key]?[bucket: copy.id] = CrushChooseArgs.Bucket(weightSets: copies)
+            map.chooseArgs[key, default: CrushChooseArgs()][bucket: copy.id] = CrushChooseArgs.Bucket(
+                weightSets: copies)
             setWeights[key, default: [:]][copy.id] = sums
         }
     }

@@ -71,6 +71,13 @@ extension CrushMap {
     /// Sets a device's class.
     /// - Returns: whether the class changed.
     public mutating func setDeviceClass(of device: Int32, to name: String) throws -> Bool {
+        guard try assignClass(name, to: device) else { return false }
+        try rebuildShadowTrees()
+        return true
+    }
+
+    /// Like ``setDeviceClass(of:to:)``, for a caller that rebuilds the shadow trees once after many devices.
+    package mutating func assignClass(_ name: String, to device: Int32) throws -> Bool {
         guard device >= 0 else { throw CrushEditError(.invalid, "id \(device) is negative") }
         if let old = className(of: device), old != name {
             throw CrushEditError(
@@ -81,19 +88,24 @@ extension CrushMap {
         let id = try classID(makingIfNeeded: name)
         guard itemClasses[device] != id else { return false }
         itemClasses[device] = id
-        try rebuildShadowTrees()
         return true
     }
 
     /// Removes a device's class.
     /// - Returns: whether the device had a class.
     public mutating func removeDeviceClass(of device: Int32) throws -> Bool {
+        guard try unassignClass(of: device) else { return false }
+        try rebuildShadowTrees()
+        return true
+    }
+
+    /// Like ``removeDeviceClass(of:)``, for a caller that rebuilds the shadow trees once after many devices.
+    package mutating func unassignClass(of device: Int32) throws -> Bool {
         guard itemNames.contains(device) else {
             throw CrushEditError(.notFound, "osd.\(device) does not have a name")
         }
         guard className(of: device) != nil else { return false }
         itemClasses[device] = nil
-        try rebuildShadowTrees()
         return true
     }
 

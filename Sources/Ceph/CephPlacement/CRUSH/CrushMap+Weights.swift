@@ -11,21 +11,7 @@ extension CrushMap {
     public mutating func adjustWeight(of item: Int32, to weight: UInt32, updatingWeightSets: Bool = true)
         -> Int
     {
-        adjustWeight(of: item, to: weight, updatingWeightSets, depth: 0)
-    }
-
-    private mutating func adjustWeight(
-        of item: Int32, to weight: UInt32, _ updatingWeightSets: Bool, depth: Int
-    ) -> Int {
-        // A depth above the number of buckets means a cycle.
-        guard depth <= buckets.count else { return 0 }
-        var changed = 0
-        for index in buckets.indices where buckets[index] != nil {
-            if adjustWeight(of: item, to: weight, in: -1 - Int32(index), updatingWeightSets, depth: depth) {
-                changed += 1
-            }
-        }
-        return changed
+        editingWeights { $0.adjust(item, to: weight, updatingWeightSets) }
     }
 
     /// Sets an item's weight in one bucket.
@@ -34,41 +20,7 @@ extension CrushMap {
     public mutating func adjustWeight(
         of item: Int32, to weight: UInt32, in bucketID: Int32, updatingWeightSets: Bool = true
     ) -> Bool {
-        adjustWeight(of: item, to: weight, in: bucketID, updatingWeightSets, depth: 0)
-    }
-
-    /// The sums of the bucket's weight sets propagate up the tree even if the bucket does not contain the
-    /// item.
-    private mutating func adjustWeight(
-        of item: Int32, to weight: UInt32, in bucketID: Int32, _ updatingWeightSets: Bool, depth: Int
-    ) -> Bool {
-        let version = tunables.strawCalcVersion
-        var changed = false
-        for position in (bucket(bucketID)?.items ?? []).indices
-        where bucket(bucketID)?.items[position] == item {
-            if updatingWeightSets { setWeights(at: position, of: bucketID, to: weight) }
-            withBucket(bucketID) { $0.adjust(item, weight: weight, strawCalcVersion: version) }
-            changed = true
-            guard let sum = bucket(bucketID)?.weight else { return true }
-            _ = adjustWeight(of: bucketID, to: sum, false, depth: depth + 1)
-        }
-        for (key, args) in chooseArgs {
-            guard let sets = args[bucket: bucketID]?.weightSets, !sets.isEmpty else { continue }
-            _ = adjustChooseArgs(key, of: bucketID, to: sets.map { $0.reduce(0, &+) }, depth: 0)
-        }
-        return changed
-    }
-
-    /// Sets an item's weight in all weight sets of a bucket.
-    private mutating func setWeights(at place: Int, of bucketID: Int32, to weight: UInt32) {
-        for (key, args) in chooseArgs {
-            guard var argument = args[bucket: bucketID] else { continue }
-            for position in argument.weightSets.indices
-            where argument.weightSets[position].indices.contains(place) {
-                argument.weightSets[position][place] = weight
-            }
-            chooseArgs[key]?[bucket: bucketID] = argument
-        }
+        editingWeights { $0.adjust(item, to: weight, in: bucketID, updatingWeightSets) }
     }
 
     /// Sets an item's weights, one per position, in a set of arguments, and updates the sums above it. A
@@ -76,47 +28,13 @@ extension CrushMap {
     /// - Returns: the number of changes; 0 if no bucket contains the item.
     @discardableResult
     public mutating func adjustChooseArgs(_ key: Int64, of item: Int32, to weights: [UInt32]) -> Int {
-        adjustChooseArgs(key, of: item, to: weights, depth: 0)
+        editingWeights { $0.adjustSet(key, of: item, to: weights) }
     }
 
-    private mutating func adjustChooseArgs(_ key: Int64, of item: Int32, to weights: [UInt32], depth: Int)
-        -> Int
-    {
-        guard chooseArgs.contains(key), depth <= buckets.count else { return 0 }
-        var changed = 0
-        for index in buckets.indices {
-            guard let owner = buckets[index] else { continue }
-            changed += adjustChooseArgs(key, in: owner, of: item, to: weights, depth: depth)
-        }
-        return changed
-    }
-
-    private mutating func adjustChooseArgs(
-        _ key: Int64, in owner: CrushBucket, of item: Int32, to weights: [UInt32], depth: Int
-    ) -> Int {
-        guard let args = chooseArgs[key] else { return 0 }
-        var changed = 0
-        var argument = args[bucket: owner.id] ?? CrushChooseArgs.Bucket()
-        guard argument.weightSets.isEmpty || owner.items.contains(item) else { return 0 }
-        if argument.weightSets.isEmpty {
-            argument.weightSets = [[UInt32]](repeating: owner.itemWeights, count: args.positions)
-            changed += 1
-        }
-        if argument.weightSets.count == weights.count {
-            for (place, candidate) in owner.items.enumerated() where candidate == item {
-                for (position, weight) in weights.enumerated()
-                where argument.weightSets[position].indices.contains(place) {
-                    argument.weightSets[position][place] = weight
-                }
-                changed += 1
-            }
-        }
-        guard changed > 0 else { return 0 }
-        chooseArgs[key]?[bucket: owner.id] = argument
-        guard argument.weightSets.count == weights.count else { return 0 }
-        let sums = argument.weightSets.map { $0.reduce(0, &+) }
-        _ = adjustChooseArgs(key, of: owner.id, to: sums, depth: depth + 1)
-        return changed
+    private mutating func editingWeights<Result>(_ body: (inout CrushWeightEditor) -> Result) -> Result {
+        var editor = CrushWeightEditor(self)
+        defer { self = editor.map }
+        return body(&editor)
     }
 
     /// Creates a set of arguments from the buckets' own weights.
@@ -140,13 +58,7 @@ extension CrushMap {
         of root: Int32, to weight: UInt32, updatingWeightSets: Bool = true
     ) throws -> Int {
         guard bucket(root) != nil else { throw CrushEditError(.notFound, "there is no bucket \(root)") }
-        var changed = 0
-        for id in subtree(of: root) {
-            for item in bucket(id)?.items ?? [] where item >= 0 {
-                adjustWeight(of: item, to: weight, in: id, updatingWeightSets: updatingWeightSets)
-                changed += 1
-            }
-        }
+        let changed = editingWeights { $0.adjustDevices(below: root, to: weight, updatingWeightSets) }
         try rebuildShadowTrees()
         return changed
     }
@@ -188,7 +100,7 @@ extension CrushMap {
             if item < 0 { argument.weightSets[0][place] = sumChooseArgs(key, item, depth: depth + 1) }
             sum &+= argument.weightSets[0][place]
         }
-        chooseArgs[key]?[bucket: id] = argument
+        chooseArgs[key, default: CrushChooseArgs()][bucket: id] = argument
         return sum
     }
 }

@@ -94,7 +94,7 @@ struct CrushClassCommands: OSDMapCommands {
                 crush.maxDevices = max(crush.maxDevices, osd &+ 1)
                 if !crush.itemExists(osd) { crush.itemNames[osd] = "osd.\(osd)" }
                 let changed = try Self.prefixingErrors(after: status) {
-                    try crush.setDeviceClass(of: osd, to: name)
+                    try crush.assignClass(name, to: osd)
                 }
                 if !changed { status += "osd.\(osd) already set to class \(name). " }
                 if changed {
@@ -104,6 +104,7 @@ struct CrushClassCommands: OSDMapCommands {
                         "set-device-class item id \(osd) name 'osd.\(osd)' device_class '\(name)': no change. "
                 }
             }
+            if !updated.isEmpty { try Self.prefixingErrors(after: status) { try crush.rebuildShadowTrees() } }
             status += "set osd(s) \(Self.list(updated)) to class '\(name)'"
             // Every OSD sends this command when it starts. Ceph then puts the whole, unchanged CRUSH map into the next
             // incremental, which every other OSD must fetch.
@@ -128,9 +129,10 @@ struct CrushClassCommands: OSDMapCommands {
                     status += "osd.\(osd) belongs to no class, "
                     return
                 }
-                _ = try Self.prefixingErrors(after: status) { try crush.removeDeviceClass(of: osd) }
+                _ = try Self.prefixingErrors(after: status) { try crush.unassignClass(of: osd) }
                 updated.insert(osd)
             }
+            if !updated.isEmpty { try Self.prefixingErrors(after: status) { try crush.rebuildShadowTrees() } }
             return status + "done removing class of osd(s): \(Self.list(updated))"
         }
     }
@@ -164,9 +166,13 @@ struct CrushClassCommands: OSDMapCommands {
             }
             let devices = crush.devices(ofClass: name)
             for device in devices {
-                _ = try Self.prefixingErrors(after: "") { try crush.removeDeviceClass(of: device) }
+                _ = try Self.prefixingErrors(after: "") { try crush.unassignClass(of: device) }
             }
-            if devices.isEmpty { crush.classNames[id] = nil }
+            if devices.isEmpty {
+                crush.classNames[id] = nil
+            } else {
+                try Self.prefixingErrors(after: "") { try crush.rebuildShadowTrees() }
+            }
             return "removed class \(name) with id \(id) from crush map"
         }
     }
