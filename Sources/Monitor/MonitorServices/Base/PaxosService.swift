@@ -60,9 +60,6 @@ public protocol PaxosService: ServiceState {
     var isAwaited: Bool { get }
     /// The estimated total cost of the newest version to the subscribers that must process it.
     var publishingCost: Duration { get }
-    /// Whether the service's replies are large enough to be rendered off the monitor's thread and cached
-    /// (``Documents``).
-    var hasLargeReplies: Bool { get }
     /// Whether each version is also stored in full.
     var storesFullVersions: Bool { get }
     /// Whether further changes may join a pending state that is already due to be proposed.
@@ -134,7 +131,6 @@ extension PaxosService {
     public func proposalDelay() -> Duration? { gatheringDelay }
     public var isAwaited: Bool { true }
     public var publishingCost: Duration { .zero }
-    public var hasLargeReplies: Bool { false }
     public var storesFullVersions: Bool { false }
     public var gathersChanges: Bool { true }
     public func trimTarget() throws -> UInt64 { 0 }

@@ -73,8 +73,6 @@ public final class OSDMapService: ServiceState, PaxosService {
         return facts
     }
 
-    public var hasLargeReplies: Bool { map.maxOSD >= 200 }
-
     public var storesFullVersions: Bool { true }
 
     func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }

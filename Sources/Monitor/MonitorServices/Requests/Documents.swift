@@ -57,7 +57,6 @@ package final class Documents {
     func reply(
         _ call: CommandCall, from service: any PaxosService, _ writer: () throws -> Writer
     ) throws -> RequestOutcome {
-        guard service.hasLargeReplies else { return .reply(try writer()()) }
         let query = Query(
             arguments: call.arguments, level: call.release, service: service.name,
             version: service.lastCommitted)

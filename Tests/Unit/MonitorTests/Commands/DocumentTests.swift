@@ -10,7 +10,6 @@ import Testing
         let (monitor, _) = try TestEnvironment.newCluster()
         let service = monitor.service(OSDMapService.self)
         _ = try monitor.ask("osd setmaxosd", ["newmax": .int(300)])
-        #expect(service.hasLargeReplies)
         func dump(_ format: String) throws -> String {
             String(buffer: try monitor.ask("osd dump", ["format": .string(format)]).output)
         }
