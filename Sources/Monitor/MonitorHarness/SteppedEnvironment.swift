@@ -16,6 +16,8 @@ package final class SteppedEnvironment: Environment {
     private var random = UInt64(1)
     /// Whether writes stay pending until `completeWrites` is called.
     package var holdsWrites = false
+    /// If not nil, collects the work for other threads instead of doing it. Each element returns its completion.
+    package var backgroundWork: [() -> () -> Void]?
     package var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     package var sentToMonitors: [(message: MessageEnvelope, addresses: EntityAddressVector)] = []
     /// The manager addresses that the monitor connected to, oldest first.
@@ -72,6 +74,16 @@ package final class SteppedEnvironment: Environment {
         writes.append((StoreTransaction(), completion))
     }
 
+    package func compute<Result: Sendable>(
+        _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
+    ) {
+        guard backgroundWork != nil else { return completion(work()) }
+        backgroundWork?.append {
+            let result = work()
+            return { completion(result) }
+        }
+    }
+
     package func dataStatistics() -> DataStats { DataStats() }
     package func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
         sentToMonitors.append((message, addresses))
@@ -109,12 +121,15 @@ package final class SteppedEnvironment: Environment {
     package func completeWrites() throws { while !writes.isEmpty { try completeOneWrite() } }
 
     /// Applies the oldest pending write, if there is one.
-    package func completeOneWrite() throws {
-        guard !writes.isEmpty else { return }
+    package func completeOneWrite() throws { try applyOneWrite()?() }
+
+    /// Applies the oldest pending write, and returns its completion without calling it.
+    package func applyOneWrite() throws -> (() -> Void)? {
+        guard !writes.isEmpty else { return nil }
         let (transaction, completion) = writes.removeFirst()
         try memory.apply(transaction)
         applied.append(transaction)
-        completion(nil)
+        return { completion(nil) }
     }
 
     /// Advances the clock, and fires every timer that becomes due.

@@ -8,9 +8,9 @@ import MonitorStore
 enum LargeMonitor {
     /// Starts a monitor whose current osdmap is `map`.
     static func start(
-        with map: OSDMap, options: MonitorOptions = MonitorOptions()
+        with map: OSDMap, options: MonitorOptions = MonitorOptions(), release: CephRelease = .unknown
     ) throws -> (Monitor, SteppedEnvironment) {
-        let (first, environment) = try SteppedEnvironment.newCluster()
+        let (first, environment) = try SteppedEnvironment.newCluster(release: release)
         first.shutDown()
         var map = map
         map.fsid = first.monmap.fsid

@@ -12,7 +12,7 @@ struct MapBench: ParsableCommand {
         commandName: "mapbench", abstract: "Benchmarks operations on a large osdmap.",
         subcommands: [
             Make.self, Load.self, Rewrite.self, MapAll.self, Ask.self, ArchiveYear.self, MakeStatistics.self,
-            Plan.self,
+            Plan.self, Sweep.self,
         ])
 
     // File I/O avoids copies, so that the measurement covers only decoding and encoding.
