@@ -80,6 +80,12 @@ import SeededRandom
         try await waitUntil { nextPlacement == nil && pgs.isSettled && osds.allSatisfy { $0.isSettled } }
     }
 
+    /// Describes what ``settle()`` is waiting for.
+    var outstanding: String {
+        "at osdmap e\(map.epoch), \(osds.count { !$0.isSettled }) OSDs wait for a map, \(osds.count { $0.lacksSession }) have no session, "
+            + "\(map.osdCount - map.upOSDCount) are down, and \(pgs.backfills.count) backfills have \(map.pgTemp.count) pg_temp entries"
+    }
+
     /// Waits until the fleet has the monitors' newest map.
     func catchUp() async throws {
         struct Statistics: Decodable { let epoch: UInt32 }

@@ -40,6 +40,9 @@ struct FleetBench: AsyncParsableCommand {
     @Option(help: "The period over which a scenario spreads its events.")
     var seconds = 20
 
+    @Flag(help: "Also simulate a manager's beacons and reports.")
+    var manager = false
+
     @Option(help: "Seconds after which the setup or a scenario is given up.")
     var timeout = 600
 
@@ -73,8 +76,9 @@ struct FleetBench: AsyncParsableCommand {
         let target = try await credentials.target(conf, group)
         let fleet = try await Fleet(FleetLayout(osds: osds), on: FleetNetwork(target, group))
         guard try await inTime(fleet, FleetSetup(fleet: fleet).run) != nil else {
-            throw unfinished("the setup")
+            throw unfinished("the setup", fleet)
         }
+        if manager { try await FleetManager(in: fleet).report() }
         let probe = try await MonClient.connected(target, MultiThreadedEventLoopGroup(numberOfThreads: 1))
         let meter = FleetMeter(fleet: fleet, processes: processes, client: probe)
         var results: [FleetResult] = []
@@ -85,14 +89,14 @@ struct FleetBench: AsyncParsableCommand {
             show(result.text)
         }
         if format == .json { print(try jsonText(results)) }
-        if let last = results.last, !last.settled { throw unfinished("the scenario \(last.scenario)") }
+        if let last = results.last, !last.settled { throw unfinished("the scenario \(last.scenario)", fleet) }
     }
 
     @MainActor private func play(_ scenario: FleetScenario, _ meter: FleetMeter) async throws -> FleetResult {
         let fleet = meter.fleet
         let scenarios = FleetScenarios(fleet: fleet, seconds: Double(seconds))
         guard let action = try await inTime(fleet, { try await scenarios.prepare(scenario) }) else {
-            throw unfinished("the preparation of \(scenario)")
+            throw unfinished("the preparation of \(scenario)", fleet)
         }
         return try await meter.measure(scenario) {
             try await inTime(fleet) {
@@ -122,8 +126,10 @@ struct FleetBench: AsyncParsableCommand {
         fflush(nil)
     }
 
-    private func unfinished(_ step: String) -> BenchError {
-        BenchError("\(step) did not finish within \(timeout) s; check the monitors' logs, or raise --timeout")
+    @MainActor private func unfinished(_ step: String, _ fleet: Fleet) -> BenchError {
+        BenchError(
+            "\(step) did not finish within \(timeout) s: \(fleet.outstanding); check the monitors' logs, or raise --timeout"
+        )
     }
 }
 

@@ -33,6 +33,8 @@ import Messenger
     private var needsUpThru: Bool { wantedUpThru > fleet.upThru(of: id) }
     var isSettled: Bool { state == .off || state == .active && !isPeering && !needsUpThru }
 
+    var lacksSession: Bool { session?.isOpen == false }
+
     // MARK: Starting and stopping
 
     /// - Parameter isQuick: whether to skip the CRUSH commands and the missed maps, which speeds up the setup.

@@ -59,6 +59,9 @@ import NIOCore
         }
     }
 
+    var globalID: UInt64 { client.globalID }
+    var isOpen: Bool { client.connection != nil }
+
     func connect() async throws { try await client.connect() }
 
     /// Sends a message. Between two sessions it is lost, and the owner repeats it in ``onOpen``.
