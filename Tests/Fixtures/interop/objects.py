@@ -3,6 +3,7 @@
 Each request is a line of JSON, and so is its answer. Every object has one writer, which waits for each acknowledgement:
 so a read must return what was acknowledged last before it began, or something newer. `violations` has what broke that.
 """
+import concurrent.futures
 import hashlib
 import json
 import random
@@ -317,9 +318,42 @@ def get(request):
     return {**answer, "content": (found[0] or b"").decode()} if found else answer
 
 
+def burst(request):
+    """Sends commands and snapshot requests from many threads, and times this client's writes to another pool meanwhile."""
+    def send(words):
+        return admin.mon_command(json.dumps(words), b"")[0]
+
+    def snapshot():
+        with admin.open_ioctx(request["pool"]) as ioctx:
+            ioctx.remove_self_managed_snap(ioctx.create_self_managed_snap())
+
+    longest = 0
+    with concurrent.futures.ThreadPoolExecutor(100) as threads, admin.open_ioctx(request["bystander"]) as ioctx:
+        replies = [threads.submit(send, words) for words in request["commands"]]
+        snapshots = []
+        end = time.monotonic() + request["seconds"]
+
+        def pace():
+            while time.monotonic() < end:
+                if sum(not job.done() for job in snapshots) < 50:
+                    snapshots.append(threads.submit(snapshot))
+                time.sleep(0.02)
+            for job in snapshots:
+                job.result()
+
+        pacing = threads.submit(pace)
+        while request["seconds"] and not pacing.done():
+            began = time.monotonic()
+            ioctx.write_full("bystander", b"x")
+            longest = max(longest, time.monotonic() - began)
+            time.sleep(0.05)
+        pacing.result()
+    return {"codes": [reply.result() for reply in replies], "longest_ms": int(longest * 1000)}
+
+
 admin = connect()
 print(json.dumps({}), flush=True)
-requests = {f.__name__: f for f in (command, write, progress, stop, check, forget, put, get)}
+requests = {f.__name__: f for f in (command, write, progress, stop, check, forget, put, get, burst)}
 for line in sys.stdin:
     given = json.loads(line)
     try:

@@ -125,6 +125,23 @@ public final class ObjectClients {
         return reply
     }
 
+    /// Sends commands all at once, which must succeed, and creates and removes snapshots of `pool` for some seconds.
+    /// - Returns: the seconds of the longest write to `bystander` in that time.
+    @discardableResult
+    public func burst(_ commands: [[String: Any]], snapshotsOf pool: String, seconds: Int, bystander: String)
+        throws -> Double
+    {
+        let answer = try ask(
+            "burst", ["commands": commands, "pool": pool, "seconds": seconds, "bystander": bystander],
+            limit: 180)
+        guard let codes = answer["codes"] as? [Int], codes.allSatisfy({ $0 == 0 }),
+            let longest = answer["longest_ms"] as? Int
+        else {
+            throw Failure(description: "a command of a burst failed: \(answer) for \(commands)")
+        }
+        return Double(longest) / 1000
+    }
+
     // MARK: Objects
 
     /// Starts clients that write to a pool, and one that reads what they write.

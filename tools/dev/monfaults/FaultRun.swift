@@ -18,9 +18,28 @@ struct FaultRun {
     private let originals: Set<String>
     private let hosts: [Int]
     private let seed: UInt64
+    private let limits: RunLimits
 
-    init(seed: UInt64, root: CephRoot?, monitors: MonFaults.Monitors) {
-        (self.seed, self.root) = (seed, root)
+    /// Short PG logs make returning OSDs backfill, and few kept epochs make the monitors trim.
+    private static let options = """
+        osd_min_pg_log_entries = 10
+        osd_max_pg_log_entries = 20
+        osd_pg_log_trim_min = 2
+        osd_beacon_report_interval = 5
+        osd_max_scrubs = 10
+        osd_scrub_load_threshold = 10000
+        osd_snap_trim_sleep_hdd = 0
+        osd_delete_sleep_hdd = 0
+        mon_min_osdmap_epochs = 50
+        paxos_service_trim_min = 20
+        mon_osd_min_up_ratio = 0
+        mon_cluster_log_level = debug
+        target_max_misplaced_ratio = 1
+        mgr_debug_aggressive_pg_num_changes = true
+        """
+
+    init(seed: UInt64, root: CephRoot?, monitors: MonFaults.Monitors, limits: RunLimits) {
+        (self.seed, self.root, self.limits) = (seed, root, limits)
         random = SeededRandom(seed: seed)
         let names = ["a", "b", "c"].shuffled(using: &random)
         let mixed = Int.random(in: 1...2, using: &random)
@@ -39,7 +58,11 @@ struct FaultRun {
     /// - Parameter count: the number of runs. Each has the next seed and new pools, and is checked separately.
     func run(count: Int) throws {
         logEvent("monitors running ceph-mon: \(originals.sorted()), OSDs per host: \(hosts)")
-        let cluster = try DataCluster(["a", "b", "c"], originals: originals, root: root, hosts: hosts)
+        let cluster = try DataCluster(
+            ["a", "b", "c"], originals: originals, root: root, hosts: hosts, options: Self.options)
+        try cluster.clients.run(
+            "osd set-require-min-compat-client", ["version": "luminous", "yes_i_really_mean_it": true])
+        try cluster.createCopies(PlacementChanges.burstPool, size: 2, minSize: 1)
         for number in 0..<count {
             let seed = seed &+ UInt64(number)
             var random = number == 0 ? random : SeededRandom(seed: seed)
@@ -58,14 +81,31 @@ struct FaultRun {
             logEvent("pool \(pool)")
             try pool.create(on: cluster)
             try cluster.clients.write(
-                to: pool.name, pool.changes, writers: 2, snapshots: pool.hasSnapshots,
-                seed: seed)
+                to: pool.name, pool.changes, snapshots: pool.hasSnapshots, seed: seed, pause: 0.05)
         }
         try cluster.clients.waitForWrites(3)
-        var faults = RandomFaults(cluster, pool: pools[0].name, using: random)
-        for _ in 0..<Int.random(in: 4...7, using: &random) { try faults.next() }
+        try cluster.waitForClean()
+        var changes = PlacementChanges(cluster, pools: pools.map(\.name), seed: seed)
+        // Once OSDs fail, a write may wait for them, so the bystander is timed first.
+        let longest = try changes.burst(seconds: max(limits.seconds / 3, 1))
+        guard longest <= limits.longestWrite else {
+            throw Failure(
+                description:
+                    "a write to another pool took \(longest) s during a burst of commands and snapshots")
+        }
+        // ``ObjectClients/Changes/withinEnds`` describes why the model does not hold in the other pools.
+        let checkers = try pools.filter { $0.changes != .withinEnds }.map {
+            try ModelChecker($0, on: cluster, seconds: limits.seconds)
+        }
+        var faults = RandomFaults(cluster, using: random)
+        let end = ContinuousClock.now + .seconds(limits.seconds)
+        while .now < end {
+            try changes.next()
+            try faults.next()
+        }
         try faults.undo()
-        logEvent("\(Self.passed)\(seed): \(try finish(cluster))")
+        for checker in checkers { try checker.finish() }
+        logEvent("\(Self.passed)\(seed): \(try finish(cluster)), the bystander waited up to \(longest) s")
     }
 
     /// The prefix of the last line of a successful run.
@@ -74,56 +114,13 @@ struct FaultRun {
     /// Waits for the cluster to recover, and verifies the data.
     /// - Returns: a summary of the checks.
     private func finish(_ cluster: DataCluster) throws -> String {
-        try cluster.monitors.waitForQuorum(limit: 180)
-        try cluster.waitForOSDs(up: cluster.osds)
-        try cluster.waitForClean()
+        let checks = FinalChecks(cluster: cluster)
+        try checks.waitForRecovery()
         let count = try cluster.clients.stopAndCheck()
         let done = try cluster.clients.progress().values.reduce(0, +)
-        let violations = try cluster.clients.violations + cluster.mapFaults()
+        let violations =
+            try cluster.clients.violations + cluster.mapFaults() + checks.scrubErrors() + cluster.exits
         guard violations.isEmpty else { throw Failure(description: violations.joined(separator: "\n")) }
         return "\(done) writes, \(count) objects read back"
-    }
-}
-
-/// A pool with random settings.
-struct RandomPool: CustomStringConvertible {
-    enum Kind { case replicated, erasure }
-
-    let name: String
-    let hasSnapshots: Bool
-    private(set) var changes = ObjectClients.Changes.all
-    private let kind: Kind
-    private let size: Int
-    private let minSize: Int
-    private let domain: String
-    private var flags: [String] = []
-
-    init(_ number: Int, on cluster: DataCluster, using random: inout SeededRandom) {
-        name = "p\(number)"
-        kind = Bool.random(using: &random) ? .replicated : .erasure
-        hasSnapshots = Int.random(in: 0..<3, using: &random) == 0
-        domain = Bool.random(using: &random) ? "host" : "osd"
-        size = kind == .replicated ? Int.random(in: 2...3, using: &random) : 3
-        minSize = kind == .replicated ? Int.random(in: 1...(size - 1), using: &random) : 2
-        guard kind == .erasure else { return }
-        let allowsOverwrites = Int.random(in: 0..<4, using: &random) > 0
-        let isOptimized = cluster.isTentacle && Bool.random(using: &random)
-        if allowsOverwrites { flags.append("allow_ec_overwrites") }
-        if isOptimized { flags.append("allow_ec_optimizations") }
-        changes = !allowsOverwrites ? .whole : isOptimized ? .withinEnds : .all
-    }
-
-    var description: String {
-        let layout = kind == .replicated ? "size \(size), min_size \(minSize)" : "k=2 m=1"
-        return ([name, layout, "failure domain \(domain)"] + flags + (hasSnapshots ? ["snapshots"] : []))
-            .joined(
-                separator: ", ")
-    }
-
-    func create(on cluster: DataCluster) throws {
-        switch kind {
-        case .replicated: try cluster.createCopies(name, size: size, minSize: minSize, domain: domain)
-        case .erasure: try cluster.createShards(name, k: 2, m: 1, domain: domain, flags: flags)
-        }
     }
 }

@@ -2,6 +2,15 @@ import ArgumentParser
 import Foundation
 import TestSupport
 
+/// The duration of a run, and the limit for a bystander.
+struct RunLimits: ParsableArguments {
+    @Option(help: "seconds of faults in each run") var seconds = 30
+    @Option(help: "seconds that a bystander's write may take during a burst of commands") var longestWrite =
+        3.0
+
+    var arguments: [String] { ["--seconds", "\(seconds)", "--longest-write", "\(longestWrite)"] }
+}
+
 @main
 struct MonFaults: ParsableCommand {
     static let configuration = CommandConfiguration(
@@ -10,7 +19,8 @@ struct MonFaults: ParsableCommand {
         discussion: """
             Each run creates a cluster of three monitors and some OSDs. The seed chooses the pools, which monitors run \
             swift-ceph-mon and which ceph-mon, and the faults injected while clients write. A run passes if every \
-            acknowledged write reads back, no read was stale, every PG is clean, no OSD is marked lost \
+            acknowledged write reads back, ceph_test_rados agrees with its model, the scrubs of PGs and monitors \
+            find nothing, no daemon has crashed, every PG is clean, no OSD is marked lost \
             at the end, and every OSD accepted the monitors' maps. Each cluster has its own network and PID \
             namespaces, so several can run in parallel. Needs root.
 
@@ -31,12 +41,13 @@ struct MonFaults: ParsableCommand {
         "tentacle"
     @Option(help: "which monitors run swift-ceph-mon and which ceph-mon")
     var monitors = Monitors.any
+    @OptionGroup var limits: RunLimits
     @Flag(help: .hidden) var inside = false
 
     func run() throws {
         let root = try root()
         if inside {
-            try FaultRun(seed: seed, root: root, monitors: monitors).run(count: count)
+            try FaultRun(seed: seed, root: root, monitors: monitors, limits: limits).run(count: count)
         } else {
             try runAll(root)
         }
@@ -52,8 +63,8 @@ struct MonFaults: ParsableCommand {
     }
 
     func validate() throws {
-        guard count > 0, share > 0, jobs > 0 else {
-            throw ValidationError("--count, --share and --jobs must be at least 1")
+        guard count > 0, share > 0, jobs > 0, (1...600).contains(limits.seconds) else {
+            throw ValidationError("--count, --share and --jobs must be at least 1, and --seconds 1 to 600")
         }
     }
 
@@ -70,7 +81,8 @@ struct MonFaults: ParsableCommand {
             while running.count < jobs, let (seed, count) = waiting.popFirst() {
                 running.append(
                     try IsolatedCluster(
-                        seed: seed, count: count, root: root, arguments: ["--monitors", monitors.rawValue]))
+                        seed: seed, count: count, root: root,
+                        arguments: ["--monitors", monitors.rawValue] + limits.arguments))
             }
             usleep(100_000)
             // Check each cluster only once, so that one that exits during this loop is not removed unreported.
