@@ -20,7 +20,7 @@ final class OSDMapEncoder: OSDMapComponent {
         try service.history.prune(into: &transaction)
         let search = service.overrides.takeSearch()
         pending.beginEncoding(of: map, at: environment.now)
-        try PGTempPrimer(service: service).primeTemporaries()
+        try service.overrides.prime(searched: search)
         pending.finishStates(of: map)
         let (requested, next) = (pending.incremental, try service.pendingMap())
         service.overrides.clean(in: next, searched: search)

@@ -2,12 +2,13 @@ import CephEncoding
 import CephTypes
 
 /// Removes the pg_temp entries and upmaps that are invalid or useless in the next map. If thousands need a check, another
-/// thread finds the few that fail it, while the monitor renews leases and serves reads.
+/// thread finds the few that fail it, while the monitor answers its peers and serves reads.
 final class OverrideCleaner: OSDMapComponent {
-    /// The PGs that fail the check after an incremental.
+    /// The pg_temp entries to set with an incremental, and the PGs that then fail the check.
     struct Search: Sendable {
         fileprivate let incremental: OSDMap.Incremental
-        fileprivate let failing: Set<PGID>
+        fileprivate var primed = CephMap<PGID, [Int32]>()
+        fileprivate var failing: Set<PGID> = []
     }
 
     /// The most PGs that are worth checking on the monitor's thread.
@@ -32,6 +33,10 @@ final class OverrideCleaner: OSDMapComponent {
         checkedEpoch == map.epoch ? OverrideScope(of: pending.incremental, on: map) : nil
     }
 
+    private var primer: PGTempPrimer? {
+        settings.primesPGTemp ? PGTempPrimer(map: map, creating: service.pgCreation.creating) : nil
+    }
+
     /// Starts a search if one is needed. Returns whether the pending map can be encoded now.
     func prepare() -> Bool {
         guard !isSearching else { return !isRunning }
@@ -40,27 +45,35 @@ final class OverrideCleaner: OSDMapComponent {
             scope?.estimatedChecks(on: map) ?? map.pgTemp.count + map.upmapCount + pending.newPGTemp.count
         guard count > Self.inlineLimit else { return true }
         isRunning = true
-        environment.compute { [map, withPrimaries = context.has(.primaryUpmapCleanup)] in
-            Self.failingPGs(after: incremental, on: map, scope, withPrimaries: withPrimaries)
-        } completion: { [self, context, began = term] failing in
+        environment.compute { [map, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
+            Self.find(
+                after: incremental, on: map, primer, checksAll: scope == nil, withPrimaries: withPrimaries)
+        } completion: { [self, context, began = term] result in
             guard context.state != .shutdown, term == began else { return }
-            (isRunning, search) = (false, Search(incremental: incremental, failing: failing))
+            (isRunning, search) = (false, result)
             context.proposeDueServices()
         }
         return !isRunning
     }
 
-    private static func failingPGs(
-        after incremental: OSDMap.Incremental, on map: OSDMap, _ scope: OverrideScope?, withPrimaries: Bool
-    ) -> Set<PGID> {
-        var incremental = incremental
+    private static func find(
+        after incremental: OSDMap.Incremental, on map: OSDMap, _ primer: PGTempPrimer?, checksAll: Bool,
+        withPrimaries: Bool
+    ) -> Search {
+        var (search, incremental) = (Search(incremental: incremental), incremental)
         incremental.newState.removeAll { $0.value.isEmpty }
         // The encoder reports an incremental that does not apply.
-        guard let next = try? map.applying(incremental) else { return [] }
+        guard var next = try? map.applying(incremental) else { return search }
+        search.primed = primer?.entries(after: incremental) { next } ?? [:]
+        for (pg, osds) in search.primed {
+            (incremental.newPGTemp[pg], next.pgTemp[pg]) = (osds, osds.isEmpty ? nil : osds)
+        }
+        let scope = checksAll ? nil : OverrideScope(of: incremental, on: map)
         var corrections = OSDMap.Incremental()
         corrections.cleanTemporaries(old: next, next: scope?.temporaries(of: next) ?? next)
         corrections.cleanUpmaps(next: scope?.upmaps(of: next) ?? next, withPrimaries: withPrimaries)
-        return corrections.overriddenPGs
+        search.failing = corrections.overriddenPGs
+        return search
     }
 
     /// Returns the finished search, unless the pending map has changed since it began.
@@ -68,12 +81,14 @@ final class OverrideCleaner: OSDMapComponent {
         search.take().flatMap { $0.incremental == pending.incremental ? $0 : nil }
     }
 
+    func prime(searched search: Search?) throws {
+        let entries =
+            try search?.primed ?? primer?.entries(after: pending.incremental) { try service.pendingMap() }
+        for (pg, osds) in entries ?? [:] { pending.setPGTemp(of: pg, to: osds) }
+    }
+
     func clean(in next: OSDMap, searched search: Search?) {
-        let scope =
-            search.map { search in
-                let primed = pending.newPGTemp.keys.filter { !search.incremental.newPGTemp.contains($0) }
-                return OverrideScope(only: search.failing.union(primed))
-            } ?? scope
+        let scope = search.map { OverrideScope(only: $0.failing) } ?? scope
         let (temporaries, upmaps) = (scope?.temporaries(of: next) ?? next, scope?.upmaps(of: next) ?? next)
         inlineChecks += temporaries.pgTemp.count + upmaps.upmapCount
         pending.cleanTemporaries(old: map, next: temporaries)

@@ -2,8 +2,9 @@ import CephEncoding
 import CephTypes
 
 /// Sets pg_temp ahead of a change of placement, which saves the OSDs an epoch.
-struct PGTempPrimer: OSDMapComponent {
-    let service: OSDMapService
+struct PGTempPrimer: Sendable {
+    let map: OSDMap
+    let creating: CreatingPGs
 
     /// The maximum number of PGs checked in one commit; Ceph limits the time to half a second.
     private static let primeLimit = 2048
@@ -12,30 +13,33 @@ struct PGTempPrimer: OSDMapComponent {
     ///
     /// Only PGs that have a pg_temp are mapped. For any other PG, Ceph's rule can only remove the pg_temp, which enlarges the
     /// incremental and changes nothing.
-    func primeTemporaries() throws {
-        guard settings.primesPGTemp, pending.fullMap.readableBytes == 0, !map.pgTemp.isEmpty else { return }
-        guard changesPlacement else { return }
-        let next = try service.pendingMap()
+    func entries(after incremental: OSDMap.Incremental, next: () throws -> OSDMap) rethrows -> CephMap<
+        PGID, [Int32]
+    > {
+        guard incremental.fullMap.readableBytes == 0, !map.pgTemp.isEmpty, changesPlacement(incremental)
+        else { return [:] }
+        let next = try next()
         let (before, after) = (PGMapper(map), PGMapper(next))
-        for pg in map.pgTemp.keys.prefix(Self.primeLimit) where map.pgExists(pg) {
-            prime(pg, before, after, pool: next.pools[pg.pool])
+        var entries = CephMap<PGID, [Int32]>()
+        for pg in map.pgTemp.keys.prefix(Self.primeLimit)
+        where map.pgExists(pg) && creating.pgs[pg] == nil && incremental.newPGTemp[pg] == nil {
+            entries[pg] = entry(for: pg, before, after, pool: next.pools[pg.pool])
         }
+        return entries
     }
 
-    private var changesPlacement: Bool {
-        if pending.crush.readableBytes > 0 || !pending.newUpClient.isEmpty { return true }
-        return pending.newState.contains { $0.value.contains(.up) && map.isUp($0.key) }
-            || !pending.newWeight.isEmpty
+    private func changesPlacement(_ incremental: OSDMap.Incremental) -> Bool {
+        if incremental.crush.readableBytes > 0 || !incremental.newUpClient.isEmpty { return true }
+        return incremental.newState.contains { $0.value.contains(.up) && map.isUp($0.key) }
+            || !incremental.newWeight.isEmpty
     }
 
-    private func prime(_ pg: PGID, _ before: PGMapper, _ after: PGMapper, pool: PGPool?) {
-        guard service.pgCreation.creating.pgs[pg] == nil, pending.newPGTemp[pg] == nil else { return }
+    private func entry(for pg: PGID, _ before: PGMapper, _ after: PGMapper, pool: PGPool?) -> [Int32]? {
         before.locate(pg)
         after.locate(pg)
         let (old, new) = (before.placement, after.placement)
-        if old.acting == new.acting, old.up == old.acting || new.up != new.acting { return }
-        guard !old.acting.isEmpty, let pool, old.acting.count >= Int(pool.minSize)
-        else { return }
-        pending.setPGTemp(of: pg, to: new.up == new.acting ? [] : pool.leadersFirst(old.acting))
+        if old.acting == new.acting, old.up == old.acting || new.up != new.acting { return nil }
+        guard !old.acting.isEmpty, let pool, old.acting.count >= Int(pool.minSize) else { return nil }
+        return new.up == new.acting ? [] : pool.leadersFirst(old.acting)
     }
 }
