@@ -130,3 +130,7 @@ struct SweepCalls {
         }
     }
 }
+
+extension CommandValue: ExpressibleByStringLiteral {
+    public init(stringLiteral value: String) { self = .string(value) }
+}

@@ -138,13 +138,7 @@ public final class ConfigService: ServiceState, PaxosService {
     /// Drops pending changes that would change nothing.
     /// - Returns: whether any are left.
     func reducePending() -> Bool {
-        for (key, value) in pending {
-            if let value {
-                if current[key] == value { pending.removeValue(forKey: key) }
-            } else if current[key] == nil {
-                pending.removeValue(forKey: key)
-            }
-        }
+        pending.removeAll { [current] in current[$0.key] == $0.value }
         return !pending.isEmpty
     }
 
@@ -163,13 +157,16 @@ public final class ConfigService: ServiceState, PaxosService {
             set.changes[key] = ConfigChangeSet.Change(
                 previous: previous.map { String(cephBytes: $0.byteArray) },
                 new: value.map { String(cephBytes: $0.byteArray) })
+        }
+        // Keys that are added in sorted order move no others.
+        for (key, value) in CephMap(inAnyOrder: set.storedKeys) { keys.set(key, to: value) }
+        for (key, value) in pending where current[key] != value {
             if let value {
                 keys.set(ConfigMap.keyPrefix + key, to: value)
             } else {
                 keys.erase(ConfigMap.keyPrefix + key)
             }
         }
-        for (key, value) in set.storedKeys { keys.set(key, to: value) }
         keys.proposeNow()
         proposeNow()
     }

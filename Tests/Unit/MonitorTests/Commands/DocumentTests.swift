@@ -8,7 +8,6 @@ import Testing
 @Suite struct DocumentTests {
     @Test func `A long reply is rendered once per version`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
-        let service = monitor.service(OSDMapService.self)
         _ = try monitor.ask("osd setmaxosd", ["newmax": .int(300)])
         func dump(_ format: String) throws -> String {
             String(buffer: try monitor.ask("osd dump", ["format": .string(format)]).output)

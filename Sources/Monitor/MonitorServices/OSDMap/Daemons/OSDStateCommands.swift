@@ -30,6 +30,8 @@ struct OSDStateCommands: OSDMapCommands {
         var status = ""
         var changes = false
         var error: ErrorNumber?
+        /// Edits of the pending map. They run in the order of the OSDs, because any other order takes quadratic time.
+        var edits: [Int32: () -> Void] = [:]
     }
 
     private static func stateCommand(
@@ -64,6 +66,7 @@ struct OSDStateCommands: OSDMapCommands {
                 }
             }
         }
+        for osd in batch.edits.keys.sorted() { batch.edits[osd]?() }
         let reply = CommandReply(code: -(batch.error?.rawValue ?? 0), status: batch.status)
         return batch.changes ? .propose(reply) : .reply(reply)
     }
@@ -91,14 +94,14 @@ struct OSDStateCommands: OSDMapCommands {
             if batch.isVerbose { batch.status += "osd.\(osd) is already out. " }
             return
         }
-        pending.markOut(osd, in: map)
+        batch.edits[osd] = { pending.markOut(osd, in: map) }
         batch.status += "marked out osd.\(osd). "
         batch.changes = true
         var line = "Client \(batch.call.session.authName) marked osd.\(osd) out"
         if map.isUp(osd) {
             line += ", while it was still marked up"
         } else {
-            let span = environment.now.since(service.timeouts.downTime(of: osd) ?? .zero)
+            let span = service.timeouts.downTime(of: osd)
             line += ", after it was down for \(span.components.seconds) seconds"
         }
         service.drafts.ifKept { [context] in context.clusterLog(.info, line) }
@@ -110,18 +113,17 @@ struct OSDStateCommands: OSDMapCommands {
             return
         }
         let old = map.osdXInfos[Int(osd)].oldWeight
-        if old > 0 {
-            pending.setWeight(of: osd, to: old)
-            pending.withXInfo(of: osd, in: map) { $0.oldWeight = 0 }
-        } else {
-            pending.setWeight(of: osd, to: OSDWeight.in)
+        batch.edits[osd] = {
+            pending.setWeight(of: osd, to: old > 0 ? old : OSDWeight.in)
+            if old > 0 { pending.withXInfo(of: osd, in: map) { $0.oldWeight = 0 } }
         }
         batch.status += "marked in osd.\(osd). "
         batch.changes = true
     }
 
     private func remove(_ osd: Int32, _ batch: inout Batch) {
-        if removeFromMap(osd) {
+        if !map.isUp(osd) {
+            batch.edits[osd] = { _ = removeFromMap(osd) }
             batch.status += batch.changes ? ", osd.\(osd)" : "removed osd.\(osd)"
             batch.changes = true
             batch.error = nil

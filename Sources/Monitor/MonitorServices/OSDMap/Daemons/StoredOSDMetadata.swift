@@ -14,15 +14,26 @@ struct StoredOSDMetadata: Sendable {
 
     /// Decodes only the named fields.
     func fields(_ names: [String]) throws -> CephMap<String, String> {
-        var (rest, found) = (bytes, CephMap<String, String>())
-        func next() -> ByteBuffer? { rest.readLengthPrefixedSlice(endianness: .little, as: UInt32.self) }
         // The full decoder describes any corruption.
-        guard let count = rest.readInteger(endianness: .little, as: UInt32.self) else { return try decoded() }
+        try bytes.withUnsafeReadableBytes { Self.fields(names, in: $0) } ?? decoded()
+    }
+
+    private static func fields(_ names: [String], in bytes: UnsafeRawBufferPointer) -> CephMap<
+        String, String
+    >? {
+        var (offset, found) = (0, CephMap<String, String>())
+        func take(_ count: Int) -> UnsafeRawBufferPointer? {
+            guard count <= bytes.count - offset else { return nil }
+            defer { offset += count }
+            return UnsafeRawBufferPointer(rebasing: bytes[offset..<offset + count])
+        }
+        func number() -> Int? { take(4).map { Int(UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self))) } }
+        guard let count = number() else { return nil }
+        let wanted = names.map { Array($0.utf8) }
         for _ in 0..<count {
-            guard let key = next(), let value = next() else { return try decoded() }
-            for name in names
-            where name.utf8.count == key.readableBytes && key.readableBytesView.elementsEqual(name.utf8) {
-                found[name] = value.withUnsafeReadableBytes { String(cephBytes: $0) }
+            guard let key = number().flatMap(take), let value = number().flatMap(take) else { return nil }
+            if let index = wanted.firstIndex(where: { $0.count == key.count && $0.elementsEqual(key) }) {
+                found[names[index]] = String(cephBytes: value)
             }
         }
         return found

@@ -25,16 +25,21 @@ struct OSDMapReadCommands: OSDMapCommands {
                 $0.ints("osds", each: "osd", osds)
             }.byLines()
         },
-        read("osd info") { handler, call in
-            let map = handler.map
+        document("osd info") { handler, call in
+            let (map, form) = (handler.map, call.form)
             guard let osd = try call.osd() else {
-                let lines = map.osdNumbers.filter(map.exists).map { map.printedOSD($0) + "\n" }
-                return call.reply(plain: lines.joined()) { map.dumpOSDs(to: &$0) }.byLines()
+                return {
+                    form.reply(
+                        plain: map.osdNumbers.filter(map.exists).map { map.printedOSD($0) + "\n" }.joined()
+                    ) { map.dumpOSDs(to: &$0) }.byLines()
+                }
             }
             guard map.exists(osd) else { throw CommandError(.invalid, "osd.\(osd) does not exist") }
-            return call.reply(plain: map.printedOSD(osd) + "\n") { formatter in
-                formatter.object("osd_info") { map.dumpOSD(osd, to: &$0) }
-            }.byLines()
+            return {
+                form.reply(plain: map.printedOSD(osd) + "\n") { formatter in
+                    formatter.object("osd_info") { map.dumpOSD(osd, to: &$0) }
+                }.byLines()
+            }
         },
         read("osd getmap") { handler, call in
             let (map, bytes) = try handler.chosenMap(call)
@@ -50,9 +55,12 @@ struct OSDMapReadCommands: OSDMapCommands {
                     }
                 })
         },
-        read("osd utilization") { handler, call in
-            guard let utilization = handler.map.utilization else { return CommandReply() }
-            return call.reply(plain: utilization.text) { $0.dump("utilization", utilization) }
+        document("osd utilization") { handler, call in
+            let (map, form) = (handler.map, call.form)
+            return {
+                guard let utilization = map.utilization else { return CommandReply() }
+                return form.reply(plain: utilization.text) { $0.dump("utilization", utilization) }
+            }
         },
         read("osd get-require-min-compat-client") { handler, _ in
             CommandReply(text: "\(handler.map.requireMinCompatClient)\n")

@@ -19,22 +19,26 @@ struct PoolReadCommands: OSDMapCommands {
                 }
             }.byLines()
         },
-        read("osd pool ls") { handler, call in
-            handler.listPools(call, inDetail: try call.arguments.string("detail") == "detail")
-        },
+        document("osd pool ls") { try $0.listPools($1) },
         read("osd pool get") { try $0.getVariable($1) },
         read("osd pool get-quota") { try $0.getQuota($1) },
         read("osd pool application get") { try $0.getApplication($1) },
     ]
 
-    private func listPools(_ call: CommandCall, inDetail: Bool) -> CommandReply {
-        let plain =
-            inDetail
-            ? map.printedPools(at: call.release).map { $0 + "\n" }.joined() + "\n"
-            : map.pools.keys.map { service.poolName($0) + "\n" }.joined()
-        return call.reply(plain: plain) { formatter in
-            guard !inDetail else { return map.dumpPools(to: &formatter, numberedAs: "pool_id") }
-            formatter.strings("pools", each: "pool_name", map.pools.keys.map(service.poolName))
+    private func listPools(_ call: CommandCall) throws -> Documents.Writer {
+        let (map, form) = (map, call.form)
+        guard try call.arguments.string("detail") == "detail" else {
+            let names = map.pools.keys.map(service.poolName)
+            return {
+                form.reply(plain: names.map { $0 + "\n" }.joined()) {
+                    $0.strings("pools", each: "pool_name", names)
+                }
+            }
+        }
+        return {
+            form.reply(plain: map.printedPools(at: form.level).map { $0 + "\n" }.joined() + "\n") {
+                map.dumpPools(to: &$0, numberedAs: "pool_id")
+            }
         }
     }
 
