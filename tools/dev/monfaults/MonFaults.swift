@@ -35,7 +35,8 @@ struct MonFaults: ParsableCommand {
     @Option(help: "consecutive runs per cluster") var share = 1
     @Option(help: "number of clusters to run in parallel") var jobs = 1
     @Option(
-        help: "Ceph release: tentacle or reef (from tools/dev/ceph-root), or pacific (installed on this host)"
+        help:
+            "Ceph release: tentacle or reef (from tools/dev/ceph-root), or pacific (on this host; needs ceph_test_rados)"
     )
     var release =
         "tentacle"
