@@ -127,7 +127,7 @@ let package = Package(
         .target(
             name: "Consensus",
             dependencies: ["CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio],
-            path: "Sources/Monitor/Consensus"),
+            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
         .target(
             name: "CephCommands", dependencies: ["CephEncoding", "CephTypes", nio],
             path: "Sources/Ceph/CephCommands"),
